@@ -159,7 +159,7 @@ channels:
   order.replies:
     address: order.replies
     summary: Replies to order-service.
-    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, EarmarkTaken, AllotmentTaken, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended, WinnerTold), productId (ShortageChanged). From product-service, notification-service to order-service."
+    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, EarmarkTaken, AllotmentTaken, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended, WinnerNotified), productId (ShortageChanged). From product-service, notification-service to order-service."
     messages:
       StockEarmarked:
         $ref: "#/components/messages/StockEarmarked"
@@ -181,8 +181,8 @@ channels:
         $ref: "#/components/messages/HoldNotExtended"
       ShortageChanged:
         $ref: "#/components/messages/ShortageChanged"
-      WinnerTold:
-        $ref: "#/components/messages/WinnerTold"
+      WinnerNotified:
+        $ref: "#/components/messages/WinnerNotified"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -326,8 +326,8 @@ channels:
         $ref: "#/components/messages/CustomerChanged"
       CustomerBecameVip:
         $ref: "#/components/messages/CustomerBecameVip"
-      CustomerLeft:
-        $ref: "#/components/messages/CustomerLeft"
+      CustomerDeleted:
+        $ref: "#/components/messages/CustomerDeleted"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -544,7 +544,7 @@ operations:
     tags:
       - name: notification-service
     messages:
-      - $ref: "#/channels/order.replies/messages/WinnerTold"
+      - $ref: "#/channels/order.replies/messages/WinnerNotified"
   order-service.receive.order.replies:
     action: receive
     channel:
@@ -711,7 +711,7 @@ operations:
     messages:
       - $ref: "#/channels/user.events/messages/CustomerRegistered"
       - $ref: "#/channels/user.events/messages/CustomerChanged"
-      - $ref: "#/channels/user.events/messages/CustomerLeft"
+      - $ref: "#/channels/user.events/messages/CustomerDeleted"
   order-service.receive.user.events:
     action: receive
     channel:
@@ -721,7 +721,7 @@ operations:
       - name: order-service
     messages:
       - $ref: "#/channels/user.events/messages/CustomerChanged"
-      - $ref: "#/channels/user.events/messages/CustomerLeft"
+      - $ref: "#/channels/user.events/messages/CustomerDeleted"
   coupon-service.receive.user.events:
     action: receive
     channel:
@@ -730,7 +730,7 @@ operations:
     tags:
       - name: coupon-service
     messages:
-      - $ref: "#/channels/user.events/messages/CustomerLeft"
+      - $ref: "#/channels/user.events/messages/CustomerDeleted"
   user-service.send.user.links:
     action: send
     channel:
@@ -4776,18 +4776,18 @@ components:
             version: 2
             orders:
               - "0199a0b0-0000-7000-8000-000000000001"
-    WinnerTold:
-      name: WinnerTold
+    WinnerNotified:
+      name: WinnerNotified
       description: "The email to the winner of a ballot was sent, or never will be. The payment window starts then."
       headers:
         type: object
         properties:
           ce_type:
-            const: WinnerTold
+            const: WinnerNotified
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: WinnerTold
+        title: WinnerNotified
         type: object
         required:
           - commandId
@@ -6895,18 +6895,18 @@ components:
             version: 3
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             at: "2026-01-02T03:04:05.006007Z"
-    CustomerLeft:
-      name: CustomerLeft
+    CustomerDeleted:
+      name: CustomerDeleted
       description: A user's account was deleted. Delete their personal data.
       headers:
         type: object
         properties:
           ce_type:
-            const: CustomerLeft
+            const: CustomerDeleted
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: CustomerLeft
+        title: CustomerDeleted
         type: object
         required:
           - customerId

@@ -80,7 +80,7 @@ paths:
               schema:
                 type: array
                 items:
-                  $ref: "#/components/schemas/EarlierAddress"
+                  $ref: "#/components/schemas/RecentAddress"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -16470,7 +16470,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/WithdrawalRefusal"
+              $ref: "#/components/schemas/WithdrawalRejection"
         required: true
       responses:
         "200":
@@ -19916,7 +19916,7 @@ components:
           minItems: 1
       required:
       - ids
-    EarlierAddress:
+    RecentAddress:
       type: object
       description: A delivery address from a previous order.
       properties:
@@ -31687,7 +31687,7 @@ components:
           description: Whether to return the items to stock.
       required:
       - restock
-    WithdrawalRefusal:
+    WithdrawalRejection:
       type: object
       description: A request to decline a return.
       properties:

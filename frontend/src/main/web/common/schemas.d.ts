@@ -1827,7 +1827,7 @@ export interface components {
         DraftSelection: {
             ids: string[];
         };
-        EarlierAddress: {
+        RecentAddress: {
             address: components["schemas"]["Address"];
             id: string;
             note?: string;
@@ -4436,7 +4436,7 @@ export interface components {
             reason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
             restock: boolean;
         };
-        WithdrawalRefusal: {
+        WithdrawalRejection: {
             message: string;
         };
         Withdrawals: {
@@ -4513,7 +4513,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EarlierAddress"][];
+                    "application/json": components["schemas"]["RecentAddress"][];
                 };
             };
             default: components["responses"]["Problem"];
@@ -10792,7 +10792,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["WithdrawalRefusal"];
+                "application/json": components["schemas"]["WithdrawalRejection"];
             };
         };
         responses: {

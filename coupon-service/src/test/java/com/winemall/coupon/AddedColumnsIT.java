@@ -49,7 +49,7 @@ class AddedColumnsIT {
                                     new ReturnCoupon(
                                             new CommandId(order + "/return"), order, code)));
                     assertThat(mall.api().as(customer).get("/api/coupons").status()).isEqualTo(200);
-                    assertThat(mall.giveBack(code, customer).status()).isEqualTo(204);
+                    assertThat(mall.returnCoupon(code, customer).status()).isEqualTo(204);
                 });
     }
 }

@@ -60,7 +60,7 @@ public record Api(int port, Map<String, String> headers) {
         return new Api(port, more);
     }
 
-    public Answer get(String path) {
+    public Response get(String path) {
         return send("GET", path, null);
     }
 
@@ -69,20 +69,20 @@ public record Api(int port, Map<String, String> headers) {
         return request("GET", path, null).body().lines().map(JSON::readTree).toList();
     }
 
-    public Answer post(String path) {
+    public Response post(String path) {
         return send("POST", path, null);
     }
 
-    public Answer post(String path, String json) {
+    public Response post(String path, String json) {
         return with("Content-Type", "application/json").send("POST", path, json);
     }
 
-    public Answer delete(String path) {
+    public Response delete(String path) {
         return send("DELETE", path, null);
     }
 
-    private Answer send(String method, String path, String body) {
-        return Answer.of(request(method, path, body));
+    private Response send(String method, String path, String body) {
+        return Response.of(request(method, path, body));
     }
 
     private HttpResponse<String> request(String method, String path, String body) {
@@ -110,11 +110,11 @@ public record Api(int port, Map<String, String> headers) {
     }
 
     /// A response.
-    public record Answer(
+    public record Response(
             int status, Optional<String> location, Optional<String> retryAfter, JsonNode body) {
 
-        static Answer of(HttpResponse<String> response) {
-            return new Answer(
+        static Response of(HttpResponse<String> response) {
+            return new Response(
                     response.statusCode(),
                     response.headers().firstValue("Location"),
                     response.headers().firstValue("Retry-After"),
@@ -126,12 +126,12 @@ public record Api(int port, Map<String, String> headers) {
         }
 
         /// Status and problem code.
-        public String refusal() {
+        public String problem() {
             return status + " " + text("code");
         }
 
         /// The fields that a 400 lists as invalid.
-        public List<String> wrongFields() {
+        public List<String> invalidFields() {
             return StreamSupport.stream(body.path("errors").spliterator(), false)
                     .map(error -> error.path("field").asString())
                     .toList();

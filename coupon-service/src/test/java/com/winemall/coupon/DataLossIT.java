@@ -42,7 +42,7 @@ class DataLossIT {
         jdbc.sql("delete from database_heartbeat").update();
         await().until(() -> dataLosses.open().isPresent());
 
-        assertThat(mall.claim(campaign, mall.aCustomer()).refusal())
+        assertThat(mall.claim(campaign, mall.aCustomer()).problem())
                 .isEqualTo("503 SELLING_STOPPED");
         try (var commands = TestTopic.open(Topics.COUPON_COMMANDS);
                 var replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES)) {

@@ -79,30 +79,30 @@ public class Mall {
         return new CampaignId(UUID.fromString(created.text("id")));
     }
 
-    public Api.Answer claim(CampaignId campaign, CustomerId customer) {
+    public Api.Response claim(CampaignId campaign, CustomerId customer) {
         return api().as(customer).post(claims(campaign));
     }
 
-    public Api.Answer claimOf(CampaignId campaign, CustomerId customer) {
+    public Api.Response claimOf(CampaignId campaign, CustomerId customer) {
         return api().as(customer).get(claims(campaign) + "/me");
     }
 
-    public Api.Answer leaveWaitlist(CampaignId campaign, CustomerId customer) {
+    public Api.Response leaveWaitlist(CampaignId campaign, CustomerId customer) {
         return api().as(customer).delete(claims(campaign) + "/me");
     }
 
     /// Claims a coupon that is available.
     public PromoCode couponOf(CampaignId campaign, CustomerId customer) {
-        var answer = claim(campaign, customer);
-        assertThat(answer.text("outcome")).isEqualTo("ASSIGNED");
-        return new PromoCode(answer.text("couponCode"));
+        var response = claim(campaign, customer);
+        assertThat(response.text("outcome")).isEqualTo("ASSIGNED");
+        return new PromoCode(response.text("couponCode"));
     }
 
-    public Api.Answer issue(CampaignId campaign, int quantity) {
+    public Api.Response issue(CampaignId campaign, int quantity) {
         return admin().post(path(campaign) + "/issues", "{\"quantity\":%d}".formatted(quantity));
     }
 
-    public Api.Answer giveBack(PromoCode code, CustomerId customer) {
+    public Api.Response returnCoupon(PromoCode code, CustomerId customer) {
         return api().as(customer).delete("/api/coupons/" + code);
     }
 
@@ -136,7 +136,7 @@ public class Mall {
         while (true) {
             try {
                 var outcome = claims.claim(campaign, claim).getFirst();
-                if (!(outcome instanceof ClaimOutcome.Again(var after, _))) {
+                if (!(outcome instanceof ClaimOutcome.Retry(var after, _))) {
                     return outcome;
                 }
                 LockSupport.parkNanos(after.toNanos());

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 class OtherVersionsIT {
 
     @Test
-    void commands_of_other_versions_are_answered() {
+    void commands_of_other_versions_get_replies() {
         try (TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES)) {
-            var refused =
+            var rejected =
                     OtherVersions.send(
                             Topics.COUPON_COMMANDS, "coupon-service.redemption", (_, _) -> {});
 
-            assertThat(refused).isEmpty();
+            assertThat(rejected).isEmpty();
             // The coupon of the samples does not exist, which is a regular reply.
             replies.await(2, CouponRejected.class::isInstance);
             replies.await(2, CouponReturned.class::isInstance);

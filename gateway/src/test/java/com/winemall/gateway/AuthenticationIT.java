@@ -66,9 +66,9 @@ class AuthenticationIT {
     @ParameterizedTest
     @ValueSource(strings = {"/api/users", "/api/auth/login", "/api/auth/refresh"})
     void an_expired_token_does_not_prevent_a_login(String path) {
-        var answer = Client.of(port).post(path, "Authorization", "Bearer " + Tokens.expired());
+        var response = Client.of(port).post(path, "Authorization", "Bearer " + Tokens.expired());
 
-        assertThat(answer.status()).isEqualTo(200);
+        assertThat(response.status()).isEqualTo(200);
     }
 
     @Test
@@ -104,12 +104,12 @@ class AuthenticationIT {
     void other_paths_need_a_token(String method, String path) {
         var client = Client.of(port);
 
-        var answer = method.equals("GET") ? client.get(path) : client.post(path);
+        var response = method.equals("GET") ? client.get(path) : client.post(path);
 
-        assertThat(answer.status()).isEqualTo(401);
-        assertThat(answer.header("WWW-Authenticate")).isEqualTo("Bearer");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
-        var problem = answer.json();
+        assertThat(response.status()).isEqualTo(401);
+        assertThat(response.header("WWW-Authenticate")).isEqualTo("Bearer");
+        assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
+        var problem = response.json();
         assertThat(problem.path("type").asString()).isEqualTo("about:blank");
         assertThat(problem.path("title").asString()).isEqualTo("A valid access token is needed");
         assertThat(problem.path("status").asInt()).isEqualTo(401);
@@ -131,7 +131,7 @@ class AuthenticationIT {
     }
 
     @Test
-    void a_token_is_refused_as_soon_as_its_logout_is_answered() {
+    void a_token_is_rejected_as_soon_as_its_logout_has_completed() {
         var client = Client.of(port);
         var customer = Client.newCustomer();
         var header = new String[] {"Authorization", "Bearer " + Tokens.of(customer)};
@@ -144,13 +144,13 @@ class AuthenticationIT {
                 });
 
         client.post("/api/auth/logout");
-        FakeBackends.USERS.forgetScripts();
+        FakeBackends.USERS.clearScripts();
 
         assertThat(client.get("/api/orders", header).code()).isEqualTo("UNAUTHENTICATED");
     }
 
     @Test
-    void the_tokens_of_a_deleted_account_are_refused_at_once() {
+    void the_tokens_of_a_deleted_account_are_rejected_at_once() {
         var client = Client.of(port);
         var customer = Client.newCustomer();
         var token = Tokens.of(customer);
@@ -166,7 +166,7 @@ class AuthenticationIT {
                     return Mono.just(Map.of());
                 });
         var deleted = client.send(deletion);
-        FakeBackends.USERS.forgetScripts();
+        FakeBackends.USERS.clearScripts();
 
         assertThat(wrongPassword.status()).isEqualTo(401);
         assertThat(stillOpen.status()).isEqualTo(200);
@@ -180,7 +180,7 @@ class AuthenticationIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("badTokens")
-    void an_invalid_token_is_refused_on_public_paths_too(String kind, String authorization) {
+    void an_invalid_token_is_rejected_on_public_paths_too(String kind, String authorization) {
         var client = Client.of(port);
 
         var closed = client.get("/api/orders", "Authorization", authorization);

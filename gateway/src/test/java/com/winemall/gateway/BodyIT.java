@@ -29,19 +29,19 @@ class BodyIT {
     }
 
     @Test
-    void a_body_that_is_declared_too_large_is_refused() {
-        var answer = post(BodyPublishers.ofByteArray(new byte[TWO_MEGABYTES]));
+    void a_body_that_is_declared_too_large_is_rejected() {
+        var response = post(BodyPublishers.ofByteArray(new byte[TWO_MEGABYTES]));
 
-        assertThat(answer.status()).isEqualTo(413);
-        assertThat(answer.code()).isEqualTo("PAYLOAD_TOO_LARGE");
+        assertThat(response.status()).isEqualTo(413);
+        assertThat(response.code()).isEqualTo("PAYLOAD_TOO_LARGE");
     }
 
     @Test
-    void a_chunked_body_that_is_too_large_is_refused() {
-        var answer = post(chunked(TWO_MEGABYTES));
+    void a_chunked_body_that_is_too_large_is_rejected() {
+        var response = post(chunked(TWO_MEGABYTES));
 
-        assertThat(answer.status()).isEqualTo(413);
-        assertThat(answer.code()).isEqualTo("PAYLOAD_TOO_LARGE");
+        assertThat(response.status()).isEqualTo(413);
+        assertThat(response.code()).isEqualTo("PAYLOAD_TOO_LARGE");
     }
 
     @Test
@@ -115,7 +115,7 @@ class BodyIT {
     }
 
     @Test
-    void expect_100_continue_is_answered() throws IOException {
+    void expect_100_continue_gets_a_response() throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(5000);
             write(
@@ -152,14 +152,14 @@ class BodyIT {
                     "Host: localhost",
                     "Connection: close");
 
-            var answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            var response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-            assertThat(answer).startsWith("HTTP/1.1 400 ").contains("INVALID_REQUEST");
+            assertThat(response).startsWith("HTTP/1.1 400 ").contains("INVALID_REQUEST");
         }
     }
 
     @Test
-    void a_request_with_two_lengths_is_refused() throws IOException {
+    void a_request_with_two_lengths_is_rejected() throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             write(
                     socket,
@@ -175,16 +175,16 @@ class BodyIT {
                     "{}",
                     "0");
 
-            var answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            var response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-            assertThat(answer).startsWith("HTTP/1.1 400 ");
+            assertThat(response).startsWith("HTTP/1.1 400 ");
         }
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"/api/products/%zz", "/api/products#top", "ftp://localhost/api/products"})
-    void a_target_that_filters_and_routes_could_read_differently_is_refused(String target)
+    void a_target_that_filters_and_routes_could_read_differently_is_rejected(String target)
             throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             write(socket, "GET " + target + " HTTP/1.1", "Host: localhost");

@@ -36,11 +36,11 @@ class CookieAuthenticationIT {
         var other = "Bearer " + Tokens.of("another customer");
 
         var response = Client.of(port).get("/api/orders", "Cookie", cookie, "Authorization", other);
-        var refused =
+        var rejected =
                 Client.of(port).get("/api/orders", "Cookie", cookie, "Authorization", "Bearer x");
 
         assertThat(response.received("Authorization")).isEqualTo(other);
-        assertThat(refused.status()).isEqualTo(401);
+        assertThat(rejected.status()).isEqualTo(401);
     }
 
     @Test
@@ -148,6 +148,6 @@ class CookieAuthenticationIT {
     }
 
     private int handshake(String header, String value) {
-        return OpenPage.status(() -> OpenPage.with(port, "Cookie", cookie, header, value));
+        return TestWebSocket.status(() -> TestWebSocket.with(port, "Cookie", cookie, header, value));
     }
 }

@@ -35,14 +35,14 @@ class DirectRoutesIT {
     void a_response_has_the_security_headers_and_is_timed(String path, String name, String status) {
         var client = Client.of(port);
 
-        var answer =
+        var response =
                 client.send(client.to(path).headers(OWN_PAGE).header("X-Forwarded-Proto", "https"));
 
-        assertThat(answer.status()).hasToString(status);
-        assertThat(answer.header("X-Content-Type-Options")).isEqualTo("nosniff");
-        assertThat(answer.header("X-Frame-Options")).isEqualTo("DENY");
-        assertThat(answer.header("Strict-Transport-Security")).isNotEmpty();
-        assertThat(answer.header("X-Request-Id")).matches("[0-9a-f]{32}");
+        assertThat(response.status()).hasToString(status);
+        assertThat(response.header("X-Content-Type-Options")).isEqualTo("nosniff");
+        assertThat(response.header("X-Frame-Options")).isEqualTo("DENY");
+        assertThat(response.header("Strict-Transport-Security")).isNotEmpty();
+        assertThat(response.header("X-Request-Id")).matches("[0-9a-f]{32}");
         var timed = meters.find("http.server.requests").tags("uri", name, "status", status);
         await().until(() -> timed.timer() != null);
     }
@@ -51,11 +51,11 @@ class DirectRoutesIT {
     void the_id_of_a_request_is_that_of_the_clients_trace() {
         var trace = "4bf92f3577b34da6a3ce929d0e0e4736";
 
-        var answer =
+        var response =
                 Client.of(port)
                         .get("/basket", "traceparent", "00-" + trace + "-00f067aa0ba902b7-01");
 
-        assertThat(answer.header("X-Request-Id")).isEqualTo(trace);
+        assertThat(response.header("X-Request-Id")).isEqualTo(trace);
     }
 
     @Test
@@ -72,10 +72,10 @@ class DirectRoutesIT {
     void a_visitor_does_not_get_what_users_share() {
         assertThat(Client.of(port).getAsCustomer("/api/stores", OWN_PAGE).status()).isEqualTo(200);
 
-        var refusal = Client.of(port).get("/api/stores", OWN_PAGE);
+        var rejection = Client.of(port).get("/api/stores", OWN_PAGE);
 
-        assertThat(refusal.code()).isEqualTo("UNAUTHENTICATED");
-        assertThat(refusal.header("X-Request-Id")).hasSize(32);
+        assertThat(rejection.code()).isEqualTo("UNAUTHENTICATED");
+        assertThat(rejection.header("X-Request-Id")).hasSize(32);
     }
 
     @Test
@@ -89,7 +89,7 @@ class DirectRoutesIT {
     }
 
     @Test
-    void too_many_headers_are_refused() {
+    void too_many_headers_are_rejected() {
         var client = Client.of(port);
         var request = client.to("/api/holiday").headers(OWN_PAGE);
         IntStream.range(0, 91).forEach(i -> request.header("X-" + i, "1"));
@@ -106,11 +106,11 @@ class DirectRoutesIT {
 
         assertThat(client.send(foreign).code()).isEqualTo("FORBIDDEN");
         assertThat(client.send(large).code()).isEqualTo("INVALID_REQUEST");
-        assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, path))).isEqualTo(400);
+        assertThat(TestWebSocket.status(() -> TestWebSocket.ofVisitor(port, path))).isEqualTo(400);
     }
 
     @Test
     void a_document_has_no_web_socket() {
-        assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, "/basket"))).isEqualTo(400);
+        assertThat(TestWebSocket.status(() -> TestWebSocket.ofVisitor(port, "/basket"))).isEqualTo(400);
     }
 }

@@ -23,10 +23,10 @@ class DocsIT {
 
     @Test
     void docs_redirects_to_the_page() {
-        var answer = Client.of(port).get("/docs");
+        var response = Client.of(port).get("/docs");
 
-        assertThat(answer.status()).isEqualTo(307);
-        assertThat(answer.header("Location")).isEqualTo("/docs/");
+        assertThat(response.status()).isEqualTo(307);
+        assertThat(response.header("Location")).isEqualTo("/docs/");
     }
 
     @Test
@@ -58,11 +58,11 @@ class DocsIT {
 
     @Test
     void the_page_has_one_description_of_the_whole_api() throws IOException {
-        var answer = Client.of(port).get("/docs/openapi.yaml");
+        var response = Client.of(port).get("/docs/openapi.yaml");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Content-Type")).isEqualTo("application/yaml");
-        assertThat(answer.body())
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Content-Type")).isEqualTo("application/yaml");
+        assertThat(response.body())
                 .isEqualTo(Files.readString(Path.of("../docs/reference/openapi.yaml")));
     }
 
@@ -71,19 +71,19 @@ class DocsIT {
         assertThat(UpstreamService.values())
                 .hasSize(6)
                 .allSatisfy(service -> {
-                    var answer = Client.of(port).get("/docs/api/" + service.label());
-                    assertThat(answer.status()).isEqualTo(200);
-                    assertThat(answer.json().path("of").asString()).isEqualTo(service.label());
+                    var response = Client.of(port).get("/docs/api/" + service.label());
+                    assertThat(response.status()).isEqualTo(200);
+                    assertThat(response.json().path("of").asString()).isEqualTo(service.label());
                 });
     }
 
     @Test
-    void other_methods_are_refused() {
-        var answer = Client.of(port).post("/actuator/health");
+    void other_methods_are_rejected() {
+        var response = Client.of(port).post("/actuator/health");
 
-        assertThat(answer.status()).isEqualTo(405);
-        assertThat(answer.code()).isEqualTo("METHOD_NOT_ALLOWED");
-        assertThat(answer.header("Allow")).isEqualTo("GET");
+        assertThat(response.status()).isEqualTo(405);
+        assertThat(response.code()).isEqualTo("METHOD_NOT_ALLOWED");
+        assertThat(response.header("Allow")).isEqualTo("GET");
     }
 
     private static String typeOf(String name) {

@@ -59,11 +59,11 @@ class EntriesIT {
     }
 
     @AfterEach
-    void forgetScripts() {
+    void clearScripts() {
         // Entries that are still queued would reach the next test's script.
         awaitWaiting(0);
-        FakeBackends.ORDERS.forgetScripts();
-        FakeBackends.COUPONS.forgetScripts();
+        FakeBackends.ORDERS.clearScripts();
+        FakeBackends.COUPONS.clearScripts();
     }
 
     @Test
@@ -194,7 +194,7 @@ class EntriesIT {
     }
 
     @Test
-    void an_entry_with_a_lot_asks_for_its_result_as_a_new_arrival() {
+    void an_entry_with_a_lot_requests_its_result_as_a_new_arrival() {
         reply(_ -> Mono.just(batches.size() == 1 ? again("OPENING") : ADMITTED));
 
         assertThat(enter("{}").status()).isEqualTo(201);
@@ -228,15 +228,15 @@ class EntriesIT {
     }
 
     @Test
-    void entries_that_are_refused_do_not_wait_in_the_queue() {
+    void entries_that_are_rejected_do_not_wait_in_the_queue() {
         var slow = Sinks.<Object>one();
         reply(_ -> slow.asMono());
-        try (var page = OpenPage.ofUser(port, token)) {
+        try (var socket = TestWebSocket.ofUser(port, token)) {
             for (int i = 0; i < 2 * PERSON_BURST; i++) {
-                page.say(Map.of("type", "enter", "path", path));
+                socket.send(Map.of("type", "enter", "path", path));
             }
 
-            assertThat(page.await("answer").path("status").asInt()).isEqualTo(429);
+            assertThat(socket.await("answer").path("status").asInt()).isEqualTo(429);
             assertThat(
                             Client.of(port)
                                     .post(path, "Authorization", "Bearer " + Tokens.expired())
@@ -310,9 +310,9 @@ class EntriesIT {
         reply(entry ->
                 entry.path("key").asString("").equals("lost") ? Mono.never() : Mono.just(ADMITTED));
 
-        var unanswered = timeouts.during(ENTRY, () -> enter("{}", "Idempotency-Key", "lost"));
+        var timedOut = timeouts.during(ENTRY, () -> enter("{}", "Idempotency-Key", "lost"));
 
-        assertThat(unanswered.code()).isEqualTo("SERVICE_UNAVAILABLE");
+        assertThat(timedOut.code()).isEqualTo("SERVICE_UNAVAILABLE");
         assertThat(enter("{}").status()).isEqualTo(201);
     }
 
@@ -324,22 +324,22 @@ class EntriesIT {
     }
 
     @Test
-    void a_click_on_a_connection_shares_the_queue_and_is_answered_there() {
+    void a_click_on_a_connection_shares_the_queue_and_gets_its_response_there() {
         var slow = Sinks.<Object>one();
         reply(_ -> batches.size() == 1 ? slow.asMono() : Mono.just(ADMITTED));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
-                var page = OpenPage.ofUser(port, token)) {
+                var socket = TestWebSocket.ofUser(port, token)) {
             threads.execute(() -> enter("{}"));
             await().atMost(TIMEOUT).until(() -> batches.size() == 1);
             threads.execute(() -> enter("{}", "Idempotency-Key", "before"));
             awaitWaiting(2);
-            page.say(Map.of("type", "enter", "id", 7, "path", path, "key", "click", "quantity", 2));
+            socket.send(Map.of("type", "enter", "id", 7, "path", path, "key", "click", "quantity", 2));
             awaitWaiting(3);
             threads.execute(() -> enter("{}", "Idempotency-Key", "after"));
             awaitWaiting(4);
             slow.tryEmitValue(ADMITTED).orThrow();
 
-            assertThat(page.await("answer"))
+            assertThat(socket.await("answer"))
                     .hasToString(
                             "{\"type\":\"answer\",\"id\":7,\"status\":201,\"body\":{\"number\":1}}");
         }
@@ -375,10 +375,10 @@ class EntriesIT {
     @Test
     void a_connection_can_only_enter_and_only_for_a_user_within_the_limits() {
         reply(_ -> Mono.just(ADMITTED));
-        try (var visitor = OpenPage.ofVisitor(port, "/api/live");
-                var user = OpenPage.ofUser(port, token)) {
-            visitor.say(Map.of("type", "enter", "path", path));
-            user.say(Map.of("type", "enter", "path", "/api/orders"));
+        try (var visitor = TestWebSocket.ofVisitor(port, "/api/live");
+                var user = TestWebSocket.ofUser(port, token)) {
+            visitor.send(Map.of("type", "enter", "path", path));
+            user.send(Map.of("type", "enter", "path", "/api/orders"));
 
             assertThat(visitor.await("answer").at("/body/code").asString())
                     .isEqualTo("UNAUTHENTICATED");
@@ -387,10 +387,10 @@ class EntriesIT {
             assertThat(batches).isEmpty();
 
             for (int i = 0; i < 2 * PERSON_BURST + 5; i++) {
-                user.say(Map.of("type", "enter", "path", path));
+                user.send(Map.of("type", "enter", "path", path));
             }
-            var refusal = user.await("answer", it -> it.path("status").asInt() == 429);
-            assertThat(refusal.path("retryAfter").asInt()).isPositive();
+            var rejection = user.await("answer", it -> it.path("status").asInt() == 429);
+            assertThat(rejection.path("retryAfter").asInt()).isPositive();
         }
     }
 
@@ -400,15 +400,15 @@ class EntriesIT {
         reply(_ -> slow.asMono());
         reply(FakeBackends.COUPONS, "/batches/claims", _ -> Mono.just(ADMITTED));
         var claims = "/api/coupon-campaigns/" + sale + "/claims";
-        try (var page = OpenPage.ofUser(port, token)) {
-            page.say(Map.of("type", "enter", "id", 1, "path", path));
-            page.say(Map.of("type", "enter", "id", 2, "path", claims));
+        try (var socket = TestWebSocket.ofUser(port, token)) {
+            socket.send(Map.of("type", "enter", "id", 1, "path", path));
+            socket.send(Map.of("type", "enter", "id", 2, "path", claims));
 
-            assertThat(page.await("answer").path("id").asInt()).isEqualTo(2);
+            assertThat(socket.await("answer").path("id").asInt()).isEqualTo(2);
             assertThat(Client.of(port).post(claims, "Authorization", "Bearer " + token).body())
                     .isEqualTo("{\"number\":1}");
             slow.tryEmitValue(ADMITTED).orThrow();
-            page.await("answer", it -> it.path("id").asInt() == 1);
+            socket.await("answer", it -> it.path("id").asInt() == 1);
         }
     }
 

@@ -56,7 +56,7 @@ final class FakeService {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final String name;
-    private final int port = FreePorts.one();
+    private final int port = FreePorts.next();
     private final Map<String, Integer> seen = new ConcurrentHashMap<>();
     private final Set<String> dropped = ConcurrentHashMap.newKeySet();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -108,7 +108,7 @@ final class FakeService {
         scripted.put(path, response);
     }
 
-    void forgetScripts() {
+    void clearScripts() {
         scripted.clear();
     }
 
@@ -136,7 +136,7 @@ final class FakeService {
                                             .get("/revocations", this::revocations)
                                             .get("/shop-settings", this::settings)
                                             .ws("/live-feed", feed::serve)
-                                            .route(_ -> true, this::answer))
+                                            .route(_ -> true, this::respond))
                             .bindNow();
         }
     }
@@ -172,7 +172,7 @@ final class FakeService {
         return response.sendString(Mono.just(JSON.writeValueAsString(revocations)));
     }
 
-    private Publisher<Void> answer(HttpServerRequest request, HttpServerResponse response) {
+    private Publisher<Void> respond(HttpServerRequest request, HttpServerResponse response) {
         var script = scripted.get(request.uri());
         if (script != null) {
             return request.receive()

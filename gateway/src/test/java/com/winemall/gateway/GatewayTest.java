@@ -64,7 +64,7 @@ import org.springframework.test.context.TestConstructor.AutowireMode;
             return new BucketsTimeout(Duration.ofMillis(300));
         }
 
-        /// `RateLimitIT` waits for this timeout, and `SharesIT` holds bodies back for a shorter
+        /// `RateLimitIT` waits for this timeout, and `QuotasIT` holds bodies back for a shorter
         /// time.
         @Bean
         WebServerFactoryCustomizer<NettyReactiveWebServerFactory> shorterRequestTimeout() {

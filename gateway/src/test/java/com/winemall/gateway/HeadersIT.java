@@ -27,42 +27,42 @@ class HeadersIT {
     @ValueSource(
             strings = {"/api/products", "/api/orders", "/nothing", "/docs/", "/actuator/health"})
     void every_response_has_security_headers_and_hides_the_server(String path) {
-        var answer = Client.of(port).get(path);
+        var response = Client.of(port).get(path);
 
-        assertThat(answer.header("X-Content-Type-Options")).isEqualTo("nosniff");
-        assertThat(answer.header("X-Frame-Options")).isEqualTo("DENY");
-        assertThat(answer.header("Referrer-Policy")).isEqualTo("no-referrer");
-        assertThat(answer.header("X-Request-Id")).matches("[0-9a-f]{32}");
-        assertThat(answer.header("Server")).isEmpty();
-        assertThat(answer.header("X-Powered-By")).isEmpty();
-        assertThat(answer.header("Strict-Transport-Security")).isEmpty();
+        assertThat(response.header("X-Content-Type-Options")).isEqualTo("nosniff");
+        assertThat(response.header("X-Frame-Options")).isEqualTo("DENY");
+        assertThat(response.header("Referrer-Policy")).isEqualTo("no-referrer");
+        assertThat(response.header("X-Request-Id")).matches("[0-9a-f]{32}");
+        assertThat(response.header("Server")).isEmpty();
+        assertThat(response.header("X-Powered-By")).isEmpty();
+        assertThat(response.header("Strict-Transport-Security")).isEmpty();
     }
 
     @Test
     void https_responses_have_strict_transport_security() {
-        var answer = Client.of(port).get("/api/products", "X-Forwarded-Proto", "https");
+        var response = Client.of(port).get("/api/products", "X-Forwarded-Proto", "https");
 
-        assertThat(answer.header("Strict-Transport-Security")).startsWith("max-age=");
+        assertThat(response.header("Strict-Transport-Security")).startsWith("max-age=");
     }
 
     @Test
     void a_trace_is_continued_and_passed_on() {
         var parent = "00-" + TRACE + "-b7ad6b7169203331-01";
 
-        var answer = Client.of(port).get("/api/products", "traceparent", parent);
+        var response = Client.of(port).get("/api/products", "traceparent", parent);
 
-        assertThat(answer.header("X-Request-Id")).isEqualTo(TRACE);
-        assertThat(answer.received("traceparent"))
+        assertThat(response.header("X-Request-Id")).isEqualTo(TRACE);
+        assertThat(response.received("traceparent"))
                 .matches("00-" + TRACE + "-[0-9a-f]{16}-0[0-3]")
                 .isNotEqualTo(parent);
     }
 
     @Test
     void a_trace_is_started_if_there_is_none() {
-        var answer = Client.of(port).get("/api/products");
+        var response = Client.of(port).get("/api/products");
 
-        assertThat(answer.received("traceparent"))
-                .matches("00-" + answer.header("X-Request-Id") + "-[0-9a-f]{16}-0[02]");
+        assertThat(response.received("traceparent"))
+                .matches("00-" + response.header("X-Request-Id") + "-[0-9a-f]{16}-0[02]");
     }
 
     @Test
@@ -100,19 +100,19 @@ class HeadersIT {
 
     @Test
     void an_allowed_origin_may_call_and_read_headers() {
-        var answer = Client.of(port).get("/api/products", "Origin", "http://localhost:5173");
+        var response = Client.of(port).get("/api/products", "Origin", "http://localhost:5173");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo("http://localhost:5173");
-        assertThat(answer.header("Access-Control-Expose-Headers")).contains("X-Request-Id");
-        assertThat(answer.header("Vary")).contains("Origin");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Access-Control-Allow-Origin")).isEqualTo("http://localhost:5173");
+        assertThat(response.header("Access-Control-Expose-Headers")).contains("X-Request-Id");
+        assertThat(response.header("Vary")).contains("Origin");
     }
 
     @Test
     void a_preflight_request_needs_no_token() {
         var client = Client.of(port);
 
-        var answer =
+        var response =
                 client.send(
                         client.to("/api/orders")
                                 .header("Origin", "https://shop.example")
@@ -122,16 +122,16 @@ class HeadersIT {
                                         "authorization,content-type,idempotency-key")
                                 .method("OPTIONS", BodyPublishers.noBody()));
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo("https://shop.example");
-        assertThat(answer.header("Access-Control-Allow-Methods")).contains("POST");
-        assertThat(answer.header("Access-Control-Allow-Headers")).contains("idempotency-key");
-        assertThat(answer.header("Access-Control-Max-Age")).isEqualTo("3600");
-        assertThat(answer.body()).isEmpty();
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Access-Control-Allow-Origin")).isEqualTo("https://shop.example");
+        assertThat(response.header("Access-Control-Allow-Methods")).contains("POST");
+        assertThat(response.header("Access-Control-Allow-Headers")).contains("idempotency-key");
+        assertThat(response.header("Access-Control-Max-Age")).isEqualTo("3600");
+        assertThat(response.body()).isEmpty();
     }
 
     @Test
-    void other_origins_are_refused() {
+    void other_origins_are_rejected() {
         var client = Client.of(port);
 
         var preflight =
@@ -152,11 +152,11 @@ class HeadersIT {
     void our_own_origin_is_recognized_behind_a_proxy() {
         var origin = "https://127.0.0.1:" + port;
 
-        var answer =
+        var response =
                 Client.of(port)
                         .get("/api/products", "Origin", origin, "X-Forwarded-Proto", "https");
 
-        assertThat(answer.status()).isEqualTo(200);
+        assertThat(response.status()).isEqualTo(200);
     }
 
     @ParameterizedTest
@@ -165,11 +165,11 @@ class HeadersIT {
         "/api/restock-subscriptions/unsubscribe, null"
     })
     void an_email_program_unsubscribes_from_any_origin(String path, String origin) {
-        var answer =
+        var response =
                 Client.of(port).post(path + "?token=t", "Origin", origin, "Cookie", "access=a");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo("*");
-        assertThat(answer.header("Access-Control-Allow-Credentials")).isEmpty();
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Access-Control-Allow-Origin")).isEqualTo("*");
+        assertThat(response.header("Access-Control-Allow-Credentials")).isEmpty();
     }
 }

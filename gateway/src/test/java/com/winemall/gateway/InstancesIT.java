@@ -53,17 +53,17 @@ class InstancesIT {
 
     @Test
     void requests_are_spread_over_the_instances() {
-        var answers = gets(20);
+        var responses = gets(20);
 
-        assertThat(answers)
+        assertThat(responses)
                 .extracting(Response::service)
                 .haveExactly(10, named(FIRST))
                 .haveExactly(10, named(SECOND));
     }
 
     @Test
-    void calls_to_another_service_do_not_take_an_instance_s_turn() {
-        var answers =
+    void calls_to_another_service_do_not_affect_the_round_robin() {
+        var responses =
                 IntStream.range(0, 10)
                         .mapToObj(_ -> {
                             Client.of(port).getAsCustomer("/api/users/me");
@@ -71,19 +71,19 @@ class InstancesIT {
                         })
                         .toList();
 
-        assertThat(answers).extracting(Response::service).haveExactly(5, named(SECOND));
+        assertThat(responses).extracting(Response::service).haveExactly(5, named(SECOND));
     }
 
     @Test
     void an_instance_that_is_down_is_skipped_for_every_method() {
         SECOND.stop();
 
-        var answers = IntStream.range(0, 40).mapToObj(_ -> post()).toList();
+        var responses = IntStream.range(0, 40).mapToObj(_ -> post()).toList();
 
-        assertThat(answers)
-                .allSatisfy(answer -> {
-                    assertThat(answer.status()).isEqualTo(200);
-                    assertThat(answer.service()).isEqualTo(FIRST.name());
+        assertThat(responses)
+                .allSatisfy(response -> {
+                    assertThat(response.status()).isEqualTo(200);
+                    assertThat(response.service()).isEqualTo(FIRST.name());
                 });
         SECOND.start();
         await().until(() -> servicesOf(gets(4)).size() == 2);
@@ -145,13 +145,13 @@ class InstancesIT {
     @Test
     void the_live_feed_moves_to_an_instance_that_is_up() {
         var customer = Client.newCustomer();
-        try (var page = OpenPage.ofUser(port, Tokens.of(customer)).watching()) {
+        try (var socket = TestWebSocket.ofUser(port, Tokens.of(customer)).watching()) {
             FIRST.stop();
 
             await().until(() -> SECOND.feed().has(customer));
             SECOND.feed().send(customer, Map.of("type", "order", "id", "1"));
 
-            assertThat(page.await("order").path("id").asString()).isEqualTo("1");
+            assertThat(socket.await("order").path("id").asString()).isEqualTo("1");
         }
     }
 

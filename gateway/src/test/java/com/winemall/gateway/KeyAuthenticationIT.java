@@ -43,8 +43,8 @@ class KeyAuthenticationIT {
     }
 
     @AfterEach
-    void forget_the_key() {
-        FakeBackends.USERS.forgetScripts();
+    void reset_the_key() {
+        FakeBackends.USERS.clearScripts();
     }
 
     @Test
@@ -55,7 +55,7 @@ class KeyAuthenticationIT {
     }
 
     @Test
-    void a_key_that_was_revoked_through_another_gateway_is_refused() {
+    void a_key_that_was_revoked_through_another_gateway_is_rejected() {
         assertThat(call(key).status()).isEqualTo(200);
 
         FakeBackends.USERS.revoke(keyId);

@@ -40,7 +40,7 @@ final class NetworkFault {
         return port;
     }
 
-    void mend() {
+    void restore() {
         state.set(State.WHOLE);
     }
 

@@ -42,17 +42,17 @@ class OutageIT {
         assertThat(status("/api/coupons")).isEqualTo(200);
 
         FakeBackends.COUPONS.stop();
-        var answers =
+        var responses =
                 IntStream.range(0, 20)
                         .mapToObj(_ -> Client.of(port).getAsCustomer("/api/coupons"))
                         .toList();
 
-        assertThat(answers)
-                .allSatisfy(answer -> {
-                    assertThat(answer.status()).isEqualTo(503);
-                    assertThat(answer.code()).isEqualTo("SERVICE_UNAVAILABLE");
-                    assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
-                    assertThat(answer.header("Retry-After")).isEqualTo("2");
+        assertThat(responses)
+                .allSatisfy(response -> {
+                    assertThat(response.status()).isEqualTo(503);
+                    assertThat(response.code()).isEqualTo("SERVICE_UNAVAILABLE");
+                    assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
+                    assertThat(response.header("Retry-After")).isEqualTo("2");
                 });
         assertThat(status("/api/orders")).isEqualTo(200);
 
@@ -64,14 +64,14 @@ class OutageIT {
     void a_service_that_hangs_opens_its_circuit_breaker_which_closes_again() {
         var breaker = breaker("notification-service", FakeBackends.NOTIFICATIONS);
 
-        hangUntilRefused(ORDINARY, "/api/notifications");
+        hangUntilRejected(ORDINARY, "/api/notifications");
 
         assertThat(breaker.getMetrics().getNumberOfNotPermittedCalls()).isPositive();
         await().atMost(Duration.ofSeconds(10)).until(() -> status("/api/notifications") == 200);
     }
 
     @Test
-    void a_circuit_breaker_without_calls_closes_and_admits_a_whole_crowd() {
+    void a_circuit_breaker_without_calls_closes_and_admits_a_whole_spike() {
         var config = breaker("coupon-service", FakeBackends.COUPONS).getCircuitBreakerConfig();
         var shorterWait = config.getMaxWaitDurationInHalfOpenState().dividedBy(100);
         var breaker =
@@ -89,21 +89,21 @@ class OutageIT {
 
     @Test
     void an_incomplete_response_becomes_503() {
-        var answer =
+        var response =
                 timeouts.during(
                         ORDINARY,
                         () ->
                                 Client.of(port)
                                         .getAsCustomer("/api/coupons", FakeService.STUCK, "yes"));
 
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.code()).isEqualTo("SERVICE_UNAVAILABLE");
-        assertThat(answer.body()).doesNotContain("half an");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.code()).isEqualTo("SERVICE_UNAVAILABLE");
+        assertThat(response.body()).doesNotContain("half an");
     }
 
     @Test
     void payments_that_hang_do_not_affect_orders_checkouts_or_webhooks() {
-        hangUntilRefused(PAYMENT, "/api/orders/1/payment");
+        hangUntilRejected(PAYMENT, "/api/orders/1/payment");
 
         assertThat(status("/api/orders/1")).isEqualTo(200);
         assertThat(status("/api/orders/1/payment-sessions")).isEqualTo(200);
@@ -116,11 +116,11 @@ class OutageIT {
     void error_responses_do_not_open_the_circuit_breaker() {
         IntStream.range(0, 15)
                 .forEach(i -> {
-                    var refused = i % 2 == 0 ? "409" : "503";
-                    var answer =
+                    var rejected = i % 2 == 0 ? "409" : "503";
+                    var response =
                             Client.of(port)
-                                    .getAsCustomer("/api/coupons", FakeService.STATUS, refused);
-                    assertThat(answer.service()).isEqualTo("coupon-service");
+                                    .getAsCustomer("/api/coupons", FakeService.STATUS, rejected);
+                    assertThat(response.service()).isEqualTo("coupon-service");
                 });
 
         assertThat(status("/api/coupons")).isEqualTo(200);
@@ -152,7 +152,7 @@ class OutageIT {
     }
 
     @Test
-    void a_get_is_repeated_after_a_stale_connection_and_a_post_is_not() {
+    void a_get_is_retried_after_a_stale_connection_and_a_post_is_not() {
         var reading = Client.newCustomer();
         var doing = Client.newCustomer();
         var client = Client.of(port);
@@ -202,7 +202,7 @@ class OutageIT {
 
     /// Lets requests time out until the gateway also rejects one that the service would serve. A
     /// fixed number of requests would not do, because a breaker stays open for only half a second.
-    private void hangUntilRefused(TimeoutProfile profile, String path) {
+    private void hangUntilRejected(TimeoutProfile profile, String path) {
         await().atMost(Duration.ofSeconds(40))
                 .untilAsserted(() -> {
                     var hanging =

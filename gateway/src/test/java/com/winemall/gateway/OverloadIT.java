@@ -26,7 +26,7 @@ class OverloadIT {
 
     private final int port;
     private final LoadMonitor load;
-    private final CompletableFuture<Void> answer = new CompletableFuture<>();
+    private final CompletableFuture<Void> response = new CompletableFuture<>();
 
     OverloadIT(@LocalServerPort int port, LoadMonitor load) {
         this.port = port;
@@ -34,9 +34,9 @@ class OverloadIT {
     }
 
     @AfterEach
-    void answerAll() {
-        answer.complete(null);
-        FakeBackends.ORDERS.forgetScripts();
+    void respondToAll() {
+        response.complete(null);
+        FakeBackends.ORDERS.clearScripts();
     }
 
     @Test
@@ -47,18 +47,18 @@ class OverloadIT {
 
         assertThat(poll.code()).isEqualTo("SERVICE_UNAVAILABLE");
         assertThat(poll.header("Retry-After")).isEqualTo("2");
-        assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, "/api/live"))).isEqualTo(503);
+        assertThat(TestWebSocket.status(() -> TestWebSocket.ofVisitor(port, "/api/live"))).isEqualTo(503);
         assertThat(Client.of(port).get("/basket", BROWSER).status()).isEqualTo(200);
         var picture = "/api/shop/pictures/" + "0".repeat(32) + ".png";
         assertThat(Client.of(port).get(picture).status()).isEqualTo(503);
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(200);
-        assertThat(OpenPage.status(() -> OpenPage.ofUser(port, Tokens.of(Client.newCustomer()))))
+        assertThat(TestWebSocket.status(() -> TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer()))))
                 .isEqualTo(101);
     }
 
     @Test
     void the_entries_of_one_address_are_no_sign_of_overload() {
-        IntStream.range(0, 6_000).forEach(_ -> load.countEntry(at("10.0.0.1"), answer));
+        IntStream.range(0, 6_000).forEach(_ -> load.countEntry(at("10.0.0.1"), response));
 
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(200);
     }
@@ -81,11 +81,11 @@ class OverloadIT {
 
         assertThat(Client.of(port).get("/api/products", "Cookie", "access=" + token).status())
                 .isEqualTo(200);
-        assertThat(OpenPage.status(() -> OpenPage.ofUser(port, token))).isEqualTo(101);
+        assertThat(TestWebSocket.status(() -> TestWebSocket.ofUser(port, token))).isEqualTo(101);
     }
 
     @Test
-    void the_public_calls_of_the_checkout_are_not_shed_with_the_catalogue() {
+    void the_public_endpoints_of_the_checkout_are_not_shed_with_the_catalogue() {
         letWait(6_000);
 
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(503);
@@ -94,7 +94,7 @@ class OverloadIT {
     }
 
     @Test
-    void a_cached_response_is_refused_only_to_a_poll() {
+    void a_cached_response_is_rejected_only_to_a_poll() {
         letWait(6_000);
         var client = Client.of(port);
         var request = client.to("/api/holiday").header("Sec-Fetch-Site", "same-origin");
@@ -104,16 +104,16 @@ class OverloadIT {
     }
 
     @Test
-    void pushes_wait_until_the_entries_are_answered() {
+    void pushes_wait_until_the_entries_are_decided() {
         var release = "/api/sales/" + UUID.randomUUID();
-        try (var page = OpenPage.ofVisitor(port, "/api/live")) {
+        try (var socket = TestWebSocket.ofVisitor(port, "/api/live")) {
             letWait(100);
-            page.watching(release);
-            await().during(Duration.ofSeconds(1)).until(() -> page.frames("resource").isEmpty());
+            socket.watching(release);
+            await().during(Duration.ofSeconds(1)).until(() -> socket.frames("resource").isEmpty());
 
-            answer.complete(null);
+            response.complete(null);
 
-            page.await("resource");
+            socket.await("resource");
         }
     }
 
@@ -121,15 +121,15 @@ class OverloadIT {
     void watchers_are_shed_while_the_event_loops_are_late() {
         HttpResources.get().onServer(LoopResources.DEFAULT_NATIVE).forEach(this::keepBusy);
 
-        await().atMost(OpenPage.TIMEOUT).until(() -> !load.admits(Priority.WATCHING));
-        answer.complete(null);
+        await().atMost(TestWebSocket.TIMEOUT).until(() -> !load.admits(Priority.WATCHING));
+        response.complete(null);
 
-        await().atMost(OpenPage.TIMEOUT).until(() -> load.admits(Priority.WATCHING));
+        await().atMost(TestWebSocket.TIMEOUT).until(() -> load.admits(Priority.WATCHING));
     }
 
     private void keepBusy(Executor loop) {
         loop.execute(() -> {
-            if (!answer.isDone()) {
+            if (!response.isDone()) {
                 LockSupport.parkNanos(Duration.ofMillis(400).toNanos());
                 keepBusy(loop);
             }
@@ -139,7 +139,7 @@ class OverloadIT {
     private void letWait(int entries) {
         IntStream.range(0, entries)
                 .forEach(
-                        i -> load.countEntry(at("10.0.%d.%d".formatted(i / 250, i % 250)), answer));
+                        i -> load.countEntry(at("10.0.%d.%d".formatted(i / 250, i % 250)), response));
     }
 
     private static com.winemall.gateway.server.Client at(String address) {

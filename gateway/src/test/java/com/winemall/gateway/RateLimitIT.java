@@ -37,8 +37,8 @@ class RateLimitIT {
 
     @BeforeEach
     @AfterEach
-    void mend() {
-        FakeBackends.REDIS.mend();
+    void restore() {
+        FakeBackends.REDIS.restore();
         await().atMost(Duration.ofSeconds(10)).until(this::limitsWork);
     }
 
@@ -83,16 +83,16 @@ class RateLimitIT {
     @Test
     void a_limited_client_learns_when_to_retry() {
         var client = Client.of(port);
-        var refused =
+        var rejected =
                 IntStream.range(0, CREDENTIALS_BURST + 3)
                         .mapToObj(_ -> client.post("/api/auth/login"))
-                        .filter(answer -> answer.status() == 429)
+                        .filter(response -> response.status() == 429)
                         .findFirst()
                         .orElseThrow();
 
-        assertThat(refused.code()).isEqualTo("TOO_MANY_REQUESTS");
-        assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
-        assertThat(refused.header("Retry-After")).isEqualTo("1");
+        assertThat(rejected.code()).isEqualTo("TOO_MANY_REQUESTS");
+        assertThat(rejected.header("Content-Type")).isEqualTo("application/problem+json");
+        assertThat(rejected.header("Retry-After")).isEqualTo("1");
         await().atMost(Duration.ofSeconds(3))
                 .until(() -> client.post("/api/auth/login").status() == 200);
     }
@@ -162,13 +162,13 @@ class RateLimitIT {
         double before = limitedLocally();
 
         FakeBackends.REDIS.cut();
-        var answers =
+        var responses =
                 IntStream.range(0, ADDRESS_BURST * 3)
                         .mapToObj(_ -> client.getAsCustomer("/api/orders"))
                         .toList();
 
-        assertThat(answers.subList(0, ADDRESS_BURST)).allMatch(answer -> answer.status() == 200);
-        assertThat(answers).anyMatch(answer -> answer.status() == 429);
+        assertThat(responses.subList(0, ADDRESS_BURST)).allMatch(response -> response.status() == 200);
+        assertThat(responses).anyMatch(response -> response.status() == 429);
         assertThat(Client.of(port).getAsCustomer("/api/orders").status()).isEqualTo(200);
         assertThat(limitedLocally()).isGreaterThan(before);
     }
@@ -181,10 +181,10 @@ class RateLimitIT {
         FakeBackends.REDIS.cut();
         await().until(() -> !limitsWork());
 
-        try (var page = OpenPage.ofVisitor(port, "/api/live")) {
+        try (var socket = TestWebSocket.ofVisitor(port, "/api/live")) {
             awaitTimeoutOfLaterRequest();
 
-            assertThat(page.watching().isOpen()).isTrue();
+            assertThat(socket.watching().isOpen()).isTrue();
         }
     }
 

@@ -122,7 +122,7 @@ class RoutesIT {
         var client = Client.of(port);
         var body = method.equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofString("{}");
 
-        var answer =
+        var response =
                 client.send(
                         client.to(path + "?page=0&q=caf%C3%A9%20noir")
                                 .header(
@@ -130,20 +130,20 @@ class RoutesIT {
                                         "Bearer " + Tokens.of(Client.newCustomer()))
                                 .method(method, body));
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.service()).isEqualTo(service);
-        assertThat(answer.json().path("method").asString()).isEqualTo(method);
-        assertThat(answer.json().path("uri").asString())
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.service()).isEqualTo(service);
+        assertThat(response.json().path("method").asString()).isEqualTo(method);
+        assertThat(response.json().path("uri").asString())
                 .isEqualTo(path + "?page=0&q=caf%C3%A9%20noir");
-        assertThat(answer.json().path("length").asInt()).isEqualTo(method.equals("GET") ? 0 : 2);
+        assertThat(response.json().path("length").asInt()).isEqualTo(method.equals("GET") ? 0 : 2);
     }
 
     @Test
     void the_public_keys_are_published() {
-        var answer = Client.of(port).get("/.well-known/jwks.json");
+        var response = Client.of(port).get("/.well-known/jwks.json");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo(Tokens.publishedKeys());
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo(Tokens.publishedKeys());
     }
 
     @ParameterizedTest
@@ -165,10 +165,10 @@ class RoutesIT {
                 "/docs/..%2fapplication.yaml"
             })
     void paths_outside_the_api_are_not_found(String path) {
-        var answer = Client.of(port).getAsCustomer(path);
+        var response = Client.of(port).getAsCustomer(path);
 
-        assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.code()).isEqualTo("NOT_FOUND");
+        assertThat(response.status()).isEqualTo(404);
+        assertThat(response.code()).isEqualTo("NOT_FOUND");
     }
 
     @ParameterizedTest
@@ -185,11 +185,11 @@ class RoutesIT {
                 "/api/products/%252e%252e/x",
                 "/api/products/a%00b"
             })
-    void paths_that_are_not_normalized_are_refused(String path) {
-        var answer = Client.of(port).getAsCustomer(path);
+    void paths_that_are_not_normalized_are_rejected(String path) {
+        var response = Client.of(port).getAsCustomer(path);
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.code()).isEqualTo("INVALID_REQUEST");
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.code()).isEqualTo("INVALID_REQUEST");
     }
 
     @Test
@@ -228,10 +228,10 @@ class RoutesIT {
 
     @Test
     void a_large_response_passes_completely() {
-        var answer = Client.of(port).getAsCustomer("/api/orders/1", FakeService.PADDING, "300000");
+        var response = Client.of(port).getAsCustomer("/api/orders/1", FakeService.PADDING, "300000");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.json().path("padding").asString()).hasSize(300_000);
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.json().path("padding").asString()).hasSize(300_000);
     }
 
     @Test
@@ -239,7 +239,7 @@ class RoutesIT {
         var client = Client.from(port, "10.1.2.3");
         var token = "Bearer " + Tokens.of(Client.newCustomer());
 
-        var answer =
+        var response =
                 client.get(
                         "/api/orders",
                         "Authorization",
@@ -257,23 +257,23 @@ class RoutesIT {
                         "Accept-Language",
                         "ko");
 
-        assertThat(answer.received("Authorization")).isEqualTo(token);
-        assertThat(answer.received("Idempotency-Key")).isEqualTo("1");
-        assertThat(answer.received("Accept-Language")).isEqualTo("ko");
-        assertThat(answer.received("Host")).isEqualTo("127.0.0.1:" + port);
-        assertThat(answer.received("X-Forwarded-For")).isEqualTo("10.1.2.3");
-        assertThat(answer.received("X-Forwarded-Proto")).isEqualTo("https");
-        assertThat(answer.received("X-Forwarded-Port")).isEqualTo(Integer.toString(port));
-        assertThat(answer.received("X-Forwarded-Host")).isEmpty();
-        assertThat(answer.received("X-Real-IP")).isEmpty();
-        assertThat(answer.received("Forwarded")).isEmpty();
+        assertThat(response.received("Authorization")).isEqualTo(token);
+        assertThat(response.received("Idempotency-Key")).isEqualTo("1");
+        assertThat(response.received("Accept-Language")).isEqualTo("ko");
+        assertThat(response.received("Host")).isEqualTo("127.0.0.1:" + port);
+        assertThat(response.received("X-Forwarded-For")).isEqualTo("10.1.2.3");
+        assertThat(response.received("X-Forwarded-Proto")).isEqualTo("https");
+        assertThat(response.received("X-Forwarded-Port")).isEqualTo(Integer.toString(port));
+        assertThat(response.received("X-Forwarded-Host")).isEmpty();
+        assertThat(response.received("X-Real-IP")).isEmpty();
+        assertThat(response.received("Forwarded")).isEmpty();
     }
 
     @Test
     void a_request_of_a_visitor_never_reaches_a_service_with_a_service_key() {
-        var answer = Client.of(port).getAsCustomer("/api/orders", ServiceKeys.HEADER, "my own");
+        var response = Client.of(port).getAsCustomer("/api/orders", ServiceKeys.HEADER, "my own");
 
-        assertThat(answer.received("Authorization")).isNotEmpty();
-        assertThat(answer.received(ServiceKeys.HEADER)).isEmpty();
+        assertThat(response.received("Authorization")).isNotEmpty();
+        assertThat(response.received(ServiceKeys.HEADER)).isEmpty();
     }
 }

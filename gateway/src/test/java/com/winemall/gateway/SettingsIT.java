@@ -41,7 +41,7 @@ class SettingsIT {
 
     @AfterEach
     void return_to_the_initial_settings() {
-        PRODUCTS.forgetScripts();
+        PRODUCTS.clearScripts();
         publish(ORDERS, null, null, null);
     }
 
@@ -106,19 +106,19 @@ class SettingsIT {
         var wine = "/api/products/" + UUID.randomUUID();
         var price = new AtomicInteger(1);
         PRODUCTS.script(wine, _ -> Mono.just(Map.of("price", price.get())));
-        try (var visitor = OpenPage.ofVisitor(port, "/api/live").watching(wine, "/api/holiday");
-                var user = OpenPage.ofUser(port, Tokens.of(Client.newCustomer()));
-                var adult = OpenPage.ofUser(port, Tokens.ofAnAdult(Client.newCustomer()))) {
+        try (var visitor = TestWebSocket.ofVisitor(port, "/api/live").watching(wine, "/api/holiday");
+                var user = TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer()));
+                var adult = TestWebSocket.ofUser(port, Tokens.ofAnAdult(Client.newCustomer()))) {
             Stream.of(visitor, user.watching(wine), adult.watching(wine))
-                    .forEach(page -> page.await("resource", it -> it.at("/body").has("price")));
+                    .forEach(socket -> socket.await("resource", it -> it.at("/body").has("price")));
 
             publish(ORDERS, null, null, new AgeRule(AdultsOnly.ACCESS));
             price.set(2);
 
             adult.await("resource", it -> it.at("/body/price").asInt(0) == 2);
-            for (var page : List.of(visitor, user)) {
-                page.await("resource", it -> !it.has("body"));
-                assertThat(page.frames("resource"))
+            for (var socket : List.of(visitor, user)) {
+                socket.await("resource", it -> !it.has("body"));
+                assertThat(socket.frames("resource"))
                         .noneMatch(it -> it.at("/body/price").asInt(0) == 2)
                         .filteredOn(it -> !it.has("body"))
                         .extracting(it -> it.get("path").asString())

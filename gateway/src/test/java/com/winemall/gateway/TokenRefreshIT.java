@@ -28,7 +28,7 @@ class TokenRefreshIT {
     }
 
     @BeforeEach
-    void answerBatches() {
+    void respondToBatches() {
         FakeBackends.USERS.script(
                 BATCHES,
                 batch -> {
@@ -38,12 +38,12 @@ class TokenRefreshIT {
     }
 
     @AfterEach
-    void forget() {
-        FakeBackends.USERS.forgetScripts();
+    void reset() {
+        FakeBackends.USERS.clearScripts();
     }
 
     @Test
-    void a_crowd_behind_one_address_shares_batches_and_each_browser_gets_its_own_cookies() {
+    void many_browsers_behind_one_address_share_batches_and_each_browser_gets_its_own_cookies() {
         var responses = refreshAtOnce(Client.of(port), 30);
 
         for (int i = 0; i < responses.size(); i++) {
@@ -125,7 +125,7 @@ class TokenRefreshIT {
     }
 
     @Test
-    void a_refusal_is_passed_on() {
+    void a_rejection_is_passed_on() {
         var response = refresh(Client.of(port), "unknown");
 
         assertThat(response.status()).isEqualTo(401);
@@ -144,7 +144,7 @@ class TokenRefreshIT {
             assertThat(response.header("Set-Cookie")).isEmpty();
         }
 
-        answerBatches();
+        respondToBatches();
         assertThat(refresh(Client.of(port), "r").status()).isEqualTo(204);
     }
 

@@ -44,7 +44,7 @@ class WaitingRoomIT {
     @BeforeEach
     void exhaustCapacity() {
         job.stop();
-        forgetPlaces();
+        clearPlaces();
         while (queue.tryAdmit()) {
             // Takes all tokens.
         }
@@ -123,7 +123,7 @@ class WaitingRoomIT {
         var late = Client.of(port);
         var earlyTicket = cookieOf(early.get(PAGE));
         var lateTicket = cookieOf(late.get(PAGE));
-        forgetPlaces();
+        clearPlaces();
         var lateResponse = held(late, lateTicket);
         var earlyResponse = held(early, earlyTicket);
 
@@ -200,7 +200,7 @@ class WaitingRoomIT {
         var response =
                 CompletableFuture.supplyAsync(
                         () -> visitor.get(PAGE, "Cookie", cookie), Thread::startVirtualThread);
-        await().atMost(OpenPage.TIMEOUT).until(() -> queue.held() > before);
+        await().atMost(TestWebSocket.TIMEOUT).until(() -> queue.held() > before);
         return response;
     }
 
@@ -215,7 +215,7 @@ class WaitingRoomIT {
         queue.advance(Duration.ZERO, 0);
     }
 
-    private void forgetPlaces() {
+    private void clearPlaces() {
         queue.advance(Duration.ofMinutes(1), 0);
     }
 

@@ -46,7 +46,7 @@ class WebSocketIT {
     private final String customer = Client.newCustomer();
     private final String token = Tokens.of(customer);
     private final String release = "/api/sales/" + UUID.randomUUID();
-    private final List<OpenPage> pages = new ArrayList<>();
+    private final List<TestWebSocket> sockets = new ArrayList<>();
 
     WebSocketIT(
             @LocalServerPort int port,
@@ -59,30 +59,30 @@ class WebSocketIT {
 
     @BeforeEach
     void awaitFeed() {
-        await().atMost(OpenPage.TIMEOUT)
+        await().atMost(TestWebSocket.TIMEOUT)
                 .until(() -> meters.get("winemall.live.feed.connected").gauge().value() == 1);
     }
 
     @AfterEach
     void goOn() {
-        pages.forEach(OpenPage::close);
-        FakeBackends.ORDERS.forgetScripts();
+        sockets.forEach(TestWebSocket::close);
+        FakeBackends.ORDERS.clearScripts();
         FakeBackends.ORDERS.start();
     }
 
     // Authentication and limits.
 
     @Test
-    void invalid_tokens_are_refused() {
+    void invalid_tokens_are_rejected() {
         assertThat(status(Tokens.expired())).isEqualTo(401);
         assertThat(status(Tokens.foreign())).isEqualTo(401);
         assertThat(status("not-a-token")).isEqualTo(401);
-        assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, "/api/orders/live")))
+        assertThat(TestWebSocket.status(() -> TestWebSocket.ofVisitor(port, "/api/orders/live")))
                 .isEqualTo(401);
     }
 
     @Test
-    void other_origins_are_refused() {
+    void other_origins_are_rejected() {
         assertThat(status(token, "Origin", "https://evil.example")).isEqualTo(403);
         assertThat(status(token, "Origin", "https://shop.example")).isEqualTo(101);
         assertThat(status(token, "Origin", "http://127.0.0.1:" + port)).isEqualTo(101);
@@ -97,11 +97,11 @@ class WebSocketIT {
     void the_connections_of_a_customer_are_limited() {
         var last = Stream.generate(this::open).limit(10).toList().getLast().watching();
 
-        var refusal = OpenPage.refusal(() -> OpenPage.ofUser(port, token)).orElseThrow();
+        var rejection = TestWebSocket.rejection(() -> TestWebSocket.ofUser(port, token)).orElseThrow();
         last.close();
 
-        assertThat(refusal.statusCode()).isEqualTo(429);
-        assertThat(refusal.headers().firstValue("Retry-After")).isPresent();
+        assertThat(rejection.statusCode()).isEqualTo(429);
+        assertThat(rejection.headers().firstValue("Retry-After")).isPresent();
         await().until(() -> status(token) == 101);
     }
 
@@ -114,21 +114,21 @@ class WebSocketIT {
     @Test
     void a_connection_ends_when_its_token_expires() {
         var expiry = TestClock.now().plusSeconds(60);
-        var page = keep(OpenPage.ofUser(port, Tokens.until(expiry, customer))).watching();
+        var socket = keep(TestWebSocket.ofUser(port, Tokens.until(expiry, customer))).watching();
 
         TestClock.RUNNING.advanceTo(expiry);
 
-        assertThat(page.closed()).isEqualTo(4401);
+        assertThat(socket.closed()).isEqualTo(4401);
     }
 
     @Test
     void a_connection_ends_when_its_token_is_revoked() {
-        var page = open();
-        var other = keep(OpenPage.ofUser(port, Tokens.of(Client.newCustomer())));
+        var socket = open();
+        var other = keep(TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer())));
 
         FakeBackends.USERS.revoke(customer);
 
-        assertThat(page.closed()).isEqualTo(4401);
+        assertThat(socket.closed()).isEqualTo(4401);
         assertThat(status(token)).isEqualTo(401);
         assertThat(other.watching().isOpen()).isTrue();
     }
@@ -154,7 +154,7 @@ class WebSocketIT {
 
     @Test
     void all_pages_of_a_customer_get_a_change_and_no_other_page_does() {
-        var stranger = keep(OpenPage.ofUser(port, Tokens.of(Client.newCustomer())));
+        var stranger = keep(TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer())));
         var one = open().watching();
         var other = open().watching();
 
@@ -167,15 +167,15 @@ class WebSocketIT {
 
     @Test
     void an_older_state_is_not_sent_after_a_newer_one() {
-        var page = open();
+        var socket = open();
 
         FEED.send(customer, 2, order("NOTPAYED"));
         FEED.send(customer, 1, order("PENDING"));
         FEED.send(customer, 2, order("NOTPAYED"));
         FEED.send(customer, 3, order("PAYING"));
 
-        page.await("order", frame -> frame.path("status").asString().equals("PAYING"));
-        assertThat(page.frames("order"))
+        socket.await("order", frame -> frame.path("status").asString().equals("PAYING"));
+        assertThat(socket.frames("order"))
                 .extracting(it -> it.path("status").asString())
                 .containsExactly("NOTPAYED", "PAYING");
     }
@@ -185,7 +185,7 @@ class WebSocketIT {
         var one = open().watching();
         var other = open().watching();
 
-        one.sayGoodbye();
+        one.sendClose();
         assertThat(one.closed()).isEqualTo(WebSocket.NORMAL_CLOSURE);
         FEED.send(customer, order("NOTPAYED"));
         other.await("order");
@@ -196,26 +196,26 @@ class WebSocketIT {
 
     @Test
     void pages_stay_connected_while_order_service_is_away_and_learn_that_they_missed_changes() {
-        var page = open().watching();
+        var socket = open().watching();
         var olderClient = open();
 
         FakeBackends.ORDERS.stop();
         await().until(() -> !FEED.has(customer));
         FakeBackends.ORDERS.start();
 
-        page.await("resync");
+        socket.await("resync");
         assertThat(olderClient.closed()).isEqualTo(1001);
         await().until(() -> FEED.has(customer));
         FEED.send(customer, order("NOTPAYED"));
-        page.await("order");
+        socket.await("order");
     }
 
     @Test
-    void pages_are_told_to_reconnect_when_the_gateway_stops() {
-        var page = open();
+    void clients_are_notified_to_reconnect_when_the_gateway_stops() {
+        var socket = open();
 
         connections.stop();
-        int code = page.closed();
+        int code = socket.closed();
         connections.start();
 
         assertThat(code).isEqualTo(1001);
@@ -223,9 +223,9 @@ class WebSocketIT {
 
     /// The JDK's client stops reading at the first close frame, so this test uses a socket.
     @Test
-    void the_reply_to_a_close_frame_is_not_answered_with_a_second_one() throws IOException {
+    void the_reply_to_a_close_frame_triggers_no_second_one() throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout((int) OpenPage.TIMEOUT.toMillis());
+            socket.setSoTimeout((int) TestWebSocket.TIMEOUT.toMillis());
             var in = new DataInputStream(socket.getInputStream());
             var handshake =
                     """
@@ -238,9 +238,9 @@ class WebSocketIT {
                     \r
                     """;
             socket.getOutputStream().write(handshake.getBytes(US_ASCII));
-            var answer = new StringBuilder();
-            while (!answer.toString().endsWith("\r\n\r\n")) {
-                answer.append((char) in.readUnsignedByte());
+            var response = new StringBuilder();
+            while (!response.toString().endsWith("\r\n\r\n")) {
+                response.append((char) in.readUnsignedByte());
             }
 
             connections.stop();
@@ -270,16 +270,16 @@ class WebSocketIT {
                                         "now",
                                         "read " + reads.incrementAndGet())));
         long began = System.nanoTime();
-        var crowd = Stream.generate(() -> visitor().watching(release)).limit(30).toList();
-        crowd.forEach(page -> page.await("resource"));
+        var visitors = Stream.generate(() -> visitor().watching(release)).limit(30).toList();
+        visitors.forEach(socket -> socket.await("resource"));
         int before = reads.get();
         await().until(() -> reads.get() > before);
 
         remaining.set(59);
 
-        for (var page : crowd) {
-            page.await("resource", frame -> frame.at("/body/remaining").asInt() == 59);
-            assertThat(page.frames("resource"))
+        for (var socket : visitors) {
+            socket.await("resource", frame -> frame.at("/body/remaining").asInt() == 59);
+            assertThat(socket.frames("resource"))
                     .hasSize(2)
                     .allMatch(it -> it.path("path").asString().equals(release));
         }
@@ -290,13 +290,13 @@ class WebSocketIT {
 
     @Test
     void a_page_can_watch_only_what_is_shared_with_it() {
-        var page = visitor().watching("/api/orders", "/api/stores", release + "/entries", release);
+        var socket = visitor().watching("/api/orders", "/api/stores", release + "/entries", release);
         var user = open().watching("/api/stores");
 
         user.await("resource");
-        page.await("resource");
+        socket.await("resource");
 
-        assertThat(page.frames("resource"))
+        assertThat(socket.frames("resource"))
                 .extracting(it -> it.path("path").asString())
                 .containsOnly(release);
     }
@@ -318,7 +318,7 @@ class WebSocketIT {
         visitor().watching(release, large).stopReading();
         var reader = visitor().watching(release);
 
-        await().atMost(OpenPage.TIMEOUT).until(() -> closed("SLOW") == before + 1);
+        await().atMost(TestWebSocket.TIMEOUT).until(() -> closed("SLOW") == before + 1);
 
         int seen = state.get();
         reader.await("resource", frame -> frame.at("/body/state").asInt() > seen);
@@ -326,53 +326,53 @@ class WebSocketIT {
 
     @Test
     void other_frames_are_ignored_but_too_many_end_the_connection() {
-        var page = open();
-        page.say("hello?");
-        page.say("{\"type\":[]}");
-        page.watching();
+        var socket = open();
+        socket.send("hello?");
+        socket.send("{\"type\":[]}");
+        socket.watching();
 
-        IntStream.range(0, 48).forEach(i -> page.say("and " + i));
+        IntStream.range(0, 48).forEach(i -> socket.send("and " + i));
 
-        assertThat(page.closed()).isEqualTo(1008);
+        assertThat(socket.closed()).isEqualTo(1008);
     }
 
     @Test
     void pings_count_as_frames() {
-        var page = visitor();
+        var socket = visitor();
 
-        IntStream.range(0, 51).forEach(_ -> page.ping());
+        IntStream.range(0, 51).forEach(_ -> socket.ping());
 
-        assertThat(page.closed()).isEqualTo(1008);
+        assertThat(socket.closed()).isEqualTo(1008);
     }
 
     @Test
     void a_large_frame_ends_the_connection() {
-        var page = open();
+        var socket = open();
 
-        page.say("x".repeat(2_049));
+        socket.send("x".repeat(2_049));
 
-        assertThat(page.closed()).isEqualTo(1009);
+        assertThat(socket.closed()).isEqualTo(1009);
     }
 
-    private OpenPage open() {
-        var page = keep(OpenPage.ofUser(port, token));
-        await().atMost(OpenPage.TIMEOUT)
+    private TestWebSocket open() {
+        var socket = keep(TestWebSocket.ofUser(port, token));
+        await().atMost(TestWebSocket.TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> FEED.has(customer));
-        return page;
+        return socket;
     }
 
-    private OpenPage visitor() {
-        return keep(OpenPage.ofVisitor(port, "/api/live"));
+    private TestWebSocket visitor() {
+        return keep(TestWebSocket.ofVisitor(port, "/api/live"));
     }
 
-    private OpenPage keep(OpenPage page) {
-        pages.add(page);
-        return page;
+    private TestWebSocket keep(TestWebSocket socket) {
+        sockets.add(socket);
+        return socket;
     }
 
     private int status(String shown, String... headers) {
-        return OpenPage.status(() -> OpenPage.ofUser(port, shown, headers));
+        return TestWebSocket.status(() -> TestWebSocket.ofUser(port, shown, headers));
     }
 
     private static Map<String, Object> order(String status) {

@@ -1,6 +1,6 @@
 package com.winemall.notification;
 
-import static com.winemall.notification.Neighbours.SES;
+import static com.winemall.notification.ExternalServices.SES;
 import static org.awaitility.Awaitility.await;
 
 import com.github.f4b6a3.uuid.UuidCreator;

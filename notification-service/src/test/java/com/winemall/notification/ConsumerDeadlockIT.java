@@ -18,7 +18,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.user.AccountState;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.email.OpenTransaction;
 import com.winemall.starter.messaging.DelayedPartitioner;
@@ -95,7 +95,7 @@ class ConsumerDeadlockIT {
 
         interleave(
                 () -> poll("orders", extended(newer)),
-                () -> poll("customer", new CustomerLeft(customer, 2, now)),
+                () -> poll("customer", new CustomerDeleted(customer, 2, now)),
                 () -> poll("orders", extended(older)));
 
         assertThat(statusesOf("PAYMENT_REMINDER"))
@@ -109,7 +109,7 @@ class ConsumerDeadlockIT {
 
         interleave(
                 () -> poll("restock", replenished(chablis)),
-                () -> poll("customer", new CustomerLeft(customer, 2, now)),
+                () -> poll("customer", new CustomerDeleted(customer, 2, now)),
                 () -> poll("restock", replenished(barolo)));
 
         assertThat(statusesOf("RESTOCK")).containsExactly("RECIPIENT_LEFT", "RECIPIENT_LEFT");

@@ -1,6 +1,6 @@
 package com.winemall.notification;
 
-import static com.winemall.notification.Neighbours.USERS;
+import static com.winemall.notification.ExternalServices.USERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +8,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.SaleNotice.BallotEntryExcluded;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.util.List;
@@ -31,7 +31,7 @@ class ExclusionReasonIT {
         exclude();
         await().untilAsserted(() -> assertThat(storedReasons()).containsExactly("Same card"));
 
-        USERS.send(new CustomerLeft(customer, 2, TestClock.now()));
+        USERS.send(new CustomerDeleted(customer, 2, TestClock.now()));
         await().untilAsserted(() -> assertThat(storedReasons()).containsExactly(""));
         exclude();
 

@@ -1,12 +1,12 @@
 package com.winemall.notification;
 
-import static com.winemall.notification.Neighbours.COUPONS;
-import static com.winemall.notification.Neighbours.LINKS;
-import static com.winemall.notification.Neighbours.NOTICES;
-import static com.winemall.notification.Neighbours.ORDERS;
-import static com.winemall.notification.Neighbours.OUTCOMES;
-import static com.winemall.notification.Neighbours.SES;
-import static com.winemall.notification.Neighbours.USERS;
+import static com.winemall.notification.ExternalServices.COUPONS;
+import static com.winemall.notification.ExternalServices.LINKS;
+import static com.winemall.notification.ExternalServices.NOTICES;
+import static com.winemall.notification.ExternalServices.ORDERS;
+import static com.winemall.notification.ExternalServices.OUTCOMES;
+import static com.winemall.notification.ExternalServices.SES;
+import static com.winemall.notification.ExternalServices.USERS;
 import static com.winemall.test.TestTokens.admin;
 import static com.winemall.test.TestTokens.customer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,7 +51,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
-import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.AccountState;
@@ -61,7 +61,7 @@ import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.content.AccountEmail;
 import com.winemall.notification.customer.ConsentRenewalJob;
@@ -70,7 +70,7 @@ import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailPriority;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.provider.ses.SesServer;
-import com.winemall.notification.provider.ses.SesServer.Answer;
+import com.winemall.notification.provider.ses.SesServer.Response;
 import com.winemall.notification.sending.EmailSending;
 import com.winemall.notification.webhook.Receiver;
 import com.winemall.settings.ServiceKeys;
@@ -149,15 +149,15 @@ class NotificationServiceIT {
     /// Older and newer versions of the other services run at the same time during an update.
     @Test
     void messages_of_other_versions_are_handled() {
-        assertThat(heard(Topics.USER_EVENTS, "customer")).isEmpty();
-        assertThat(heard(Topics.ORDER_OUTCOMES, "email")).isEmpty();
-        assertThat(heard(Topics.ORDER_EVENTS, "orders")).isEmpty();
-        assertThat(heard(Topics.PRODUCT_EVENTS, "restock")).isEmpty();
-        assertThat(heard(Topics.PRODUCT_EVENTS, "staff")).isEmpty();
-        assertThat(heard(Topics.COUPON_EVENTS, "coupons")).isEmpty();
+        assertThat(sendOtherVersions(Topics.USER_EVENTS, "customer")).isEmpty();
+        assertThat(sendOtherVersions(Topics.ORDER_OUTCOMES, "email")).isEmpty();
+        assertThat(sendOtherVersions(Topics.ORDER_EVENTS, "orders")).isEmpty();
+        assertThat(sendOtherVersions(Topics.PRODUCT_EVENTS, "restock")).isEmpty();
+        assertThat(sendOtherVersions(Topics.PRODUCT_EVENTS, "staff")).isEmpty();
+        assertThat(sendOtherVersions(Topics.COUPON_EVENTS, "coupons")).isEmpty();
     }
 
-    private static List<String> heard(Topic<?> topic, String consumer) {
+    private static List<String> sendOtherVersions(Topic<?> topic, String consumer) {
         return OtherVersions.send(topic, "notification-service." + consumer, (_, _) -> {});
     }
 
@@ -226,7 +226,7 @@ class NotificationServiceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"ko", "en"})
-    void a_customer_hears_what_was_out_of_stock(String locale) {
+    void a_customer_is_notified_of_what_was_out_of_stock(String locale) {
         USERS.send(registered("Jane", locale));
 
         OUTCOMES.send(
@@ -247,7 +247,7 @@ class NotificationServiceIT {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"STOCK_OUT", "PAYMENT_TIMEOUT"})
-    void a_customer_hears_why_the_order_was_cancelled(CancelReason reason) {
+    void a_customer_is_notified_why_the_order_was_cancelled(CancelReason reason) {
         USERS.send(registered("Jane", "en"));
 
         OUTCOMES.send(canceled(reason, List.of(), PromoCodeProblem.EXPIRED));
@@ -428,7 +428,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void each_withdrawal_and_its_refusal_is_an_email_once() {
+    void each_withdrawal_and_its_rejection_is_an_email_once() {
         USERS.send(registered("Jane", "en"));
         var line = new PricedLine(newProduct(), LocalizedText.of("Barolo"), 20_000, 1);
         var first = new OrderEvent.WithdrawalRequested(order, 6, customer, line, DUE, null);
@@ -527,7 +527,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_user_is_told_about_a_new_passkey() {
+    void a_user_is_notified_of_a_new_passkey() {
         USERS.send(registered("Jane", "en"));
         awaitVersion(1);
         LINKS.send(new LinkRequest.PasskeyAdded(customer, 1, TestClock.now()));
@@ -542,12 +542,12 @@ class NotificationServiceIT {
     void an_erasure_by_staff_is_confirmed_once_to_the_former_address() {
         var contact = new Contact(address, "Jane", "en");
         USERS.send(registered("Jane", "en"));
-        USERS.send(new CustomerLeft(customer, 2, TestClock.now(), contact, true));
+        USERS.send(new CustomerDeleted(customer, 2, TestClock.now(), contact, true));
         sending.await().until(() -> !SES.emailsTo(address).isEmpty());
         var stored = jdbc.sql("select id from email where address = ?").param(address);
         var sent = stored.query(String.class).single();
 
-        USERS.send(new CustomerLeft(customer, 3, TestClock.now(), contact, true));
+        USERS.send(new CustomerDeleted(customer, 3, TestClock.now(), contact, true));
         awaitVersion(3);
 
         assertThat(SES.emailsTo(address).getFirst().subject())
@@ -574,7 +574,7 @@ class NotificationServiceIT {
     @Test
     void a_link_that_arrives_after_its_account_was_deleted_stores_no_address() {
         var other = new CustomerId(UuidCreator.getTimeOrderedEpoch());
-        USERS.send(new CustomerLeft(customer, 2, TestClock.now()));
+        USERS.send(new CustomerDeleted(customer, 2, TestClock.now()));
         awaitVersion(2);
         var late =
                 new EmailConfirmationRequested(
@@ -777,11 +777,11 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_customer_who_has_left_gets_no_emails() {
+    void a_deleted_customer_gets_no_emails() {
         OUTCOMES.send(completed(order));
         awaitListed(order, "WAITING_FOR_ADDRESS");
 
-        USERS.send(new CustomerLeft(customer, 2, TestClock.now()));
+        USERS.send(new CustomerDeleted(customer, 2, TestClock.now()));
         var dropped = awaitListed(order, "RECIPIENT_LEFT");
         // News from before they left change nothing, and neither do later orders.
         var later = newOrder();
@@ -796,9 +796,9 @@ class NotificationServiceIT {
 
     @Test
     void a_consent_and_its_withdrawal_are_each_confirmed_once() {
-        var given = new MarketingDecision(true, TestClock.now(), false, "token-of-jane");
-        USERS.send(changed(1, false, given));
-        USERS.send(changed(2, false, given));
+        var consent = new MarketingDecision(true, TestClock.now(), false, "token-of-jane");
+        USERS.send(changed(1, false, consent));
+        USERS.send(changed(2, false, consent));
 
         assertThat(awaitEmail().text())
                 .contains("You have agreed to receive marketing emails from Test Cellar")
@@ -1147,7 +1147,7 @@ class NotificationServiceIT {
     @Test
     void an_email_that_ses_throttles_is_sent_later() {
         USERS.send(registered("Jane", "en"));
-        SES.plan(address, Answer.THROTTLE, Answer.BREAK);
+        SES.plan(address, Response.THROTTLE, Response.BREAK);
 
         OUTCOMES.send(completed(order));
         await().until(() -> {
@@ -1164,12 +1164,12 @@ class NotificationServiceIT {
     @Test
     void an_email_that_ses_may_have_sent_is_sent_again_only_on_request() {
         USERS.send(registered("Jane", "en"));
-        SES.plan(address, new Answer.Drop());
+        SES.plan(address, new Response.Drop());
 
         OUTCOMES.send(completed(order));
 
-        var doubtful = awaitListed(order, "IN_DOUBT");
-        assertThat(doubtful.at("/lastError").asString()).startsWith("SdkClientException: ");
+        var inDoubt = awaitListed(order, "IN_DOUBT");
+        assertThat(inDoubt.at("/lastError").asString()).startsWith("SdkClientException: ");
         assertThat(list("?status=IN_DOUBT&size=100").toString()).contains(order.toString());
         // The gauge is refreshed every 15 seconds.
         TestClock.RUNNING.advance(Duration.ofSeconds(15));
@@ -1182,7 +1182,7 @@ class NotificationServiceIT {
         assertThat(SES.requestsTo(address)).hasSize(1);
         assertThat(failingChecks()).isEmpty();
 
-        resend(doubtful.at("/id").asString(), 202).jsonPath("$.status").isEqualTo("PENDING");
+        resend(inDoubt.at("/id").asString(), 202).jsonPath("$.status").isEqualTo("PENDING");
 
         awaitListed(order, "SENT");
         assertThat(SES.requestsTo(address)).hasSize(2);
@@ -1193,7 +1193,7 @@ class NotificationServiceIT {
     void an_email_ses_rejects_fails_at_once_and_alone() {
         USERS.send(registered("Jane", "en"));
         var next = newOrder();
-        SES.plan(address, Answer.reject(address));
+        SES.plan(address, Response.reject(address));
 
         OUTCOMES.send(completed(order));
         var failed = awaitListed(order, "FAILED");
@@ -1209,7 +1209,7 @@ class NotificationServiceIT {
     @Test
     void failed_and_sent_emails_can_be_sent_again() {
         USERS.send(registered("Jane", "en"));
-        SES.plan(address, Answer.reject(address));
+        SES.plan(address, Response.reject(address));
         OUTCOMES.send(completed(order));
         var id = awaitListed(order, "FAILED").at("/id").asString();
 
@@ -1225,10 +1225,10 @@ class NotificationServiceIT {
     }
 
     @Test
-    void an_email_under_way_is_not_sent_again() {
+    void an_email_in_flight_is_not_sent_again() {
         USERS.send(registered("Jane", "en"));
         var gate = new CountDownLatch(1);
-        SES.plan(address, new Answer.AcceptOnce(gate));
+        SES.plan(address, new Response.AcceptOnce(gate));
         OUTCOMES.send(completed(order));
         var id = awaitListed(order, "SENDING").at("/id").asString();
 
@@ -1271,7 +1271,7 @@ class NotificationServiceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"?status=LOST", "?orderId=7", "?size=101", "?page=-1", "?size=many"})
-    void an_invalid_search_is_refused(String query) {
+    void an_invalid_search_is_rejected(String query) {
         http.get()
                 .uri("/api/notifications" + query)
                 .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin)
@@ -1378,7 +1378,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void an_email_is_shown_as_it_was_sent_until_its_customer_leaves() {
+    void an_email_is_shown_as_it_was_sent_until_its_customer_is_deleted() {
         USERS.send(registered("Jane", "en"));
         OUTCOMES.send(completed(order));
         var path =
@@ -1398,7 +1398,7 @@ class NotificationServiceIT {
         assertThat(get(path).at("/text").asString())
                 .contains("Dear Jane")
                 .isEqualTo(SES.emailsTo(address).getFirst().text());
-        USERS.send(new CustomerLeft(customer, 9, TestClock.now()));
+        USERS.send(new CustomerDeleted(customer, 9, TestClock.now()));
         await().untilAsserted(() ->
                 assertThat(get(path).at("/text").asString()).doesNotContain("Dear Jane"));
     }
@@ -1562,7 +1562,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void order_service_hears_when_the_email_to_a_winner_has_left() {
+    void order_service_is_notified_when_the_email_to_a_winner_is_sent() {
         try (var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
             OUTCOMES.send(completed(order, true));
             await().until(() ->
@@ -1577,8 +1577,8 @@ class NotificationServiceIT {
                     new CustomerRegistered(
                             customer, 1, address, "Kim", "en", addressKnown, CONFIRMED));
 
-            var told = (WinnerTold) replies.await(it -> it.key().equals(order.toString()));
-            assertThat(told.at()).isAfter(addressKnown);
+            var reply = (WinnerNotified) replies.await(it -> it.key().equals(order.toString()));
+            assertThat(reply.at()).isAfter(addressKnown);
             assertThat(SES.emailsTo(address))
                     .anyMatch(it -> it.subject().contains("a ballot winner"));
         }

@@ -17,10 +17,10 @@ import org.springframework.test.context.TestPropertySource;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @ServiceTest
-@Import({RunningClock.class, Neighbours.class, TestSns.Verification.class, EmailSending.class})
+@Import({RunningClock.class, ExternalServices.class, TestSns.Verification.class, EmailSending.class})
 @TestPropertySource(
         properties = {
-            "winemall.shop.url=" + Neighbours.SHOP_URL,
+            "winemall.shop.url=" + ExternalServices.SHOP_URL,
             "winemall.email.per-second=50",
             "winemall.email.unsubscribe.secret=" + TestSettings.SECRET,
             "winemall.email.ses.access-key=key",

@@ -27,13 +27,13 @@ import org.springframework.context.annotation.Import;
 public class OrderApplication {
 
     public static void main(String[] arguments) {
-        keepXmlTransformerOfJdk();
+        useJdkXmlTransformer();
         SpringApplication.run(OrderApplication.class, arguments);
     }
 
     /// Saxon comes with the library for invoices, and registers itself as the JVM's transformer.
     /// Each of Spring's converters for XML would then start it, even in a shop without invoices.
-    public static void keepXmlTransformerOfJdk() {
+    public static void useJdkXmlTransformer() {
         System.setProperty(
                 TransformerFactory.class.getName(),
                 TransformerFactory.newDefaultInstance().getClass().getName());

@@ -33,9 +33,9 @@ class AccessIT {
         "/api/sales/{id}/open,     SUPPORT, false"
     })
     void staff_have_the_calls_of_their_role(String path, String role, boolean isAllowed) {
-        var answer = Client.staff(port, role).post(path.replace("{id}", ID), "{}");
+        var response = Client.staff(port, role).post(path.replace("{id}", ID), "{}");
 
-        assertThat(answer.code().equals("FORBIDDEN")).isEqualTo(!isAllowed);
+        assertThat(response.code().equals("FORBIDDEN")).isEqualTo(!isAllowed);
     }
 
     @Test

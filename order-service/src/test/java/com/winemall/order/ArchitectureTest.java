@@ -164,7 +164,7 @@ class ArchitectureTest {
                                                     Lottery.class,
                                                     OfferedMethod.class,
                                                     Wave.class,
-                                                    Wave.Kept.class)));
+                                                    Wave.Holdback.class)));
 
     @ArchTest
     static final ArchRule ONLY_THE_CHANGE_SERVICE_WRITES_ORDERS =

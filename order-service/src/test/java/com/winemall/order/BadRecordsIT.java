@@ -15,7 +15,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.test.BadRecords;
 import com.winemall.test.TestClock;
 import java.time.Duration;
@@ -57,7 +57,7 @@ class BadRecordsIT {
                         Topics.ORDER_REPLIES.name(),
                         new AllotmentReturned(new CommandId(sale + "/return"), sale, 1),
                         Topics.USER_EVENTS.name(),
-                        new CustomerLeft(new CustomerId(UUID.randomUUID()), 2, TestClock.now()),
+                        new CustomerDeleted(new CustomerId(UUID.randomUUID()), 2, TestClock.now()),
                         Topics.PRODUCT_EVENTS.name(),
                         new PackSizeChanged(new ProductId(UUID.randomUUID()), 1, 6),
                         Topics.COUPON_EVENTS.name(),

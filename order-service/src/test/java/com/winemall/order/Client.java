@@ -80,11 +80,11 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
 
     // Orders.
 
-    public Answer order(ProductId wine, int bottles) {
+    public TestResponse order(ProductId wine, int bottles) {
         return post("/api/orders", linesOf(new OrderLine(wine, bottles)));
     }
 
-    public Answer get(OrderId order) {
+    public TestResponse get(OrderId order) {
         return get("/api/orders/" + order);
     }
 
@@ -92,41 +92,41 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
         await().untilAsserted(() -> assertThat(get(order).text("status")).isEqualTo(status));
     }
 
-    public Answer post(OrderId order, String what) {
+    public TestResponse post(OrderId order, String what) {
         return post("/api/orders/" + order + "/" + what);
     }
 
-    public Answer post(OrderId order, String what, String body) {
+    public TestResponse post(OrderId order, String what, String body) {
         return post("/api/orders/" + order + "/" + what, body);
     }
 
-    public Answer pay(OrderId order, String card) {
+    public TestResponse pay(OrderId order, String card) {
         return post(order, "payment", "{\"method\":\"CARD\",\"token\":\"%s\"}".formatted(card));
     }
 
     // Any request.
 
-    public Answer get(String path) {
+    public TestResponse get(String path) {
         return send("GET", path, null);
     }
 
-    public Answer post(String path) {
+    public TestResponse post(String path) {
         return send("POST", path, null);
     }
 
-    public Answer post(String path, String body) {
+    public TestResponse post(String path, String body) {
         return send("POST", path, body.getBytes(UTF_8));
     }
 
-    public Answer put(String path, String body) {
+    public TestResponse put(String path, String body) {
         return send("PUT", path, body.getBytes(UTF_8));
     }
 
-    public Answer patch(String path, String body) {
+    public TestResponse patch(String path, String body) {
         return send("PATCH", path, body.getBytes(UTF_8));
     }
 
-    public Answer delete(String path) {
+    public TestResponse delete(String path) {
         return send("DELETE", path, null);
     }
 
@@ -138,8 +138,8 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
                 .iterator();
     }
 
-    public Answer send(String method, String path, byte @Nullable [] body) {
-        return new Answer(id, send(method, path, body, BodyHandlers.ofByteArray()));
+    public TestResponse send(String method, String path, byte @Nullable [] body) {
+        return new TestResponse(id, send(method, path, body, BodyHandlers.ofByteArray()));
     }
 
     private <T> HttpResponse<T> send(

@@ -9,7 +9,7 @@ class OrderApplicationTest {
 
     @Test
     void saxon_does_not_replace_the_transformer_of_the_jdk() {
-        OrderApplication.keepXmlTransformerOfJdk();
+        OrderApplication.useJdkXmlTransformer();
 
         assertThat(TransformerFactory.newInstance().getClass().getModule().getName())
                 .isEqualTo("java.xml");

@@ -1,7 +1,7 @@
 package com.winemall.order;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.sales.HeldBeacon;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.BottleSizeClient;
@@ -33,7 +33,7 @@ import org.springframework.test.context.TestPropertySource;
 @Target(ElementType.TYPE)
 @ServiceTest
 @ActiveProfiles(LocalMall.PROFILE)
-@ExtendWith(EarlierTests.class)
+@ExtendWith(TestIsolationExtension.class)
 @Import({RunningClock.class, OrderServiceTest.StandIns.class})
 @TestPropertySource(
         properties = {
@@ -50,8 +50,8 @@ public @interface OrderServiceTest {
 
         @Bean
         @Primary
-        RememberingProvider rememberingProvider() {
-            return new RememberingProvider();
+        InMemoryPaymentProvider rememberingProvider() {
+            return new InMemoryPaymentProvider();
         }
 
         @Bean

@@ -64,13 +64,13 @@ class OrderingIT {
     }
 
     @Test
-    void with_prefer_wait_the_answer_has_the_outcome() {
-        var answer = placeAndWait();
+    void with_prefer_wait_the_response_has_the_outcome() {
+        var response = placeAndWait();
         var event = saga.await(OrderPlaced.class, this::isMine);
 
         saga.send(Shop.completed(event.orderId(), 5_000, 0, WINDOW));
 
-        var order = answer.join();
+        var order = response.join();
         assertThat(order.text("id")).isEqualTo(event.orderId().toString());
         assertThat(order.text("status")).isEqualTo("NOTPAYED");
         assertThat(order.number("subtotal")).isEqualTo(80_000);
@@ -92,7 +92,7 @@ class OrderingIT {
 
     @Test
     void prefer_wait_also_ends_when_another_instance_gets_the_outcome() {
-        var answer = placeAndWait();
+        var response = placeAndWait();
         var event = saga.await(OrderPlaced.class, this::isMine);
 
         // Simulates another instance: changes the row and sends the notification.
@@ -111,7 +111,7 @@ class OrderingIT {
                 .query((_, _) -> true)
                 .list();
 
-        assertThat(answer.join().text("status")).isEqualTo("STOCK_OUT");
+        assertThat(response.join().text("status")).isEqualTo("STOCK_OUT");
     }
 
     @Test
@@ -141,14 +141,14 @@ class OrderingIT {
     void the_same_request_sent_many_times_at_once_places_one_order() {
         var key = UUID.randomUUID().toString();
 
-        var answers = atOnce(30, _ -> place(order(1), key).status());
+        var statuses = atOnce(30, _ -> place(order(1), key).status());
 
-        assertThat(answers).isSubsetOf(202, 409);
+        assertThat(statuses).isSubsetOf(202, 409);
         assertThat(storedOrders()).isEqualTo(1);
     }
 
     @Test
-    void a_repeated_request_with_prefer_wait_gets_the_outcome() {
+    void a_retried_request_with_prefer_wait_gets_the_outcome() {
         var key = UUID.randomUUID().toString();
         var order = shop.accept(place(order(1), key).orderId());
 
@@ -158,7 +158,7 @@ class OrderingIT {
     }
 
     @Test
-    void invalid_orders_are_refused_and_not_stored() {
+    void invalid_orders_are_rejected_and_not_stored() {
         var line = "{\"productId\":\"" + ALMAVIVA + "\",\"quantity\":1}";
         for (var wrong :
                 List.of(
@@ -184,11 +184,11 @@ class OrderingIT {
                         "garbage",
                         "",
                         "[]")) {
-            var refused = customer.post("/api/orders", wrong);
+            var rejected = customer.post("/api/orders", wrong);
 
-            refused.assertProblem(400, "INVALID_REQUEST");
-            assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
-            assertThat(refused.invalidField()).isNotEmpty();
+            rejected.assertProblem(400, "INVALID_REQUEST");
+            assertThat(rejected.header("Content-Type")).isEqualTo("application/problem+json");
+            assertThat(rejected.invalidField()).isNotEmpty();
         }
         assertThat(storedOrders()).isZero();
     }
@@ -198,9 +198,9 @@ class OrderingIT {
         var other = new ProductId(UUID.randomUUID());
 
         for (int bottles : List.of(999, 13)) {
-            var refused = place(backorder(ALMAVIVA, bottles));
-            refused.assertProblem(409, "BACKORDER_LIMIT_REACHED");
-            assertThat(refused.number("max")).isEqualTo(12);
+            var rejected = place(backorder(ALMAVIVA, bottles));
+            rejected.assertProblem(409, "BACKORDER_LIMIT_REACHED");
+            assertThat(rejected.number("max")).isEqualTo(12);
         }
         var first = place(backorder(ALMAVIVA, 8)).expect(202);
         place(backorder(ALMAVIVA, 5)).expect(409);
@@ -213,7 +213,7 @@ class OrderingIT {
     }
 
     @Test
-    void a_repeated_backorder_gets_its_answer_although_the_limit_is_reached() {
+    void a_retried_backorder_gets_its_response_although_the_limit_is_reached() {
         var key = UUID.randomUUID().toString();
         var first = place(backorder(ALMAVIVA, 12), key);
 
@@ -344,15 +344,15 @@ class OrderingIT {
 
     // Helpers.
 
-    private Answer place(String body) {
+    private TestResponse place(String body) {
         return place(body, UUID.randomUUID().toString());
     }
 
-    private Answer place(String body, String key) {
+    private TestResponse place(String body, String key) {
         return customer.withKey(key).post("/api/orders", body);
     }
 
-    private CompletableFuture<Answer> placeAndWait() {
+    private CompletableFuture<TestResponse> placeAndWait() {
         return inBackground(() -> customer.with("Prefer", "wait=20").order(ALMAVIVA, 2));
     }
 

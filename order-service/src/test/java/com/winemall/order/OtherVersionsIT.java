@@ -24,10 +24,10 @@ class OtherVersionsIT {
 
     @Test
     void outcomes_of_other_versions_of_the_saga_are_used() {
-        var refused =
+        var rejected =
                 OtherVersions.send(Topics.ORDER_OUTCOMES, "order-service.orders", this::place);
 
-        assertThat(refused).isEmpty();
+        assertThat(rejected).isEmpty();
         // Orders that can be paid time out, because their frozen deadline has passed.
         await().untilAsserted(() ->
                 assertThat(
@@ -45,17 +45,17 @@ class OtherVersionsIT {
 
     @Test
     void allotment_replies_of_other_versions_are_used() {
-        var refused =
+        var rejected =
                 OtherVersions.send(Topics.ORDER_REPLIES, "order-service.allotments", this::plan);
 
-        assertThat(refused).isEmpty();
+        assertThat(rejected).isEmpty();
     }
 
     @Test
     void coupon_events_of_other_versions_are_forwarded() {
-        var refused = OtherVersions.send(Topics.COUPON_EVENTS, "order-service.live", (_, _) -> {});
+        var rejected = OtherVersions.send(Topics.COUPON_EVENTS, "order-service.live", (_, _) -> {});
 
-        assertThat(refused).isEmpty();
+        assertThat(rejected).isEmpty();
     }
 
     /// Other tests audit all orders, and these have no payments. The random ids of the sales would

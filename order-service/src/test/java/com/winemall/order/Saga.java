@@ -108,12 +108,12 @@ public final class Saga implements AutoCloseable {
         return await(count, type, it -> it.orderId().equals(order));
     }
 
-    public <E extends OrderEvent> E await(Class<E> type, Predicate<E> wanted) {
-        return await(1, type, wanted).getFirst();
+    public <E extends OrderEvent> E await(Class<E> type, Predicate<E> filter) {
+        return await(1, type, filter).getFirst();
     }
 
-    public <E extends OrderEvent> List<E> await(int count, Class<E> type, Predicate<E> wanted) {
-        var found = events.await(count, it -> type.isInstance(it) && wanted.test(type.cast(it)));
+    public <E extends OrderEvent> List<E> await(int count, Class<E> type, Predicate<E> filter) {
+        var found = events.await(count, it -> type.isInstance(it) && filter.test(type.cast(it)));
         return found.stream().map(type::cast).toList();
     }
 
@@ -125,11 +125,11 @@ public final class Saga implements AutoCloseable {
     }
 
     /// Those that have arrived so far.
-    public <E extends OrderEvent> List<E> received(Class<E> type, Predicate<E> wanted) {
+    public <E extends OrderEvent> List<E> received(Class<E> type, Predicate<E> filter) {
         return events.messages().stream()
                 .filter(type::isInstance)
                 .map(type::cast)
-                .filter(wanted)
+                .filter(filter)
                 .toList();
     }
 

@@ -73,7 +73,7 @@ public final class Shop implements AutoCloseable {
     // The way of an order.
 
     /// @param more fields of the request's body, each after a comma
-    public Answer order(String more) {
+    public TestResponse order(String more) {
         var lines = JsonMapper.shared().writeValueAsString(LINES);
         return customer.post("/api/orders", "{\"lines\":%s%s}".formatted(lines, more));
     }
@@ -111,20 +111,20 @@ public final class Shop implements AutoCloseable {
     }
 
     /// Returns when the money is authorised. The response waits for [Saga#commitStock].
-    public CompletableFuture<Answer> startPaying(OrderId order, Client by) {
-        var answer = inBackground(() -> by.pay(order, "tok_ok"));
+    public CompletableFuture<TestResponse> startPaying(OrderId order, Client by) {
+        var response = inBackground(() -> by.pay(order, "tok_ok"));
         saga.await(order, PaymentAuthorized.class);
-        return answer;
+        return response;
     }
 
     public OrderId pay(OrderId order, Client by) {
-        var answer = startPaying(order, by);
+        var response = startPaying(order, by);
         saga.commitStock(order);
         // On a busy machine the capture can take longer than the request waits for it.
-        if (answer.join().status() == 202) {
+        if (response.join().status() == 202) {
             by.awaitStatus(order, "PREPARING");
         } else {
-            assertThat(answer.join().expect(200).text("status")).isEqualTo("PREPARING");
+            assertThat(response.join().expect(200).text("status")).isEqualTo("PREPARING");
         }
         return order;
     }
@@ -148,17 +148,17 @@ public final class Shop implements AutoCloseable {
     }
 
     /// As its customer reads it.
-    public Answer get(OrderId order) {
+    public TestResponse get(OrderId order) {
         return customer.get(order);
     }
 
-    public Answer get(OrderId order, String what) {
+    public TestResponse get(OrderId order, String what) {
         return customer.get("/api/orders/" + order + what);
     }
 
     // Money.
 
-    public Answer refund(OrderId order, long amount) {
+    public TestResponse refund(OrderId order, long amount) {
         return admin.post(order, "refunds", refundOf(amount));
     }
 
@@ -174,7 +174,7 @@ public final class Shop implements AutoCloseable {
         webhook("good", about.toString()).expect(204);
     }
 
-    public Answer webhook(String signature, String body) {
+    public TestResponse webhook(String signature, String body) {
         return visitor.with("Webhook-Signature", signature)
                 .post("/api/payments/notifications", body);
     }

@@ -19,7 +19,7 @@ public final class TrialSwitch implements Supplier<PaymentMode> {
     }
 
     /// The rules of orders see the change with the next version of the shop's settings.
-    public void turn(boolean on) {
+    public void set(boolean on) {
         isTrial = on;
     }
 

@@ -65,7 +65,7 @@ class AddedColumnsIT {
         AddedColumns.assertHarmless(
                 database,
                 () -> {
-                    sellAndTakeBack(plenty);
+                    sellAndReturn(plenty);
                     waitInVain(none);
                     allotAndReturn(plenty);
                     assertThat(wines.stock(plenty).drift()).isZero();
@@ -73,7 +73,7 @@ class AddedColumnsIT {
                 });
     }
 
-    private void sellAndTakeBack(ProductId wine) {
+    private void sellAndReturn(ProductId wine) {
         var order = new OrderId(UUID.randomUUID());
         var lines = List.of(new OrderLine(wine, 1));
 

@@ -17,7 +17,7 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -82,7 +82,7 @@ class AdvertisementIT {
         events.await(event -> isAbout(wine, event, AdResumptionRequested.class));
         assertThat(isAdvertised(wine)).isTrue();
 
-        assertThat(told(wine))
+        assertThat(published(wine))
                 .containsExactly(
                         StockDepleted.class,
                         AdSuspensionRequested.class,
@@ -107,7 +107,7 @@ class AdvertisementIT {
         events.await(6, event -> isAbout(wine, event, StockReplenished.class));
 
         assertThat(isAdvertised(wine)).isFalse();
-        assertThat(told(wine))
+        assertThat(published(wine))
                 .containsOnlyOnce(AdSuspensionRequested.class)
                 .doesNotContain(AdResumptionRequested.class);
 
@@ -133,7 +133,7 @@ class AdvertisementIT {
         wines.receive(later, 1, "back").expectStatus().isOk();
         tenMinutesPass();
         events.await(event -> isAbout(later, event, AdResumptionRequested.class));
-        assertThat(told(later))
+        assertThat(published(later))
                 .containsExactly(
                         AdSuspensionRequested.class,
                         StockReplenished.class,
@@ -147,7 +147,7 @@ class AdvertisementIT {
         release(take(wine, 1), wine, 1);
 
         events.await(event -> isAbout(wine, event, StockReplenished.class));
-        assertThat(told(wine)).containsExactly(StockDepleted.class, StockReplenished.class);
+        assertThat(published(wine)).containsExactly(StockDepleted.class, StockReplenished.class);
     }
 
     @Test
@@ -164,7 +164,7 @@ class AdvertisementIT {
         // The events of a wine keep their order, so a message would come before this one.
         take(wine, 1);
         events.await(2, event -> isAbout(wine, event, StockDepleted.class));
-        assertThat(told(wine)).doesNotContain(AdResumptionRequested.class);
+        assertThat(published(wine)).doesNotContain(AdResumptionRequested.class);
         assertThat(isAdvertised(wine)).isFalse();
     }
 
@@ -186,13 +186,13 @@ class AdvertisementIT {
 
     private OrderId take(ProductId wine, int units) {
         var order = new OrderId(UUID.randomUUID());
-        commands.send(Asked.reserve(order, null, HOLD, new OrderLine(wine, units)));
+        commands.send(StockCommands.reserve(order, null, HOLD, new OrderLine(wine, units)));
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(order));
         return order;
     }
 
     private void release(OrderId order, ProductId wine, int units) {
-        commands.send(Asked.release(order, new OrderLine(wine, units)));
+        commands.send(StockCommands.release(order, new OrderLine(wine, units)));
         replies.await(reply -> reply instanceof StockReleased it && it.orderId().equals(order));
     }
 
@@ -207,7 +207,7 @@ class AdvertisementIT {
                 .advertised();
     }
 
-    private List<Class<?>> told(ProductId wine) {
+    private List<Class<?>> published(ProductId wine) {
         return events.messages().stream()
                 .filter(event -> event.productId().equals(wine))
                 .<Class<?>>map(Object::getClass)

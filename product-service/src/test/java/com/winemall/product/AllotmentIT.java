@@ -1,14 +1,14 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.Asked.HOLD;
-import static com.winemall.product.stock.Asked.allot;
-import static com.winemall.product.stock.Asked.commit;
-import static com.winemall.product.stock.Asked.earmark;
-import static com.winemall.product.stock.Asked.release;
-import static com.winemall.product.stock.Asked.reserve;
-import static com.winemall.product.stock.Asked.reserveOrBackorder;
-import static com.winemall.product.stock.Asked.returnAllotment;
-import static com.winemall.product.stock.Asked.takeBack;
+import static com.winemall.product.stock.StockCommands.HOLD;
+import static com.winemall.product.stock.StockCommands.allot;
+import static com.winemall.product.stock.StockCommands.commit;
+import static com.winemall.product.stock.StockCommands.earmark;
+import static com.winemall.product.stock.StockCommands.release;
+import static com.winemall.product.stock.StockCommands.reserve;
+import static com.winemall.product.stock.StockCommands.reserveOrBackorder;
+import static com.winemall.product.stock.StockCommands.returnAllotment;
+import static com.winemall.product.stock.StockCommands.returnStock;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -68,7 +68,7 @@ class AllotmentIT {
     private final StockCommandHandler handler;
     private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
     private final TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
-    private final TestTopic<OrderReply> answers = TestTopic.open(Topics.ORDER_REPLIES);
+    private final TestTopic<OrderReply> orderReplies = TestTopic.open(Topics.ORDER_REPLIES);
     private final TestTopic<ProductEvent> news = TestTopic.open(Topics.PRODUCT_EVENTS);
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
     private final SaleId sale = new SaleId(UUID.randomUUID());
@@ -84,7 +84,7 @@ class AllotmentIT {
     void all_invariants_hold() {
         commands.close();
         replies.close();
-        answers.close();
+        orderReplies.close();
         news.close();
         wines.assertInvariantsHold();
     }
@@ -93,7 +93,7 @@ class AllotmentIT {
     void a_sale_sells_its_units_and_returns_the_rest() {
         var wine = wines.add(10);
         commands.send(allot(sale, wine, 8, PRICE, 1));
-        assertThat(answers.await(StockAllotted.class::isInstance))
+        assertThat(orderReplies.await(StockAllotted.class::isInstance))
                 .isEqualTo(
                         new StockAllotted(
                                 allot(sale, wine, 8, PRICE, 1).commandId(),
@@ -117,12 +117,12 @@ class AllotmentIT {
         assertThat(fact()).isEqualTo(new Fact(true, 8, 5, 0, 3, 0));
 
         commands.send(returnAllotment(sale));
-        assertThat(answers.await(AllotmentReturned.class::isInstance))
+        assertThat(orderReplies.await(AllotmentReturned.class::isInstance))
                 .isEqualTo(new AllotmentReturned(returnAllotment(sale).commandId(), sale, 5));
         assertThat(stock(wine)).isEqualTo(new Stock(7, 0, 0, 7));
         assertThat(fact()).isEqualTo(new Fact(false, 8, 0, 0, 3, 5));
 
-        commands.send(takeBack(order, units(wine, 3)));
+        commands.send(returnStock(order, units(wine, 3)));
         replies.await(reply -> reply instanceof StockReturned it && it.orderId().equals(order));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
         assertThat(fact()).isEqualTo(new Fact(false, 8, 0, 0, 0, 5));
@@ -138,11 +138,11 @@ class AllotmentIT {
         var planned = earmark(sale, wine, 8, 1);
 
         commands.send(planned);
-        answers.await(new StockEarmarked(planned.commandId(), sale, 3)::equals);
+        orderReplies.await(new StockEarmarked(planned.commandId(), sale, 3)::equals);
         assertThat(available(wine)).isZero();
         wines.receiveFor(sale, wine, 7, "pallet").expectStatus().isOk();
         wines.receiveFor(sale, wine, 7, "pallet").expectStatus().isOk();
-        answers.await(new StockEarmarked(planned.commandId(), sale, 10)::equals);
+        orderReplies.await(new StockEarmarked(planned.commandId(), sale, 10)::equals);
         assertThat(stock(wine)).isEqualTo(new Stock(10, 10, 10, 0));
         http.get()
                 .uri("/audit/sale-units?limit=1000")
@@ -221,13 +221,13 @@ class AllotmentIT {
 
         commands.send(allot(sale, wine, 8, null, 1));
 
-        assertThat(answers.await(StockAllotted.class::isInstance))
+        assertThat(orderReplies.await(StockAllotted.class::isInstance))
                 .isInstanceOfSatisfying(
                         StockAllotted.class, it -> assertThat(it.price()).isEqualTo(45_000));
     }
 
     @Test
-    void repeated_commands_of_sales_have_one_effect_and_the_same_answer() {
+    void duplicate_commands_of_sales_have_one_effect_and_the_same_reply() {
         var wine = wines.add(10);
         var tooMany = allot(sale, wine, 11, PRICE, 1);
         var allot = allot(sale, wine, 8, PRICE, 2);
@@ -236,15 +236,15 @@ class AllotmentIT {
             commands.send(tooMany);
             commands.send(allot);
         }
-        answers.await(6, it -> it.key().equals(sale.toString()));
+        orderReplies.await(6, it -> it.key().equals(sale.toString()));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 8, 8, 2));
         for (int i = 0; i < 3; i++) {
             commands.send(returnAllotment(sale));
             commands.send(allot);
         }
 
-        answers.await(12, it -> it.key().equals(sale.toString()));
-        assertThat(answers.messages())
+        orderReplies.await(12, it -> it.key().equals(sale.toString()));
+        assertThat(orderReplies.messages())
                 .filteredOn(it -> it.key().equals(sale.toString()))
                 .containsOnly(
                         new AllotmentRejected(tooMany.commandId(), sale, 11, 10),
@@ -259,10 +259,10 @@ class AllotmentIT {
         var wine = wines.add(10);
 
         commands.send(returnAllotment(sale));
-        answers.await(AllotmentReturned.class::isInstance);
+        orderReplies.await(AllotmentReturned.class::isInstance);
         commands.send(allot(sale, wine, 8, PRICE, 1));
 
-        assertThat(answers.await(AllotmentRejected.class::isInstance))
+        assertThat(orderReplies.await(AllotmentRejected.class::isInstance))
                 .isEqualTo(
                         new AllotmentRejected(
                                 allot(sale, wine, 8, PRICE, 1).commandId(), sale, 8, 0));
@@ -270,17 +270,17 @@ class AllotmentIT {
     }
 
     @Test
-    void a_crowd_gets_the_sales_units_once_and_repeats_get_the_same_answers() {
+    void concurrent_orders_get_the_sales_units_once_and_duplicates_get_the_same_replies() {
         var wine = wines.add(150);
         commands.send(allot(sale, wine, 100, PRICE, 1));
-        answers.await(StockAllotted.class::isInstance);
+        orderReplies.await(StockAllotted.class::isInstance);
         var orders = IntStream.range(0, 1_000).mapToObj(_ -> anOrder()).collect(toSet());
-        List<ReserveStock> crowd =
+        List<ReserveStock> reservations =
                 orders.stream().map(order -> reserve(order, sale, units(wine, 1))).toList();
 
-        commands.sendAll(crowd);
+        commands.sendAll(reservations);
         var first = replies.await(1_000, reply -> orders.contains(reply.orderId()));
-        commands.sendAll(crowd);
+        commands.sendAll(reservations);
         var all = replies.await(2_000, reply -> orders.contains(reply.orderId()));
 
         assertThat(first).filteredOn(StockReserved.class::isInstance).hasSize(100);
@@ -294,7 +294,7 @@ class AllotmentIT {
     void units_of_expired_holds_return_to_their_sale() {
         var wine = wines.add(5);
         commands.send(allot(sale, wine, 5, PRICE, 1));
-        answers.await(StockAllotted.class::isInstance);
+        orderReplies.await(StockAllotted.class::isInstance);
         var first = anOrder();
         commands.send(reserve(first, sale, units(wine, 5)));
         replies.await(reply -> reply.orderId().equals(first));
@@ -311,14 +311,14 @@ class AllotmentIT {
         var second = anOrder();
         commands.send(reserve(second, sale, units(wine, 5)));
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(second));
-        assertThat(news.messages()).noneMatch(it -> isBack(it, wine));
+        assertThat(news.messages()).noneMatch(it -> isReturned(it, wine));
     }
 
     @Test
-    void a_sale_that_ends_during_a_rush_sells_or_returns_each_unit_once() {
+    void a_sale_that_ends_under_load_sells_or_returns_each_unit_once() {
         var wine = wines.add(60);
         commands.send(allot(sale, wine, 60, PRICE, 1));
-        answers.await(StockAllotted.class::isInstance);
+        orderReplies.await(StockAllotted.class::isInstance);
         var orders = IntStream.range(0, 100).mapToObj(_ -> anOrder()).toList();
 
         IntStream.range(0, 100)
@@ -330,7 +330,7 @@ class AllotmentIT {
                     commands.send(reserve(orders.get(i), sale, units(wine, 1)));
                 });
 
-        var returned = answers.await(AllotmentReturned.class::isInstance);
+        var returned = orderReplies.await(AllotmentReturned.class::isInstance);
         var decided = replies.await(100, reply -> orders.contains(reply.orderId()));
         var reserved = decided.stream().filter(StockReserved.class::isInstance).toList();
         assertThat(returned)
@@ -349,7 +349,7 @@ class AllotmentIT {
     void the_rest_of_a_sale_goes_to_the_backorders_and_then_on_sale() {
         var wine = wines.add(5);
         commands.send(allot(sale, wine, 5, PRICE, 1));
-        answers.await(StockAllotted.class::isInstance);
+        orderReplies.await(StockAllotted.class::isInstance);
         var waiting = anOrder();
         commands.send(
                 reserveOrBackorder(
@@ -360,7 +360,7 @@ class AllotmentIT {
         commands.send(returnAllotment(sale));
 
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(waiting));
-        assertThat(news.await(it -> isBack(it, wine)))
+        assertThat(news.await(it -> isReturned(it, wine)))
                 .isInstanceOfSatisfying(
                         StockReplenished.class, it -> assertThat(it.available()).isEqualTo(3));
         assertThat(stock(wine)).isEqualTo(new Stock(5, 2, 0, 3));
@@ -399,8 +399,8 @@ class AllotmentIT {
 
         int reserved = 0;
         for (var poll : polls) {
-            for (var answer : poll.get()) {
-                reserved += answer.message() instanceof StockReserved ? 1 : 0;
+            for (var reply : poll.get()) {
+                reserved += reply.message() instanceof StockReserved ? 1 : 0;
             }
         }
         assertThat(reserved).isEqualTo(50);
@@ -460,7 +460,7 @@ class AllotmentIT {
 
     private record Fact(boolean open, int quantity, int free, int held, int sold, int returned) {}
 
-    private static boolean isBack(ProductEvent event, ProductId wine) {
+    private static boolean isReturned(ProductEvent event, ProductId wine) {
         return event instanceof StockReplenished && event.productId().equals(wine);
     }
 }

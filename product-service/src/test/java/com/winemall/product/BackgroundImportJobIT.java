@@ -48,7 +48,7 @@ class BackgroundImportJobIT {
     }
 
     @Test
-    void the_next_vintage_gets_its_own_bottles_and_faulty_rows_are_explained() {
+    void the_next_vintage_gets_its_own_bottles_and_invalid_rows_are_explained() {
         var sku = UUID.randomUUID().toString();
         var old =
                 wines.add(
@@ -101,7 +101,7 @@ class BackgroundImportJobIT {
     }
 
     @Test
-    void a_doubtful_column_of_prices_is_refused_unless_the_call_names_or_confirms_it() {
+    void an_ambiguous_column_of_prices_is_rejected_unless_the_request_names_or_confirms_it() {
         var file =
                 "Name,Producer,Type,Country,Price (shipping),%s\nMerle,%s,Red,France,9000"
                         .formatted(UUID.randomUUID(), producer)
@@ -183,12 +183,12 @@ class BackgroundImportJobIT {
         wines.add(Map.of("name", "Merle", "producer", producer, "vintage", 2019, "type", "RED"));
         var first = drafts().subList(0, 1);
 
-        var answer =
+        var response =
                 imports.send(
                         "/drafts/completion",
                         Map.of("ids", first, "type", "RED", "country", "Chile", "price", 9000));
 
-        assertThat(answer.path("duplicates").asInt()).isOne();
+        assertThat(response.path("duplicates").asInt()).isOne();
         imports.send("/drafts/deletion", Map.of("ids", first));
         assertThat(drafts()).hasSize(1);
         imports.complete(id, "reversal");

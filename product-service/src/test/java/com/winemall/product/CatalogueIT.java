@@ -338,16 +338,16 @@ class CatalogueIT {
     private record Photographed(String photo) {}
 
     @Test
-    void an_empty_wine_is_refused_with_all_missing_fields() {
-        var refused =
+    void an_empty_wine_is_rejected_with_all_missing_fields() {
+        var problem =
                 wines.post(Map.of())
                         .expectStatus()
                         .isBadRequest()
-                        .returnResult(Refusal.class)
+                        .returnResult(ValidationProblem.class)
                         .getResponseBody();
 
-        assertThat(refused.errors())
-                .extracting(Refusal.Wrong::field)
+        assertThat(problem.errors())
+                .extracting(ValidationProblem.FieldError::field)
                 .containsExactlyInAnyOrder(
                         "name", "producer", "type", "country", "price", "initialStock");
     }
@@ -410,7 +410,7 @@ class CatalogueIT {
     }
 
     @Test
-    void invalid_searches_are_refused() {
+    void invalid_searches_are_rejected() {
         for (var query :
                 List.of(
                         "size=101",
@@ -470,14 +470,14 @@ class CatalogueIT {
 
         assertThat(found("q", "talbot magnum")).containsExactly(magnum);
         assertThat(found("q", "1011872")).containsExactly(magnum);
-        for (var wrong :
+        for (var invalid :
                 List.of(
                         "{\"vintage\":2019}",
                         "{\"bottleMl\":750}",
                         "{\"nonVintage\":true}",
                         "{\"lwin\":\"123\"}",
                         "{\"vintage\":2018,\"nonVintage\":true}")) {
-            wines.change(magnum, wrong).expectStatus().isBadRequest();
+            wines.change(magnum, invalid).expectStatus().isBadRequest();
         }
         wines.change(magnum, Map.of("vintage", 2019, "lwin", "10118722019")).expectStatus().isOk();
     }
@@ -603,10 +603,10 @@ class CatalogueIT {
     }
 
     @Test
-    void unknown_fixed_and_missing_values_are_refused_in_a_change() {
+    void unknown_fixed_and_missing_values_are_rejected_in_a_change() {
         var wine = wines.add(Map.of("name", "Before", "country", country, "vintage", 2019));
 
-        for (var wrong :
+        for (var invalid :
                 List.of(
                         "{\"name\":null,\"vintage\":2020}",
                         "{\"price\":null}",
@@ -619,7 +619,7 @@ class CatalogueIT {
                         "{\"vintage\":99}",
                         "{\"reorderQuantity\":0}",
                         "{\"adManagerEmail\":\"not-an-address\"}")) {
-            wines.change(wine, wrong)
+            wines.change(wine, invalid)
                     .expectStatus()
                     .isBadRequest()
                     .expectBody()
@@ -651,8 +651,8 @@ class CatalogueIT {
     }
 
     @Test
-    void invalid_wines_are_refused() {
-        for (var wrong :
+    void invalid_wines_are_rejected() {
+        for (var invalid :
                 List.<Map<String, Object>>of(
                         Map.of("name", " "),
                         Map.of("price", 0),
@@ -690,7 +690,7 @@ class CatalogueIT {
                             1000,
                             "initialStock",
                             1));
-            body.putAll(wrong);
+            body.putAll(invalid);
 
             wines.post(body)
                     .expectStatus()
@@ -703,19 +703,19 @@ class CatalogueIT {
     }
 
     @Test
-    void a_manager_without_an_address_is_refused() {
+    void a_manager_without_an_address_is_rejected() {
         var wine = wines.add(1);
         for (var field : List.of("adManagerEmail", "stockManagerEmail")) {
             var body = Map.of(field, "");
 
-            for (var answer : List.of(wines.post(body), wines.change(wine, body))) {
-                var refused =
-                        answer.expectStatus()
+            for (var response : List.of(wines.post(body), wines.change(wine, body))) {
+                var problem =
+                        response.expectStatus()
                                 .isBadRequest()
-                                .returnResult(Refusal.class)
+                                .returnResult(ValidationProblem.class)
                                 .getResponseBody();
 
-                assertThat(refused.errors()).extracting(Refusal.Wrong::field).contains(field);
+                assertThat(problem.errors()).extracting(ValidationProblem.FieldError::field).contains(field);
             }
         }
     }
@@ -818,8 +818,8 @@ class CatalogueIT {
 
     private record Priced(Integer priceBefore) {}
 
-    record Refusal(List<Wrong> errors) {
+    record ValidationProblem(List<FieldError> errors) {
 
-        record Wrong(String field) {}
+        record FieldError(String field) {}
     }
 }

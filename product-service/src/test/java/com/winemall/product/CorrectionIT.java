@@ -23,7 +23,7 @@ import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -207,17 +207,17 @@ class CorrectionIT {
     }
 
     @Test
-    void invalid_corrections_are_refused() {
+    void invalid_corrections_are_rejected() {
         var wine = wines.add(10);
 
-        for (var wrong :
+        for (var invalid :
                 List.<Map<String, Object>>of(
                         Map.of("quantity", 0, "reason", "r"),
                         Map.of("quantity", -1),
                         Map.of("quantity", -1, "reason", " "),
                         Map.of("quantity", -2_000_000, "reason", "r"),
                         Map.of("quantity", 1.5, "reason", "r"))) {
-            correct(wine, wrong)
+            correct(wine, invalid)
                     .expectStatus()
                     .isBadRequest()
                     .expectBody()
@@ -243,8 +243,8 @@ class CorrectionIT {
                 .jsonPath("$.openOrders")
                 .isEqualTo(List.of(order.toString()));
 
-        var refused = reserve(wine, 1);
-        var reply = (StockRejected) replies.await(it -> it.orderId().equals(refused.orderId()));
+        var rejected = reserve(wine, 1);
+        var reply = (StockRejected) replies.await(it -> it.orderId().equals(rejected.orderId()));
         assertThat(reply.reason().name()).isEqualTo("PRODUCT_NOT_FOUND");
         assertThat(reply.shortages()).singleElement().extracting("title").isNotNull();
         commit(order, wine, 4);
@@ -292,14 +292,14 @@ class CorrectionIT {
     }
 
     private List<OrderId> openOrders(ProductId wine) {
-        var answer =
+        var response =
                 wines.change(wine, Map.of("forSale", false))
                         .expectStatus()
                         .isOk()
                         .expectBody(JsonNode.class)
                         .returnResult()
                         .getResponseBody();
-        return Objects.requireNonNull(answer)
+        return Objects.requireNonNull(response)
                 .path("openOrders")
                 .valueStream()
                 .map(id -> new OrderId(UUID.fromString(id.asString())))
@@ -307,7 +307,7 @@ class CorrectionIT {
     }
 
     private void commit(OrderId order, ProductId wine, int quantity) {
-        commands.send(Asked.commit(order, new OrderLine(wine, quantity)));
+        commands.send(StockCommands.commit(order, new OrderLine(wine, quantity)));
         replies.await(it -> it instanceof StockCommitted && it.orderId().equals(order));
     }
 
@@ -319,7 +319,7 @@ class CorrectionIT {
 
     private ReserveStock reserve(ProductId wine, int quantity) {
         var order = new OrderId(UUID.randomUUID());
-        var command = Asked.reserve(order, null, new OrderLine(wine, quantity));
+        var command = StockCommands.reserve(order, null, new OrderLine(wine, quantity));
         commands.send(command);
         return command;
     }

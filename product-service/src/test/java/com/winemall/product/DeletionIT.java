@@ -1,11 +1,11 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.Asked.allot;
-import static com.winemall.product.stock.Asked.commit;
-import static com.winemall.product.stock.Asked.earmark;
-import static com.winemall.product.stock.Asked.release;
-import static com.winemall.product.stock.Asked.reserve;
-import static com.winemall.product.stock.Asked.returnAllotment;
+import static com.winemall.product.stock.StockCommands.allot;
+import static com.winemall.product.stock.StockCommands.commit;
+import static com.winemall.product.stock.StockCommands.earmark;
+import static com.winemall.product.stock.StockCommands.release;
+import static com.winemall.product.stock.StockCommands.reserve;
+import static com.winemall.product.stock.StockCommands.returnAllotment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
@@ -61,7 +61,7 @@ class DeletionIT {
         delete(wine).expectStatus().isNoContent();
 
         http.get().uri("/api/products/{id}", wine).exchange().expectStatus().isNotFound();
-        assertRefused(wine, 404, "PRODUCT_NOT_FOUND");
+        assertRejected(wine, 404, "PRODUCT_NOT_FOUND");
         assertThat(wines.add(Map.of("sku", sku))).isNotEqualTo(wine);
     }
 
@@ -87,10 +87,10 @@ class DeletionIT {
     void a_wine_stays_even_if_its_only_order_has_ended() {
         var wine = wines.add(10);
         var order = new OrderId(UUID.randomUUID());
-        answerTo(reserve(order, null, new OrderLine(wine, 1)));
-        answerTo(release(order, new OrderLine(wine, 1)));
+        replyTo(reserve(order, null, new OrderLine(wine, 1)));
+        replyTo(release(order, new OrderLine(wine, 1)));
 
-        assertRefused(wine, 409, "PRODUCT_ORDERED");
+        assertRejected(wine, 409, "PRODUCT_ORDERED");
 
         assertThat(wines.stock(wine).available()).isEqualTo(10);
     }
@@ -100,21 +100,21 @@ class DeletionIT {
         var wine = wines.add(10);
         var sale = new SaleId(UUID.randomUUID());
 
-        answerTo(earmark(sale, wine, 4, 1));
-        assertRefused(wine, 409, "PRODUCT_IN_SALE");
-        answerTo(allot(sale, wine, 4, null, 2));
-        assertRefused(wine, 409, "PRODUCT_IN_SALE");
-        var returned = answerTo(returnAllotment(sale));
+        replyTo(earmark(sale, wine, 4, 1));
+        assertRejected(wine, 409, "PRODUCT_IN_SALE");
+        replyTo(allot(sale, wine, 4, null, 2));
+        assertRejected(wine, 409, "PRODUCT_IN_SALE");
+        var returned = replyTo(returnAllotment(sale));
         delete(wine).expectStatus().isNoContent();
 
-        assertThat(answerTo(returnAllotment(sale))).isEqualTo(returned);
+        assertThat(replyTo(returnAllotment(sale))).isEqualTo(returned);
     }
 
     @Test
-    void a_wine_that_the_supplier_was_asked_for_stays() {
+    void a_wine_that_the_supplier_has_an_order_for_stays() {
         var wine = wines.add(Map.of("initialStock", 1, "reorderPoint", 5, "reorderQuantity", 6));
 
-        assertRefused(wine, 409, "PRODUCT_AT_SUPPLIER");
+        assertRejected(wine, 409, "PRODUCT_AT_SUPPLIER");
     }
 
     @Test
@@ -129,30 +129,30 @@ class DeletionIT {
             var later = CompletableFuture.delayedExecutor(round, TimeUnit.MILLISECONDS);
             var reply =
                     CompletableFuture.supplyAsync(
-                            () -> answerTo(reserve(order, null, lines)), later);
+                            () -> replyTo(reserve(order, null, lines)), later);
 
             var deletion = delete(wine);
 
             if (reply.join() instanceof StockReserved) {
                 deletion.expectStatus().isEqualTo(409);
-                assertThat(answerTo(commit(order, lines))).isInstanceOf(StockCommitted.class);
+                assertThat(replyTo(commit(order, lines))).isInstanceOf(StockCommitted.class);
                 sold++;
             } else {
                 deletion.expectStatus().isNoContent();
                 assertThat(reply.join())
                         .hasFieldOrPropertyWithValue("reason", CancelReason.PRODUCT_NOT_FOUND);
-                assertThat(answerTo(release(order, lines))).isInstanceOf(StockReleased.class);
+                assertThat(replyTo(release(order, lines))).isInstanceOf(StockReleased.class);
             }
         }
 
         assertThat(wines.stock(other).available()).isEqualTo(100 - sold);
     }
 
-    private Object answerTo(ProductCommand command) {
+    private Object replyTo(ProductCommand command) {
         return handler.handle(List.of(command)).getFirst().message();
     }
 
-    private void assertRefused(ProductId wine, int status, String code) {
+    private void assertRejected(ProductId wine, int status, String code) {
         delete(wine)
                 .expectStatus()
                 .isEqualTo(status)

@@ -46,7 +46,7 @@ class ImportPhotosIT {
     }
 
     @Test
-    void photos_arrive_in_their_order_and_the_same_file_repeats_only_what_has_failed() {
+    void photos_arrive_in_their_order_and_the_same_file_retries_only_what_has_failed() {
         host.statuses.put("/13.png", 404);
         var file = list(row("Merle", "/12.png", "/13.png", "/11.png", "/copy/11.png"));
         assertThat(imports().answer("/preview", file).path("withPhotos").asInt()).isOne();
@@ -150,7 +150,7 @@ class ImportPhotosIT {
     }
 
     @Test
-    void a_slow_host_gets_two_calls_and_delays_no_other_host() {
+    void a_slow_host_gets_two_requests_and_delays_no_other_host() {
         var slow =
                 Stream.of("Geai", "Pie", "Caille", "Tourterelle", "Alouette", "Pinson", "Héron")
                         .map(it -> row(it, "/held/11.png").replace("127.0.0.1", "localhost"));
@@ -202,11 +202,11 @@ class ImportPhotosIT {
                 jdbc.sql("select state from photo_download where product_id = ? order by id")
                         .param(merle.value())
                         .query(String.class);
-        housekeeping.tidy(downloads);
+        housekeeping.purge(downloads);
         assertThat(states.list()).containsExactly("STORED", "FAILED");
 
         jdbc.sql("delete from product_import where id = ?::uuid").param(id).update();
-        housekeeping.tidy(downloads);
+        housekeeping.purge(downloads);
         assertThat(states.list()).containsExactly("STORED");
 
         deleting.handle(merle);

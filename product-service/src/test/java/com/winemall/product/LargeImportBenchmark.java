@@ -30,12 +30,12 @@ class LargeImportBenchmark extends LargeImportIT {
         sales.clear();
         long begun = System.nanoTime();
         var counts = super.importWhileSelling(file, onSale);
-        var taken = Duration.ofNanos(System.nanoTime() - begun);
+        var elapsed = Duration.ofNanos(System.nanoTime() - begun);
         var slowest = Collections.max(sales);
         System.out.printf(
                 "The import took %d s, and the slowest of %d sales %d ms.%n",
-                taken.toSeconds(), sales.size(), slowest.toMillis());
-        assertThat(taken).as("the import").isLessThan(Duration.ofMinutes(1));
+                elapsed.toSeconds(), sales.size(), slowest.toMillis());
+        assertThat(elapsed).as("the import").isLessThan(Duration.ofMinutes(1));
         assertThat(slowest).as("the slowest sale").isLessThan(Duration.ofSeconds(3));
         return counts;
     }

@@ -9,7 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
@@ -124,8 +124,8 @@ class LargeImportIT {
     void sell(ProductId wine) {
         var order = new OrderId(UUID.randomUUID());
         var line = new OrderLine(wine, 1);
-        commands.handle(List.of(Asked.reserve(order, null, line)));
-        assertThat(commands.handle(List.of(Asked.commit(order, line))).getFirst().message())
+        commands.handle(List.of(StockCommands.reserve(order, null, line)));
+        assertThat(commands.handle(List.of(StockCommands.commit(order, line))).getFirst().message())
                 .isInstanceOf(StockCommitted.class);
     }
 

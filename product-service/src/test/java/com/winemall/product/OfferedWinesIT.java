@@ -1,10 +1,10 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.Asked.allot;
-import static com.winemall.product.stock.Asked.commit;
-import static com.winemall.product.stock.Asked.earmark;
-import static com.winemall.product.stock.Asked.reserve;
-import static com.winemall.product.stock.Asked.returnAllotment;
+import static com.winemall.product.stock.StockCommands.allot;
+import static com.winemall.product.stock.StockCommands.commit;
+import static com.winemall.product.stock.StockCommands.earmark;
+import static com.winemall.product.stock.StockCommands.reserve;
+import static com.winemall.product.stock.StockCommands.returnAllotment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
@@ -14,7 +14,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.ProductCommand;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.test.TestTokens;
 import java.util.List;
@@ -48,9 +48,9 @@ class OfferedWinesIT {
     void a_wine_that_was_added_off_sale_takes_no_order_but_can_be_planned() {
         var wine = wines.add(Map.of("initialStock", 6, "forSale", false));
 
-        assertThat(answerTo(reserve(new OrderId(UUID.randomUUID()), null, new OrderLine(wine, 1))))
+        assertThat(replyTo(reserve(new OrderId(UUID.randomUUID()), null, new OrderLine(wine, 1))))
                 .hasFieldOrPropertyWithValue("reason", CancelReason.PRODUCT_NOT_FOUND);
-        assertThat(answerTo(earmark(new SaleId(UUID.randomUUID()), wine, 6, 1)))
+        assertThat(replyTo(earmark(new SaleId(UUID.randomUUID()), wine, 6, 1)))
                 .hasFieldOrPropertyWithValue("quantity", 6);
     }
 
@@ -61,15 +61,15 @@ class OfferedWinesIT {
         var order = new OrderId(UUID.randomUUID());
         var bottle = new OrderLine(wine, 1);
 
-        answerTo(earmark(sale, wine, 6, 1));
+        replyTo(earmark(sale, wine, 6, 1));
         assertBottlingStays(wine);
-        answerTo(allot(sale, wine, 6, null, 2));
+        replyTo(allot(sale, wine, 6, null, 2));
         assertBottlingStays(wine);
-        answerTo(returnAllotment(sale));
+        replyTo(returnAllotment(sale));
         wines.change(wine, Map.of("vintage", 2015)).expectStatus().isOk();
-        answerTo(reserve(order, null, bottle));
+        replyTo(reserve(order, null, bottle));
         assertBottlingStays(wine);
-        answerTo(commit(order, bottle));
+        replyTo(commit(order, bottle));
         assertBottlingStays(wine);
 
         wines.change(wine, Map.of("vintage", 2015, "price", 50_000)).expectStatus().isOk();
@@ -98,15 +98,15 @@ class OfferedWinesIT {
         var wine = wines.add(6);
         var sale = new SaleId(UUID.randomUUID());
         var first = allot(sale, wine, 6, null, 1);
-        answerTo(first);
+        replyTo(first);
 
-        List.of(Asked.reduce(sale, 1, 2), first, Asked.reduce(sale, 1, 5), Asked.reduce(sale, 1, 2))
-                .forEach(this::answerTo);
+        List.of(StockCommands.reduce(sale, 1, 2), first, StockCommands.reduce(sale, 1, 5), StockCommands.reduce(sale, 1, 2))
+                .forEach(this::replyTo);
 
         assertThat(wines.stock(wine)).isEqualTo(new Wines.Stock(wine, 1, 0, 0, 1, 0, 1, 0));
     }
 
-    private Object answerTo(ProductCommand command) {
+    private Object replyTo(ProductCommand command) {
         return handler.handle(List.of(command)).getFirst().message();
     }
 }

@@ -32,13 +32,13 @@ class OtherVersionsIT {
     }
 
     @Test
-    void commands_of_other_versions_are_answered() {
+    void commands_of_other_versions_get_replies() {
         try (TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES)) {
-            var refused =
+            var rejected =
                     OtherVersions.send(
                             Topics.PRODUCT_COMMANDS, "product-service.stock", (_, _) -> {});
 
-            assertThat(refused).isEmpty();
+            assertThat(rejected).isEmpty();
             // The product of the samples does not exist, which is a regular reply.
             replies.await(2, StockRejected.class::isInstance);
         }
@@ -46,13 +46,13 @@ class OtherVersionsIT {
 
     @Test
     void replenishment_requests_of_other_versions_are_handled() {
-        var refused =
+        var rejected =
                 OtherVersions.send(
                         Topics.PRODUCT_REPLENISHMENTS,
                         "product-service.supplier",
                         (_, request) ->
                                 supplierOrders.ordered(new ReplenishmentId(request), wines.add(1)));
 
-        assertThat(refused).isEmpty();
+        assertThat(rejected).isEmpty();
     }
 }

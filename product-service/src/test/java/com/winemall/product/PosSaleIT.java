@@ -17,7 +17,7 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply.StockTaken;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.PosSaleSources;
 import com.winemall.product.stock.PosSaleSources.FromOrder;
 import com.winemall.product.stock.PosSaleSources.FromSale;
@@ -84,19 +84,19 @@ class PosSaleIT {
         var lines = new OrderLine[] {new OrderLine(first, 2), new OrderLine(second, 1, null, item)};
         commands.handle(
                 List.of(
-                        Asked.allot(offer, first, 2, null, 1),
+                        StockCommands.allot(offer, first, 2, null, 1),
                         new AllotStock(new CommandId("allot"), item, second, 2, null, offer)));
-        commands.handle(List.of(Asked.reserve(order, offer, lines)));
+        commands.handle(List.of(StockCommands.reserve(order, offer, lines)));
 
         var taking = posSales.handle(second, 2, "receipt 1").orElseThrow();
-        commands.handle(List.of(Asked.release(order, lines)));
+        commands.handle(List.of(StockCommands.release(order, lines)));
 
         assertThat(taking.sales()).containsExactly(new FromSale(offer, 1, false));
         assertThat(taking.unpaidOrders()).containsExactly(new FromOrder(order, 1));
         assertThat(posSales.preview(first, 2).orElseThrow().sales())
                 .containsExactly(new FromSale(offer, 2, false));
         assertThat(receiving.handleFor(offer, second, 3, "more"))
-                .contains(ReceiveStockHandler.Outcome.COUNTED);
+                .contains(ReceiveStockHandler.Outcome.RECEIVED);
         assertThat(posSales.preview(second, 3).orElseThrow().sales())
                 .containsExactly(new FromSale(offer, 3, false));
     }
@@ -110,11 +110,11 @@ class PosSaleIT {
         var unpaid = new OrderId(UUID.randomUUID());
         commands.handle(
                 List.of(
-                        Asked.allot(sale, wine, 3, null, 1),
+                        StockCommands.allot(sale, wine, 3, null, 1),
                         new PromiseAllotment(new CommandId("promise"), sale, 2, TestClock.now()),
-                        Asked.reserve(unpaid, sale, one),
-                        Asked.reserve(paid, null, one),
-                        Asked.commit(paid, one)));
+                        StockCommands.reserve(unpaid, sale, one),
+                        StockCommands.reserve(paid, null, one),
+                        StockCommands.commit(paid, one)));
         var expected =
                 new PosSaleSources(
                         1,
@@ -145,13 +145,13 @@ class PosSaleIT {
     }
 
     @Test
-    void bottles_that_a_till_voids_or_a_count_finds_again_return_to_their_sale() {
+    void bottles_that_the_pos_voids_or_a_count_finds_again_return_to_their_sale() {
         var wine = wines.add(2);
         var sale = new SaleId(UUID.randomUUID());
-        commands.handle(List.of(Asked.allot(sale, wine, 2, null, 1)));
+        commands.handle(List.of(StockCommands.allot(sale, wine, 2, null, 1)));
         posSales.handle(wine, 2, "receipt 1");
 
-        posSales.takeBack(wine, 1, 0, "till/void");
+        posSales.restock(wine, 1, 0, "till/void");
         assertThat(wines.stock(wine).available()).isZero();
         posSales.addCounted(wine, 2, "count/1", "Stock count");
 
@@ -168,7 +168,7 @@ class PosSaleIT {
         var wine = wines.add(1);
         var one = new OrderLine(wine, 1);
         var order = new OrderId(UUID.randomUUID());
-        commands.handle(List.of(Asked.reserve(order, null, one), Asked.commit(order, one)));
+        commands.handle(List.of(StockCommands.reserve(order, null, one), StockCommands.commit(order, one)));
         posSales.writeOff(wine, 1, "count 1", "Counted");
         awaitShort(wine, order);
 
@@ -188,19 +188,19 @@ class PosSaleIT {
         var unpaid = new OrderId(UUID.randomUUID());
         commands.handle(
                 List.of(
-                        Asked.allot(sale, wine, 3, null, 1),
-                        Asked.reserve(unpaid, null, one),
-                        Asked.reserve(paid, sale, one),
-                        Asked.commit(paid, one)));
+                        StockCommands.allot(sale, wine, 3, null, 1),
+                        StockCommands.reserve(unpaid, null, one),
+                        StockCommands.reserve(paid, sale, one),
+                        StockCommands.commit(paid, one)));
         posSales.handle(wine, 2, "receipt 1");
 
-        commands.handle(List.of(Asked.reduce(sale, 0, 2)));
+        commands.handle(List.of(StockCommands.reduce(sale, 0, 2)));
 
         replies.await(it -> it instanceof StockTaken && it.orderId().equals(unpaid));
         awaitShort(wine, paid);
         all_invariants_hold();
         wines.receive(wine, 5, "delivery").expectStatus().isOk();
-        commands.handle(List.of(Asked.takeBack(paid, one), Asked.returnAllotment(sale, 2)));
+        commands.handle(List.of(StockCommands.returnStock(paid, one), StockCommands.returnAllotment(sale, 2)));
         assertThat(wines.stock(wine).available()).isEqualTo(5);
     }
 
@@ -209,17 +209,17 @@ class PosSaleIT {
         var wine = wines.add(1);
         var one = new OrderLine(wine, 1);
         var order = new OrderId(UUID.randomUUID());
-        commands.handle(List.of(Asked.reserve(order, null, one)));
+        commands.handle(List.of(StockCommands.reserve(order, null, one)));
 
         var payment =
                 CompletableFuture.supplyAsync(
-                        () -> commands.handle(List.of(Asked.commit(order, one))));
+                        () -> commands.handle(List.of(StockCommands.commit(order, one))));
         var taking = posSales.handle(wine, 1, "receipt 1").orElseThrow();
 
         boolean hasFailed = payment.join().getFirst().message() instanceof StockTaken;
         assertThat(hasFailed ? taking.unpaidOrders() : taking.paidOrders())
                 .containsExactly(new FromOrder(order, 1));
-        commands.handle(List.of(Asked.takeBack(order, one)));
+        commands.handle(List.of(StockCommands.returnStock(order, one)));
         assertThat(wines.stock(wine).onHand()).isZero();
     }
 

@@ -1,7 +1,7 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.Asked.allot;
-import static com.winemall.product.stock.Asked.reserve;
+import static com.winemall.product.stock.StockCommands.allot;
+import static com.winemall.product.stock.StockCommands.reserve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -129,7 +129,7 @@ class PriceChangeIT {
     }
 
     @Test
-    void a_repeated_request_changes_nothing_even_after_the_undo() {
+    void a_duplicate_request_changes_nothing_even_after_the_undo() {
         var wine = add(10_000);
         var change = preview(TEN_PERCENT_MORE, wine);
 
@@ -218,9 +218,9 @@ class PriceChangeIT {
     }
 
     @Test
-    void a_wrong_rule_an_unknown_wine_and_other_staff_are_refused() {
+    void an_invalid_rule_an_unknown_wine_and_other_staff_are_rejected() {
         var wine = add(10_000);
-        List<Map<String, Object>> wrong =
+        List<Map<String, Object>> invalid =
                 List.of(
                         Map.of(),
                         Map.of("percent", 0),
@@ -229,7 +229,7 @@ class PriceChangeIT {
                         Map.of("percent", 5, "roundTo", 100, "ending", 100),
                         Map.of("percent", 5, "round", 100));
 
-        wrong.forEach(rule -> post(admin, rule, List.of(wine)).expectStatus().isBadRequest());
+        invalid.forEach(rule -> post(admin, rule, List.of(wine)).expectStatus().isBadRequest());
         post(admin, TEN_PERCENT_MORE, List.of(wine, new ProductId(UUID.randomUUID())))
                 .expectStatus()
                 .isNotFound();

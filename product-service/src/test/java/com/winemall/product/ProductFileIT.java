@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -185,9 +185,9 @@ class ProductFileIT {
     }
 
     @Test
-    void one_wrong_cell_keeps_all_rows_out_and_is_named() {
+    void one_invalid_cell_keeps_all_rows_out_and_is_named() {
         var good = "Good," + producer + ",RED,France,R,G,2019,13,1000,1\r\n";
-        var refused =
+        var problem =
                 upload(
                                 NEW_WINES
                                         + good
@@ -197,18 +197,18 @@ class ProductFileIT {
                                 "")
                         .expectStatus()
                         .isBadRequest()
-                        .returnResult(Refusal.class)
+                        .returnResult(ValidationProblem.class)
                         .getResponseBody();
 
-        assertThat(refused.code()).isEqualTo("INVALID_REQUEST");
-        assertThat(refused.errors())
-                .extracting(wrong -> wrong.row() + " " + wrong.field())
+        assertThat(problem.code()).isEqualTo("INVALID_REQUEST");
+        assertThat(problem.errors())
+                .extracting(error -> error.row() + " " + error.field())
                 .containsExactlyInAnyOrder("3 type", "4 price", "5 country", "5 price");
         assertThat(found()).isEmpty();
     }
 
     @Test
-    void files_that_are_no_list_of_wines_are_refused() {
+    void files_that_are_no_list_of_wines_are_rejected() {
         var wine = wines.add(Map.of("producer", producer));
         for (var file :
                 List.of(
@@ -264,15 +264,15 @@ class ProductFileIT {
         var wine = wines.add(Map.of("producer", producer, "vintage", 2016, "sku", sku));
         var before = wines.get(wine).get("title");
 
-        assertRefusedFor("vintage", "sku,vintage\r\n" + sku + ",2017\r\n");
-        assertRefusedFor("name", "sku,name,producer\r\n" + sku + ",Morgon,Lapierre\r\n");
-        handler.handle(List.of(Asked.earmark(new SaleId(UUID.randomUUID()), wine, 6, 1)));
-        assertRefusedFor("packSize", "id,packSize\r\n" + wine + ",6\r\n");
+        assertRejectedFor("vintage", "sku,vintage\r\n" + sku + ",2017\r\n");
+        assertRejectedFor("name", "sku,name,producer\r\n" + sku + ",Morgon,Lapierre\r\n");
+        handler.handle(List.of(StockCommands.earmark(new SaleId(UUID.randomUUID()), wine, 6, 1)));
+        assertRejectedFor("packSize", "id,packSize\r\n" + wine + ",6\r\n");
 
         assertThat(wines.get(wine).get("title")).isEqualTo(before);
     }
 
-    private void assertRefusedFor(String column, String file) {
+    private void assertRejectedFor(String column, String file) {
         for (var query : List.of("?dryRun=true", "")) {
             upload(file, query)
                     .expectStatus()
@@ -359,7 +359,7 @@ class ProductFileIT {
     }
 
     @Test
-    void a_wine_that_is_in_the_file_twice_or_a_number_that_is_taken_is_refused() {
+    void a_wine_that_is_in_the_file_twice_or_a_number_that_is_taken_is_rejected() {
         var sku = UUID.randomUUID().toString();
         wines.add(Map.of("name", "First", "producer", producer, "sku", sku));
         var second = wines.add(Map.of("name", "Second", "producer", producer));
@@ -484,8 +484,8 @@ class ProductFileIT {
     private record Found(
             ProductId id, String name, Integer vintage, int bottleMl, long price, int available) {}
 
-    record Refusal(String code, List<Wrong> errors) {
+    record ValidationProblem(String code, List<CellError> errors) {
 
-        record Wrong(int row, String field) {}
+        record CellError(int row, String field) {}
     }
 }

@@ -21,7 +21,7 @@ import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -63,7 +63,7 @@ class ReplenishmentIT {
     private static final Duration HOLD = Duration.ofHours(1);
 
     private final SupplierServer supplier;
-    private final SparedSupplier spared;
+    private final OpenCircuitSupplierClient spared;
     private final JdbcClient jdbc;
     private final RestTestClient http;
     private final Wines wines;
@@ -76,7 +76,7 @@ class ReplenishmentIT {
 
     ReplenishmentIT(
             SupplierServer supplier,
-            SparedSupplier spared,
+            OpenCircuitSupplierClient spared,
             JdbcClient jdbc,
             @LocalServerPort int port) {
         this.supplier = supplier;
@@ -98,7 +98,7 @@ class ReplenishmentIT {
     // Opening requests.
 
     @Test
-    void a_thousand_refused_reservations_open_one_request() {
+    void a_thousand_rejected_reservations_open_one_request() {
         var wine = wine(0, 60);
         var orders = IntStream.range(0, 1000).mapToObj(_ -> anOrder()).collect(toSet());
 
@@ -150,7 +150,7 @@ class ReplenishmentIT {
     void without_a_reorder_quantity_the_supplier_gets_no_order() {
         var wine = wines.add(Map.of("initialStock", 0, "reorderPoint", 10));
 
-        refuse(wine);
+        reject(wine);
 
         assertThat(requests(wine)).isEmpty();
     }
@@ -195,9 +195,9 @@ class ReplenishmentIT {
     @Test
     void a_request_fails_after_its_last_retry_and_an_operator_opens_it_again() {
         var wine = wine(5, 12);
-        supplier.answers(wine, 503);
+        supplier.respondsWith(wine, 503);
         take(wine, 5);
-        refuse(wine);
+        reject(wine);
 
         for (int retry = 0; retry < RETRY_DELAYS.size(); retry++) {
             int attempts = retry + 1;
@@ -218,12 +218,12 @@ class ReplenishmentIT {
 
         // Demand opens no other request, and the stock manager gets no other email.
         for (int i = 0; i < 3; i++) {
-            refuse(wine);
+            reject(wine);
         }
         assertThat(requests(wine)).hasSize(1);
         assertThat(events.messages()).filteredOn(event -> isFailureOf(wine, event)).hasSize(1);
 
-        supplier.answers(wine, 201);
+        supplier.respondsWith(wine, 201);
         var letter = deadLetter(request);
         assertThat(letter.get("consumer").asString()).isEqualTo("supplier");
         assertThat(letter.get("error").asString()).isEqualTo("HTTP 503");
@@ -239,11 +239,11 @@ class ReplenishmentIT {
     }
 
     @Test
-    void a_call_that_the_circuit_breaker_refuses_is_made_later_and_is_no_attempt() {
+    void a_request_that_the_circuit_breaker_rejects_is_made_later_and_is_no_attempt() {
         var wine = wine(0, 12);
         spared.spareOnce(wine);
 
-        refuse(wine);
+        reject(wine);
         await().until(() -> isDueWithin(PAUSE_WHEN_NOT_CALLED, wine));
         TestClock.RUNNING.advance(PAUSE_WHEN_NOT_CALLED);
 
@@ -253,7 +253,7 @@ class ReplenishmentIT {
     }
 
     @Test
-    void a_refused_order_to_the_supplier_fails_at_once() {
+    void a_rejected_order_to_the_supplier_fails_at_once() {
         var wine = failed();
 
         assertThat(supplier.calls(wine)).hasSize(1);
@@ -274,16 +274,16 @@ class ReplenishmentIT {
 
             await().until(() -> letters.records().size() >= 2);
             var wine = wine(0, 1);
-            refuse(wine);
+            reject(wine);
             awaitStatus(wine, "ORDERED");
         }
     }
 
     @Test
-    void orders_are_answered_while_the_supplier_is_slow() {
+    void orders_get_replies_while_the_supplier_is_slow() {
         var slow = wine(0, 12);
         var hold = supplier.holds(slow);
-        refuse(slow);
+        reject(slow);
         await().until(() -> !supplier.calls(slow).isEmpty());
 
         var wine = wines.add(100);
@@ -343,7 +343,7 @@ class ReplenishmentIT {
         assertThat(wines.stock(wine).onHand()).isEqualTo(8);
         assertThat(requests(wine)).singleElement().extracting(Seen::status).isEqualTo("FULFILLED");
         take(wine, 8);
-        refuse(wine);
+        reject(wine);
         await().untilAsserted(() ->
                 assertThat(requests(wine))
                         .extracting(Seen::status)
@@ -381,7 +381,7 @@ class ReplenishmentIT {
     }
 
     @Test
-    void a_delivery_of_an_unknown_wine_is_refused_and_may_be_repeated() {
+    void a_delivery_of_an_unknown_wine_is_rejected_and_may_be_retried() {
         deliver("lost", new ProductId(UUID.randomUUID()), 2)
                 .expectStatus()
                 .isNotFound()
@@ -394,7 +394,7 @@ class ReplenishmentIT {
     }
 
     @Test
-    void a_delivery_with_an_invalid_signature_is_refused() {
+    void a_delivery_with_an_invalid_signature_is_rejected() {
         var wine = wines.add(1);
         var body = body("forged/" + wine, wine, 5);
         var now = TestClock.now().getEpochSecond();
@@ -427,7 +427,7 @@ class ReplenishmentIT {
     }
 
     @Test
-    void a_body_of_two_megabytes_is_refused_though_its_signature_is_valid() {
+    void a_body_of_two_megabytes_is_rejected_though_its_signature_is_valid() {
         var body = new byte[2 << 20];
         var now = TestClock.now().getEpochSecond();
 
@@ -455,7 +455,7 @@ class ReplenishmentIT {
                 "{\"deliveryId\":\"d\",\"quantity\":1}",
                 "{\"productId\":\"%s\",\"quantity\":1}"
             })
-    void an_invalid_delivery_is_refused_even_if_it_is_signed(String template) {
+    void an_invalid_delivery_is_rejected_even_if_it_is_signed(String template) {
         var wine = wines.add(1);
         var body = template.formatted(wine).getBytes(UTF_8);
         var now = TestClock.now().getEpochSecond();
@@ -508,7 +508,7 @@ class ReplenishmentIT {
     /// A wine without stock whose request the supplier has accepted.
     private ProductId ordered(int reorderQuantity) {
         var wine = wine(0, reorderQuantity);
-        refuse(wine);
+        reject(wine);
         awaitStatus(wine, "ORDERED");
         return wine;
     }
@@ -516,8 +516,8 @@ class ReplenishmentIT {
     /// A wine without stock whose request has failed.
     private ProductId failed() {
         var wine = wine(0, 12);
-        supplier.answers(wine, 422);
-        refuse(wine);
+        supplier.respondsWith(wine, 422);
+        reject(wine);
         awaitStatus(wine, "FAILED");
         return wine;
     }
@@ -553,7 +553,7 @@ class ReplenishmentIT {
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(order));
     }
 
-    private void refuse(ProductId wine) {
+    private void reject(ProductId wine) {
         var order = anOrder();
         commands.send(reserve(order, wine, 1));
         replies.await(reply -> reply instanceof StockRejected it && it.orderId().equals(order));
@@ -604,8 +604,8 @@ class ReplenishmentIT {
                 .exchange();
     }
 
-    private static void assertBadSignature(RestTestClient.ResponseSpec answer) {
-        answer.expectStatus()
+    private static void assertBadSignature(RestTestClient.ResponseSpec response) {
+        response.expectStatus()
                 .isUnauthorized()
                 .expectBody()
                 .jsonPath("$.code")
@@ -643,12 +643,12 @@ class ReplenishmentIT {
     }
 
     private static ReserveStock reserve(OrderId order, ProductId wine, int units) {
-        return Asked.reserve(order, null, HOLD, new OrderLine(wine, units));
+        return StockCommands.reserve(order, null, HOLD, new OrderLine(wine, units));
     }
 
     private static ReserveStock reserveOrBackorder(OrderId order, ProductId wine, int units) {
         var until = TestClock.now().plus(Duration.ofDays(1));
-        return Asked.reserveOrBackorder(order, null, until, new OrderLine(wine, units));
+        return StockCommands.reserveOrBackorder(order, null, until, new OrderLine(wine, units));
     }
 
     private static OrderId anOrder() {

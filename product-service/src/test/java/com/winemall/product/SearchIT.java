@@ -122,18 +122,18 @@ class SearchIT {
         var alike = add(Map.of("name", "B 탈보"));
         var region = add(Map.of("name", "C", "region", "딸보"));
         var name = add(Map.of("name", "D 딸보"));
-        var slip = add(Map.of("name", "E 딸바"));
+        var typo = add(Map.of("name", "E 딸바"));
 
         assertThat(found("딸보")).containsExactly(name, region, alike, inside);
         assertThat(found("딸보", "size", "2", "page", "1")).containsExactly(alike, inside);
         assertThat(found("딸보", "size", "2", "after", name.toString()))
                 .containsExactly(region, alike);
         assertThat(found("딸보", "sort", "name")).containsExactly(inside, alike, region, name);
-        assertThat(found("딸바")).containsExactly(slip);
+        assertThat(found("딸바")).containsExactly(typo);
     }
 
     @Test
-    void every_word_has_to_match_unless_a_part_is_asked_for_and_numbers_have_no_slips() {
+    void every_word_has_to_match_unless_a_part_is_requested_and_numbers_have_no_typos() {
         var wine = add(Map.of("name", "Almaviva", "vintage", 2020));
 
         assertThat(found("almaviva 2021")).isEmpty();
@@ -180,8 +180,8 @@ class SearchIT {
         var wine = add(Map.of("name", "Kakheti Red", "grapes", "Saperavi"));
 
         // On the way to 사페, a keyboard shows 샆. Savagnin and Savoie are listed, but not sold.
-        for (var typed : List.of("샆", "사페", "sape")) {
-            get("/api/products/suggestions?q={q}", typed)
+        for (var query : List.of("샆", "사페", "sape")) {
+            get("/api/products/suggestions?q={q}", query)
                     .jsonPath("$.terms[?(@.en == 'Saperavi')].ko")
                     .isEqualTo(List.of("사페라비"));
         }

@@ -13,7 +13,7 @@ import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.product.stock.StockRepository;
 import com.winemall.product.stock.StockRepository.Snapshot;
@@ -78,7 +78,7 @@ class StockConcurrencyIT {
         var scarce = wines.add(5);
         var plentiful = wines.add(100);
         var both =
-                Asked.reserve(
+                StockCommands.reserve(
                         anOrder(), null, new OrderLine(scarce, 3), new OrderLine(plentiful, 1));
 
         assertThat(replyWhenOvertaken(both, reserve(scarce, 3))).isInstanceOf(StockRejected.class);
@@ -90,7 +90,7 @@ class StockConcurrencyIT {
     void commands_that_two_instances_handle_at_once_have_one_effect() {
         var wine = wines.add(100);
         var reserve = reserve(wine, 4);
-        var commit = Asked.commit(reserve.orderId(), new OrderLine(wine, 4));
+        var commit = StockCommands.commit(reserve.orderId(), new OrderLine(wine, 4));
 
         assertThat(replyWhenOvertaken(reserve, reserve)).isInstanceOf(StockReserved.class);
         assertThat(replyWhenOvertaken(commit, commit)).isInstanceOf(StockCommitted.class);
@@ -104,8 +104,8 @@ class StockConcurrencyIT {
         handler.handle(List.of(first));
 
         replyWhenOvertaken(
-                Asked.release(first.orderId(), new OrderLine(wine, 4)),
-                Asked.reserveOrBackorder(
+                StockCommands.release(first.orderId(), new OrderLine(wine, 4)),
+                StockCommands.reserveOrBackorder(
                         anOrder(),
                         null,
                         TestClock.now().plus(Duration.ofDays(1)),
@@ -161,7 +161,7 @@ class StockConcurrencyIT {
     }
 
     private static ReserveStock reserve(ProductId wine, int units) {
-        return Asked.reserve(anOrder(), null, new OrderLine(wine, units));
+        return StockCommands.reserve(anOrder(), null, new OrderLine(wine, units));
     }
 
     private static OrderId anOrder() {

@@ -24,7 +24,7 @@ import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -119,7 +119,7 @@ class StockIT {
         var wine = wines.add(10);
         var order = anOrder();
         commands.send(reserve(order, HOLD, units(wine, 4)));
-        commands.send(Asked.commit(order, units(wine, 4)));
+        commands.send(StockCommands.commit(order, units(wine, 4)));
         replies.await(reply -> reply instanceof StockCommitted it && it.orderId().equals(order));
 
         tamper(wine, "SOLD", -7);
@@ -222,7 +222,7 @@ class StockIT {
     }
 
     @Test
-    void a_crowd_gets_each_unit_once() {
+    void concurrent_orders_get_each_unit_once() {
         var wine = wines.add(100);
         var orders = IntStream.range(0, 300).mapToObj(_ -> anOrder()).toList();
 
@@ -230,17 +230,17 @@ class StockIT {
                 .forEach(order -> commands.send(reserve(order, HOLD, units(wine, 1))));
 
         replies.await(300, reply -> orders.contains(reply.orderId()));
-        var answers =
+        var received =
                 replies.messages().stream()
                         .filter(reply -> orders.contains(reply.orderId()))
                         .toList();
-        assertThat(answers.stream().filter(StockReserved.class::isInstance)).hasSize(100);
-        assertThat(answers.stream().filter(StockRejected.class::isInstance)).hasSize(200);
+        assertThat(received.stream().filter(StockReserved.class::isInstance)).hasSize(100);
+        assertThat(received.stream().filter(StockRejected.class::isInstance)).hasSize(200);
         assertThat(stock(wine)).isEqualTo(new Stock(100, 100, 0, 0));
     }
 
     @Test
-    void repeated_commands_have_one_effect_and_the_same_answer() {
+    void duplicate_commands_have_one_effect_and_the_same_reply() {
         var wine = wines.add(10);
         var order = anOrder();
         var reserve = reserve(order, HOLD, units(wine, 4));
@@ -249,8 +249,8 @@ class StockIT {
             commands.send(reserve.commandId().value(), reserve);
         }
 
-        var answers = replies.await(5, reply -> reply.orderId().equals(order));
-        assertThat(answers.stream().distinct()).hasSize(1);
+        var received = replies.await(5, reply -> reply.orderId().equals(order));
+        assertThat(received.stream().distinct()).hasSize(1);
         assertThat(stock(wine)).isEqualTo(new Stock(10, 4, 6, 0));
     }
 
@@ -415,7 +415,7 @@ class StockIT {
     }
 
     @Test
-    void a_repeated_delivery_returns_the_units_of_an_expired_hold() {
+    void a_duplicate_delivery_returns_the_units_of_an_expired_hold() {
         var wine = wines.add(0);
         wines.receive(wine, 1, "truck-7").expectStatus().isOk();
         var order = anOrder();
@@ -506,7 +506,7 @@ class StockIT {
     }
 
     @Test
-    void invalid_receipts_are_refused() {
+    void invalid_receipts_are_rejected() {
         var wine = wines.add(1);
         List<String> bodies = new ArrayList<>();
         bodies.add("{\"quantity\":0,\"reference\":\"a\"}");
@@ -541,11 +541,11 @@ class StockIT {
     }
 
     private static ReserveStock reserve(OrderId order, Duration hold, OrderLine... lines) {
-        return Asked.reserve(order, null, hold, lines);
+        return StockCommands.reserve(order, null, hold, lines);
     }
 
     private static ReserveStock reserveOrBackorder(OrderId order, OrderLine line) {
-        return Asked.reserveOrBackorder(
+        return StockCommands.reserveOrBackorder(
                 order, null, TestClock.now().plus(Duration.ofDays(1)), line);
     }
 

@@ -18,7 +18,7 @@ import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
@@ -50,7 +50,7 @@ import tools.jackson.databind.JsonNode;
 class StockUpdateIT {
 
     private final CustomerId customer = new CustomerId(UUID.randomUUID());
-    private final String till = TestTokens.staff(customer, "CELLAR");
+    private final String posClient = TestTokens.staff(customer, "CELLAR");
     private final String sku = "T-" + UUID.randomUUID();
     private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
     private final TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
@@ -96,7 +96,7 @@ class StockUpdateIT {
                 answer(
                         http.get()
                                 .uri("/api/products/{id}/movements", wine)
-                                .header("Authorization", "Bearer " + till)
+                                .header("Authorization", "Bearer " + posClient)
                                 .exchange());
         assertThat(ledger.findValuesAsString("kind")).containsExactly("POS", "POS", "INITIAL");
         assertThat(ledger.findValuesAsString("recordedBy")).hasSize(2);
@@ -123,9 +123,9 @@ class StockUpdateIT {
         var broken = paid(1);
         var at = TestClock.now();
         collect(collected);
-        takeBack(returned, false);
-        takeBack(cancelled, false);
-        takeBack(broken, true);
+        returnStock(returned, false);
+        returnStock(cancelled, false);
+        returnStock(broken, true);
         paid(1);
         sell("r-1", 3, TestClock.now());
         wines.receive(wine, 12, "delivery").expectStatus().isOk();
@@ -156,7 +156,7 @@ class StockUpdateIT {
         var at = TestClock.now();
         sell("r-1", 10, at.plus(2, ChronoUnit.MICROS));
         count(10, at);
-        takeBack(order, true);
+        returnStock(order, true);
         wines.receive(wine, 5, "delivery").expectStatus().isOk();
 
         count(10, at.plus(1, ChronoUnit.MICROS));
@@ -166,7 +166,7 @@ class StockUpdateIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_count_does_not_take_a_bottle_again_whose_hand_over_is_under_way(boolean arrivesFirst) {
+    void a_count_does_not_take_a_bottle_again_whose_shipment_is_in_flight(boolean arrivesFirst) {
         var order = paid(1);
         reserved(9);
         departures.record(new Departure(order.value(), wine.value(), 1, true));
@@ -180,22 +180,22 @@ class StockUpdateIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_count_does_not_add_a_bottle_again_whose_return_is_under_way(boolean arrivesFirst) {
+    void a_count_does_not_add_a_bottle_again_whose_return_is_in_flight(boolean arrivesFirst) {
         var order = paid(1);
         collect(order);
         departures.record(new Departure(order.value(), wine.value(), 0, true));
 
-        countAround(10, arrivesFirst, () -> takeBack(order, false));
+        countAround(10, arrivesFirst, () -> returnStock(order, false));
 
         assertOnHand(10);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_count_does_not_take_a_bottle_again_whose_write_off_is_under_way(boolean arrivesFirst) {
+    void a_count_does_not_take_a_bottle_again_whose_write_off_is_in_flight(boolean arrivesFirst) {
         var order = paid(1);
         var sale = new SaleId(UUID.randomUUID());
-        stock.handle(List.of(Asked.allot(sale, wine, 3, null, 1)));
+        stock.handle(List.of(StockCommands.allot(sale, wine, 3, null, 1)));
         departures.record(new Departure(order.value(), wine.value(), 1, false));
         departures.record(new Departure(sale.value(), wine.value(), 2, false));
 
@@ -203,8 +203,8 @@ class StockUpdateIT {
                 7,
                 arrivesFirst,
                 () -> {
-                    takeBack(order, true);
-                    stock.handle(List.of(Asked.reduce(sale, 0, 2)));
+                    returnStock(order, true);
+                    stock.handle(List.of(StockCommands.reduce(sale, 0, 2)));
                 });
 
         assertOnHand(7);
@@ -218,7 +218,7 @@ class StockUpdateIT {
         sell("r-1", 10, TestClock.now());
         departures.record(new Departure(order.value(), wine.value(), 1, false));
 
-        countAround(0, arrivesFirst, () -> takeBack(order, true));
+        countAround(0, arrivesFirst, () -> returnStock(order, true));
 
         wines.receive(wine, 5, "delivery").expectStatus().isOk();
         assertOnHand(4);
@@ -233,9 +233,9 @@ class StockUpdateIT {
             message.run();
         }
         var body = Map.of("kind", "COUNT", "at", at.toString(), "lines", lines(units));
-        var answer = answer(post("", MediaType.APPLICATION_JSON, body));
-        assertThat(outcomes(answer)).isEqualTo("RECORDED");
-        assertThat(answer.get("wines")).isEmpty();
+        var response = answer(post("", MediaType.APPLICATION_JSON, body));
+        assertThat(outcomes(response)).isEqualTo("RECORDED");
+        assertThat(response.get("wines")).isEmpty();
         if (!arrivesFirst) {
             message.run();
         }
@@ -288,7 +288,7 @@ class StockUpdateIT {
     private void correctBy(int units) {
         http.post()
                 .uri("/api/products/{id}/corrections", wine)
-                .header("Authorization", "Bearer " + till)
+                .header("Authorization", "Bearer " + posClient)
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(Map.of("quantity", units, "reason", "Found"))
                 .exchange()
@@ -308,22 +308,22 @@ class StockUpdateIT {
                 answer(
                         http.get()
                                 .uri("/api/products?q={link}", link)
-                                .header("Authorization", "Bearer " + till)
+                                .header("Authorization", "Bearer " + posClient)
                                 .exchange());
         assertThat(found.findValuesAsString("sku")).containsExactly(sku);
     }
 
     @Test
-    void a_wrong_check_digit_is_refused_unless_it_is_stored_already(@Autowired JdbcClient jdbc) {
-        var wrong = "5012345678918";
-        wines.change(wine, Map.of("barcode", wrong)).expectStatus().isBadRequest();
+    void an_invalid_check_digit_is_rejected_unless_it_is_stored_already(@Autowired JdbcClient jdbc) {
+        var invalid = "5012345678918";
+        wines.change(wine, Map.of("barcode", invalid)).expectStatus().isBadRequest();
 
         jdbc.sql("update product set barcode = ? where id = ?")
-                .params(wrong, wine.value())
+                .params(invalid, wine.value())
                 .update();
 
-        wines.change(wine, Map.of("barcode", wrong, "price", 50_000)).expectStatus().isOk();
-        assertThat(scan(wrong)).isEqualTo("RECORDED");
+        wines.change(wine, Map.of("barcode", invalid, "price", 50_000)).expectStatus().isOk();
+        assertThat(scan(invalid)).isEqualTo("RECORDED");
         assertOnHand(9);
     }
 
@@ -434,7 +434,7 @@ class StockUpdateIT {
     private RestTestClient.ResponseSpec post(String path, MediaType type, Object body) {
         return http.post()
                 .uri("/api/products/stock-updates" + path)
-                .header("Authorization", "Bearer " + till)
+                .header("Authorization", "Bearer " + posClient)
                 .contentType(type)
                 .body(body)
                 .exchange();
@@ -445,20 +445,20 @@ class StockUpdateIT {
                 response.expectStatus().isOk().returnResult(JsonNode.class).getResponseBody());
     }
 
-    private static String outcomes(JsonNode answer) {
-        return String.join(" ", answer.findValuesAsString("outcome"));
+    private static String outcomes(JsonNode response) {
+        return String.join(" ", response.findValuesAsString("outcome"));
     }
 
     private OrderId reserved(int units) {
         var order = new OrderId(UUID.randomUUID());
-        commands.send(Asked.reserve(order, null, new OrderLine(wine, units)));
+        commands.send(StockCommands.reserve(order, null, new OrderLine(wine, units)));
         replies.await(it -> it instanceof StockReserved && it.orderId().equals(order));
         return order;
     }
 
     private OrderId paid(int units) {
         var order = reserved(units);
-        commands.send(Asked.commit(order, new OrderLine(wine, units)));
+        commands.send(StockCommands.commit(order, new OrderLine(wine, units)));
         replies.await(it -> it instanceof StockCommitted && it.orderId().equals(order));
         return order;
     }
@@ -472,7 +472,7 @@ class StockUpdateIT {
         await().until(() -> !openOrders.all(wine).contains(event.orderId()));
     }
 
-    private void takeBack(OrderId order, boolean isWrittenOff) {
+    private void returnStock(OrderId order, boolean isWrittenOff) {
         var lines = List.of(new OrderLine(wine, 1));
         commands.send(
                 new ReturnStock(

@@ -42,7 +42,7 @@ final class SupplierServer implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/production-orders", this::answer);
+        server.createContext("/production-orders", this::respond);
         server.start();
     }
 
@@ -51,7 +51,7 @@ final class SupplierServer implements AutoCloseable {
     }
 
     /// Responds to orders for this product with this status.
-    void answers(ProductId wine, int status) {
+    void respondsWith(ProductId wine, int status) {
         statuses.put(wine.toString(), status);
     }
 
@@ -71,7 +71,7 @@ final class SupplierServer implements AutoCloseable {
         server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             var body = JSON.readTree(exchange.getRequestBody().readAllBytes());
             calls.add(new Call(exchange.getRequestHeaders().getFirst("Idempotency-Key"), body));

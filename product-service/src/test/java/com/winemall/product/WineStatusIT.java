@@ -1,10 +1,10 @@
 package com.winemall.product;
 
-import static com.winemall.product.stock.Asked.allot;
-import static com.winemall.product.stock.Asked.commit;
-import static com.winemall.product.stock.Asked.earmark;
-import static com.winemall.product.stock.Asked.reserve;
-import static com.winemall.product.stock.Asked.returnAllotment;
+import static com.winemall.product.stock.StockCommands.allot;
+import static com.winemall.product.stock.StockCommands.commit;
+import static com.winemall.product.stock.StockCommands.earmark;
+import static com.winemall.product.stock.StockCommands.reserve;
+import static com.winemall.product.stock.StockCommands.returnAllotment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
@@ -16,7 +16,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReserved;
-import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.settings.MicroCacheRequest;
 import com.winemall.test.TestClock;
@@ -52,7 +52,7 @@ class WineStatusIT {
     }
 
     @Test
-    void lists_have_only_published_wines_unless_staff_ask_for_others() {
+    void lists_have_only_published_wines_unless_staff_request_others() {
         var published = add(Map.of());
         var draft = add(Map.of("status", "DRAFT"));
         var archived = add(Map.of("status", "ARCHIVED"));
@@ -109,7 +109,7 @@ class WineStatusIT {
     @Test
     void only_staff_count_the_units_of_a_draft_that_no_release_has_claimed() {
         var wine = add(Map.of("status", "DRAFT", "initialStock", 10));
-        answerTo(earmark(new SaleId(UUID.randomUUID()), wine, 6, 1));
+        replyTo(earmark(new SaleId(UUID.randomUUID()), wine, 6, 1));
         var path = "/stock/unclaimed?ids=" + UUID.randomUUID() + "," + wine;
 
         assertThat(read(admin, path).valueStream().map(it -> it.get("units").asInt()))
@@ -122,12 +122,12 @@ class WineStatusIT {
         var wine = add(Map.of("status", "DRAFT", "packSize", 6));
         var sale = new SaleId(UUID.randomUUID());
 
-        answerTo(earmark(sale, wine, 6, 1));
+        replyTo(earmark(sale, wine, 6, 1));
         assertThat(wines.get(wine).get("available").asInt()).isZero();
-        answerTo(allot(sale, wine, 6, null, 2));
-        assertThat(answerTo(reserve(anOrder(), sale, new OrderLine(wine, 1))))
+        replyTo(allot(sale, wine, 6, null, 2));
+        assertThat(replyTo(reserve(anOrder(), sale, new OrderLine(wine, 1))))
                 .isInstanceOf(StockReserved.class);
-        answerTo(returnAllotment(sale));
+        replyTo(returnAllotment(sale));
 
         assertThat(wines.get(wine).get("forSale").asBoolean()).isFalse();
         assertThat(found(customer, "")).isEmpty();
@@ -138,9 +138,9 @@ class WineStatusIT {
     void the_page_of_a_release_that_ended_before_its_start_can_still_show_its_draft() {
         var wine = add(Map.of("status", "DRAFT"));
         var sale = new SaleId(UUID.randomUUID());
-        answerTo(earmark(sale, wine, 6, 1));
+        replyTo(earmark(sale, wine, 6, 1));
 
-        answerTo(returnAllotment(sale));
+        replyTo(returnAllotment(sale));
 
         get(customer, "/" + wine).expectStatus().isOk();
         assertThat(found(customer, "")).isEmpty();
@@ -152,14 +152,14 @@ class WineStatusIT {
     void the_orders_of_a_wine_that_is_hidden_continue_and_can_show_it(String status) {
         var wine = add(Map.of());
         var order = anOrder();
-        answerTo(reserve(order, null, new OrderLine(wine, 1)));
+        replyTo(reserve(order, null, new OrderLine(wine, 1)));
 
         wines.change(wine, Map.of("status", status))
                 .expectBody()
                 .jsonPath("$.openOrders[0]")
                 .isEqualTo(order.toString());
 
-        assertThat(answerTo(commit(order, new OrderLine(wine, 1))))
+        assertThat(replyTo(commit(order, new OrderLine(wine, 1))))
                 .isInstanceOf(StockCommitted.class);
         assertThat(wines.get(wine).get("status").asString()).isEqualTo(status);
         assertTakesNoOrders(wine);
@@ -225,11 +225,11 @@ class WineStatusIT {
     }
 
     private void assertTakesNoOrders(ProductId wine) {
-        assertThat(answerTo(reserve(anOrder(), null, new OrderLine(wine, 1))))
+        assertThat(replyTo(reserve(anOrder(), null, new OrderLine(wine, 1))))
                 .hasFieldOrPropertyWithValue("reason", CancelReason.PRODUCT_NOT_FOUND);
         assertThat(
-                        answerTo(
-                                Asked.reserveOrBackorder(
+                        replyTo(
+                                StockCommands.reserveOrBackorder(
                                         anOrder(),
                                         null,
                                         TestClock.now().plusSeconds(60),
@@ -279,7 +279,7 @@ class WineStatusIT {
         return new OrderId(UUID.randomUUID());
     }
 
-    private Object answerTo(ProductCommand command) {
+    private Object replyTo(ProductCommand command) {
         return handler.handle(List.of(command)).getFirst().message();
     }
 }

@@ -36,7 +36,7 @@ class AddedColumnsIT {
                                                     user.bearer())
                                             .status())
                             .isEqualTo(200);
-                    assertThat(api.leave(user).status()).isEqualTo(204);
+                    assertThat(api.deleteAccount(user).status()).isEqualTo(204);
                 });
     }
 }

@@ -74,15 +74,15 @@ public final class Api {
         return login("admin@winemall.local", "winemall-admin").text("accessToken");
     }
 
-    public Answer login(String email, String password, String... headers) {
+    public Response login(String email, String password, String... headers) {
         return post("/api/auth/login", Map.of("email", email, "password", password), headers);
     }
 
-    public Answer refresh(String refreshToken) {
+    public Response refresh(String refreshToken) {
         return post("/api/auth/refresh", Map.of("refreshToken", refreshToken));
     }
 
-    public Answer logout(String refreshToken) {
+    public Response logout(String refreshToken) {
         return post("/api/auth/logout", Map.of("refreshToken", refreshToken));
     }
 
@@ -98,38 +98,38 @@ public final class Api {
 
     /// Returns what a gateway reads about this user.
     public List<Revocation> revocations(String id, String query) {
-        var answer = get("/revocations" + query, ServiceKeys.HEADER, TestTokens.SERVICE_KEY);
-        return Stream.of(JSON.readValue(answer.body(), Revocation[].class))
+        var response = get("/revocations" + query, ServiceKeys.HEADER, TestTokens.SERVICE_KEY);
+        return Stream.of(JSON.readValue(response.body(), Revocation[].class))
                 .filter(it -> it.customerId().equals(id))
                 .toList();
     }
 
-    public Answer leave(Account user) {
+    public Response deleteAccount(Account user) {
         return send("DELETE", "/api/users/me", json(Map.of("password", PASSWORD)), user.bearer());
     }
 
-    public Answer get(String path, String... headers) {
+    public Response get(String path, String... headers) {
         return send("GET", path, BodyPublishers.noBody(), headers);
     }
 
-    public Answer delete(String path, String... headers) {
+    public Response delete(String path, String... headers) {
         return send("DELETE", path, BodyPublishers.noBody(), headers);
     }
 
-    public Answer post(String path, Object body, String... headers) {
+    public Response post(String path, Object body, String... headers) {
         return send("POST", path, json(body), headers);
     }
 
-    public Answer patch(String path, Object body, String... headers) {
+    public Response patch(String path, Object body, String... headers) {
         return send("PATCH", path, json(body), headers);
     }
 
-    public Answer put(String path, Object body, String... headers) {
+    public Response put(String path, Object body, String... headers) {
         return send("PUT", path, json(body), headers);
     }
 
     /// Imports a file of customers as the administrator.
-    public Answer importCustomers(String query, String file) {
+    public Response importCustomers(String query, String file) {
         return send(
                 "POST",
                 "/api/users/imports?" + query,
@@ -155,7 +155,7 @@ public final class Api {
         return new String[] {"Authorization", "Bearer " + accessToken};
     }
 
-    public Answer send(String method, String path, BodyPublisher body, String... headers) {
+    public Response send(String method, String path, BodyPublisher body, String... headers) {
         var uri = "http://127.0.0.1:" + environment.getProperty("local.server.port") + path;
         var request =
                 HttpRequest.newBuilder(URI.create(uri))
@@ -166,7 +166,7 @@ public final class Api {
         }
         try {
             var response = client.send(request.build(), BodyHandlers.ofString());
-            return new Answer(response.statusCode(), response.headers(), response.body());
+            return new Response(response.statusCode(), response.headers(), response.body());
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException("no answer to " + method + " " + path, e);
         }
@@ -185,7 +185,7 @@ public final class Api {
         }
     }
 
-    public record Answer(int status, HttpHeaders headers, String body) {
+    public record Response(int status, HttpHeaders headers, String body) {
 
         public JsonNode json() {
             return JSON.readTree(body);

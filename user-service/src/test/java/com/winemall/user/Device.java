@@ -3,7 +3,7 @@ package com.winemall.user;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.starter.secret.Sha256;
-import com.winemall.user.Api.Answer;
+import com.winemall.user.Api.Response;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import java.nio.ByteBuffer;
@@ -46,7 +46,7 @@ public final class Device {
         }
     }
 
-    public NewPasskey create(Answer options) {
+    public NewPasskey create(Response options) {
         userHandle = options.text("userHandle");
         var key = coseKey();
         var content =
@@ -89,14 +89,14 @@ public final class Device {
     ///
     /// @param proof the password and the code
     /// @return the first rejection, or the new passkey
-    public Answer addTo(Api api, String[] bearer, Map<String, String> proof) {
+    public Response addTo(Api api, String[] bearer, Map<String, String> proof) {
         var options = api.post("/api/users/me/passkeys/challenge", proof, bearer);
         return options.status() == 200
                 ? api.post("/api/users/me/passkeys", create(options), bearer)
                 : options;
     }
 
-    public Answer logIn(Api api) {
+    public Response logIn(Api api) {
         var challenge = api.post("/api/session/passkey/challenge", Map.of()).text("challenge");
         return api.post("/api/session/passkey", sign(challenge));
     }

@@ -12,8 +12,8 @@ class OtherVersionsIT {
 
     @Test
     void order_events_of_other_versions_are_handled() {
-        var refused = OtherVersions.send(Topics.ORDER_EVENTS, "user-service.vip", (_, _) -> {});
+        var rejected = OtherVersions.send(Topics.ORDER_EVENTS, "user-service.vip", (_, _) -> {});
 
-        assertThat(refused).isEmpty();
+        assertThat(rejected).isEmpty();
     }
 }

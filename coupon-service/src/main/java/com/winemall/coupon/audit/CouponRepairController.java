@@ -64,7 +64,7 @@ class CouponRepairController implements CouponRepairApi {
                         .filter(it ->
                                 it.hasUseLeftFor(customer) && !repository.hasRedemption(id, null));
         if (usage.isPresent() && !preview) {
-            repository.addUse(
+            repository.addDiscountCodeUse(
                     id, usage.get().code().id(), customer, body.discount(), clock.instant());
         }
         return usage.isPresent();

@@ -66,7 +66,7 @@ class CouponRepairRepository {
                 .single();
     }
 
-    void addUse(
+    void addDiscountCodeUse(
             UUID orderId,
             CampaignId discountCodeId,
             CustomerId customer,

@@ -78,14 +78,14 @@ class CampaignController {
             responseCode = "201",
             content = @Content(schema = @Schema(implementation = Campaign.class)))
     ResponseEntity<?> create(
-            @Valid @RequestBody CreateCampaign wanted, Caller caller, HttpServletRequest request) {
-        return idempotency.once(caller, request, wanted, () -> created(wanted, caller));
+            @Valid @RequestBody CreateCampaign body, Caller caller, HttpServletRequest request) {
+        return idempotency.once(caller, request, body, () -> created(body, caller));
     }
 
-    private ResponseEntity<Campaign> created(CreateCampaign wanted, Caller caller) {
+    private ResponseEntity<Campaign> created(CreateCampaign body, Caller caller) {
         var now = clock.instant();
-        TermsValidator.validate(wanted.discount(), wanted.validFrom(), wanted.validUntil(), now);
-        var campaign = campaigns.add(wanted.campaign(new CampaignId(ids.next()), now));
+        TermsValidator.validate(body.discount(), body.validFrom(), body.validUntil(), now);
+        var campaign = campaigns.add(body.campaign(new CampaignId(ids.next()), now));
         log.atInfo()
                 .addKeyValue("campaignId", campaign.id())
                 .addKeyValue("quantity", campaign.quantity())

@@ -25,8 +25,8 @@ public record DiscountCode(
     /// Codes ignore case and surrounding whitespace.
     ///
     /// @return empty if the text cannot be a discount code
-    public static Optional<String> normalise(PromoCode typed) {
-        return Optional.of(typed.value().strip())
+    public static Optional<String> normalise(PromoCode promoCode) {
+        return Optional.of(promoCode.value().strip())
                 .filter(PATTERN.asMatchPredicate())
                 .map(code -> code.toUpperCase(Locale.ROOT));
     }

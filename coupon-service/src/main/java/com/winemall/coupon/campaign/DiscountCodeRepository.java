@@ -118,20 +118,20 @@ public class DiscountCodeRepository {
         return PageOf.of(content, paging, total);
     }
 
-    Optional<DiscountCodeUsage> find(PromoCode typed, Set<CustomerId> customers) {
-        return read(CURRENT, List.of(typed), customers).stream().findFirst();
+    Optional<DiscountCodeUsage> find(PromoCode promoCode, Set<CustomerId> customers) {
+        return read(CURRENT, List.of(promoCode), customers).stream().findFirst();
     }
 
     /// Locks the codes until the transaction ends. Their uses are counted by later statements,
     /// which see what was committed while this one waited for its locks.
-    public List<DiscountCodeUsage> lock(Collection<PromoCode> typed, Set<CustomerId> customers) {
-        return read(CURRENT + "for no key update", typed, customers);
+    public List<DiscountCodeUsage> lock(Collection<PromoCode> promoCodes, Set<CustomerId> customers) {
+        return read(CURRENT + "for no key update", promoCodes, customers);
     }
 
     private List<DiscountCodeUsage> read(
-            String sql, Collection<PromoCode> typed, Set<CustomerId> customers) {
+            String sql, Collection<PromoCode> promoCodes, Set<CustomerId> customers) {
         var codes =
-                typed.stream()
+                promoCodes.stream()
                         .flatMap(it -> DiscountCode.normalise(it).stream())
                         .distinct()
                         .toList();

@@ -3,7 +3,7 @@ package com.winemall.coupon.claim;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.messaging.BatchListener;
@@ -25,7 +25,7 @@ class AccountDeletionListener extends BatchListener<UserEvent> {
 
     @Override
     public boolean listensFor(Class<? extends Message> type) {
-        return type == CustomerLeft.class;
+        return type == CustomerDeleted.class;
     }
 
     @Override

@@ -25,6 +25,6 @@ class ClaimBatchController {
     @PostMapping("/batches/claims")
     void claim(@RequestBody EntryBatchHandler.Batch batch, HttpServletResponse response)
             throws IOException {
-        batches.answer(batch, claims, response);
+        batches.handle(batch, claims, response);
     }
 }

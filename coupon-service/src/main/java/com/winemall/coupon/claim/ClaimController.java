@@ -77,7 +77,7 @@ class ClaimController {
             @PathVariable UUID campaignId, Caller caller, HttpServletRequest request) {
         var campaign = new CampaignId(campaignId);
         var key = idempotency.keyOf(caller, request);
-        return claiming.answerAlone(campaignId, claiming.check(caller, campaign, key, null));
+        return claiming.handleSingle(campaignId, claiming.check(caller, campaign, key, null));
     }
 
     /// @param campaignId the campaign ID

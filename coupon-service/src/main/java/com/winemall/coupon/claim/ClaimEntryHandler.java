@@ -13,7 +13,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
 import com.winemall.starter.web.idempotency.IdempotencyKeyRepository;
 import com.winemall.starter.web.idempotency.IdempotencyService;
-import com.winemall.starter.web.idempotency.StoredAnswer;
+import com.winemall.starter.web.idempotency.StoredResponse;
 import com.winemall.tokens.AccountPeriod;
 import java.net.URI;
 import java.time.Instant;
@@ -39,7 +39,7 @@ class ClaimEntryHandler implements EntryApi<Claim> {
     private final AgeCheck age;
     private final DataLossService dataLosses;
     private final IdempotencyService idempotency;
-    private final IdempotencyKeyRepository answers;
+    private final IdempotencyKeyRepository idempotencyKeyRepository;
     private final TransactionOperations transaction;
 
     ClaimEntryHandler(
@@ -48,14 +48,14 @@ class ClaimEntryHandler implements EntryApi<Claim> {
             AgeCheck age,
             DataLossService dataLosses,
             IdempotencyService idempotency,
-            IdempotencyKeyRepository answers,
+            IdempotencyKeyRepository idempotencyKeyRepository,
             TransactionOperations transaction) {
         this.claims = claims;
         this.campaigns = campaigns;
         this.age = age;
         this.dataLosses = dataLosses;
         this.idempotency = idempotency;
-        this.answers = answers;
+        this.idempotencyKeyRepository = idempotencyKeyRepository;
         this.transaction = transaction;
     }
 
@@ -111,18 +111,18 @@ class ClaimEntryHandler implements EntryApi<Claim> {
     public List<CompletableFuture<Decision>> decide(UUID poolId, List<Claim> all) {
         var campaignId = new CampaignId(poolId);
         var fingerprint = idempotency.fingerprint("POST", pathOf(campaignId.toString()), "");
-        Map<@Nullable IdempotencyKey, StoredAnswer> earlier = new HashMap<>();
-        answers.findAll(all.stream().flatMap(claim -> Stream.ofNullable(claim.key())).toList())
-                .forEach(answer -> earlier.put(answer.key(), answer));
-        var fresh = all.stream().filter(it -> !earlier.containsKey(it.key())).toList();
-        var outcomes = claims.claim(campaignId, fresh).iterator();
+        Map<@Nullable IdempotencyKey, StoredResponse> storedResponses = new HashMap<>();
+        idempotencyKeyRepository.findAll(all.stream().flatMap(claim -> Stream.ofNullable(claim.key())).toList())
+                .forEach(storedResponse -> storedResponses.put(storedResponse.key(), storedResponse));
+        var newClaims = all.stream().filter(it -> !storedResponses.containsKey(it.key())).toList();
+        var outcomes = claims.claim(campaignId, newClaims).iterator();
 
         List<Decision> decisions = new ArrayList<>();
-        List<StoredAnswer> stored = new ArrayList<>();
+        List<StoredResponse> stored = new ArrayList<>();
         for (var claim : all) {
-            var answer = earlier.get(claim.key());
-            if (answer != null) {
-                decisions.add(new Decision.Answer(() -> idempotency.replay(answer, fingerprint)));
+            var storedResponse = storedResponses.get(claim.key());
+            if (storedResponse != null) {
+                decisions.add(new Decision.Response(() -> idempotency.replay(storedResponse, fingerprint)));
                 continue;
             }
             var outcome = outcomes.next();
@@ -132,12 +132,12 @@ class ClaimEntryHandler implements EntryApi<Claim> {
                                 claim.key(), fingerprint, response(campaignId, outcome)));
             }
             decisions.add(
-                    outcome instanceof ClaimOutcome.Again(var after, var waitsFor)
-                            ? new Decision.Again(after, waitsFor)
-                            : new Decision.Answer(() -> response(campaignId, outcome)));
+                    outcome instanceof ClaimOutcome.Retry(var after, var waitsFor)
+                            ? new Decision.Retry(after, waitsFor)
+                            : new Decision.Response(() -> response(campaignId, outcome)));
         }
         if (!stored.isEmpty()) {
-            transaction.executeWithoutResult(_ -> answers.addNew(stored));
+            transaction.executeWithoutResult(_ -> idempotencyKeyRepository.addNew(stored));
         }
         return Decision.completed(decisions);
     }
@@ -156,7 +156,7 @@ class ClaimEntryHandler implements EntryApi<Claim> {
                             CouponApiProblem.CAMPAIGN_NOT_OPEN,
                             "Coupons can be claimed from validFrom to validUntil, unless the"
                                     + " campaign is closed or paused");
-            case ClaimOutcome.Unavailable _, ClaimOutcome.Again _ -> throw unavailable();
+            case ClaimOutcome.Unavailable _, ClaimOutcome.Retry _ -> throw unavailable();
             case ClaimOutcome.UnknownCampaign _ ->
                     throw CouponApiProblem.unknownCampaign(campaignId);
         };

@@ -15,7 +15,7 @@ public sealed interface ClaimOutcome {
     record NotOpen() implements ClaimOutcome {}
 
     /// The claim is not decided yet, and has to be retried after this time.
-    record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements ClaimOutcome {}
+    record Retry(Duration after, AdmissionAttempt.Wait waitsFor) implements ClaimOutcome {}
 
     /// The pool is not ready; the customer should try again in a moment.
     record Unavailable() implements ClaimOutcome {}

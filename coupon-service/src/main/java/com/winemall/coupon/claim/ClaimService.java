@@ -64,12 +64,12 @@ public class ClaimService {
                 .map(Claim::customerId)
                 .map(customer ->
                         switch (attempts.next()) {
-                            case AdmissionAttempt.Again(var after, var waitsFor) ->
-                                    new ClaimOutcome.Again(after, waitsFor);
+                            case AdmissionAttempt.Retry(var after, var waitsFor) ->
+                                    new ClaimOutcome.Retry(after, waitsFor);
                             case AdmissionAttempt.Decided(var result) ->
                                     outcome(campaignId, customer, result)
                                             .orElseGet(() ->
-                                                    new ClaimOutcome.Again(
+                                                    new ClaimOutcome.Retry(
                                                             RELEASE_DELAY,
                                                             AdmissionAttempt.Wait.TURN));
                         })
@@ -84,12 +84,12 @@ public class ClaimService {
                     coupons.newCode(admitted.admission().reference())
                             .or(() -> coupons.codeOf(campaignId, customerId))
                             .map(code -> new Claimed(ClaimResponse.assigned(code), false));
-            case AdmissionResult.AlreadyIn _ -> earlier(campaignId, customerId);
+            case AdmissionResult.AlreadyIn _ -> existingClaim(campaignId, customerId);
             case AdmissionResult.Waitlisted it ->
-                    Optional.of(new Claimed(ClaimResponse.waitlisted(it.position()), it.again()));
+                    Optional.of(new Claimed(ClaimResponse.waitlisted(it.position()), it.replayed()));
             case AdmissionResult.NotOpen _, AdmissionResult.Closed _, AdmissionResult.Paused _ ->
                     Optional.of(new ClaimOutcome.NotOpen());
-            case AdmissionResult.NotReady _, AdmissionResult.Refused _ ->
+            case AdmissionResult.NotReady _, AdmissionResult.Rejected _ ->
                     Optional.of(undecided(campaignId));
             case AdmissionResult.SoldOut _,
                     AdmissionResult.TooMany _,
@@ -106,7 +106,7 @@ public class ClaimService {
     /// @return empty if the customer has not claimed
     public Optional<ClaimOutcome> find(CampaignId campaignId, CustomerId customerId) {
         return switch (admissions.status(campaignId.value(), customerId.value())) {
-            case AdmissionResult.Admitted _ -> earlier(campaignId, customerId);
+            case AdmissionResult.Admitted _ -> existingClaim(campaignId, customerId);
             case AdmissionResult.Waitlisted it ->
                     Optional.of(new Claimed(ClaimResponse.waitlisted(it.position()), true));
             case AdmissionStatus.NotEntered _ -> unlessUnknown(campaignId);
@@ -133,7 +133,7 @@ public class ClaimService {
                 : Optional.empty();
     }
 
-    private Optional<ClaimOutcome> earlier(CampaignId campaignId, CustomerId customerId) {
+    private Optional<ClaimOutcome> existingClaim(CampaignId campaignId, CustomerId customerId) {
         return coupons.codeOf(campaignId, customerId)
                 .map(code -> new Claimed(ClaimResponse.assigned(code), true));
     }

@@ -58,14 +58,14 @@ class CouponIssuer implements PoolOwner {
     public Map<Admission, String> admitted(List<Admission> admissions) {
         var now = clock.instant();
         var titles = titlesOf(admissions, Admission::poolId);
-        List<Coupon> given = new ArrayList<>(admissions.size());
+        List<Coupon> assigned = new ArrayList<>(admissions.size());
         List<CouponEvent> events = new ArrayList<>(admissions.size());
         for (var admission : admissions) {
             var campaign = new CampaignId(admission.poolId());
             var owner = new CustomerId(admission.person());
             var code = NormalizedCode.random(random);
             var title = Objects.requireNonNull(titles.get(admission.poolId()));
-            given.add(new Coupon(code, campaign, owner, admission.reference()));
+            assigned.add(new Coupon(code, campaign, owner, admission.reference()));
             events.add(
                     new CouponAssigned(
                             campaign,
@@ -77,7 +77,7 @@ class CouponIssuer implements PoolOwner {
                             title.validUntil(),
                             now));
         }
-        coupons.add(given, now);
+        coupons.add(assigned, now);
         publish(events.stream());
         return Map.of();
     }
@@ -155,7 +155,7 @@ class CouponIssuer implements PoolOwner {
 
     /// Defers the events until after peak load, because they only lead to emails and to updates of other browser tabs. Consumers find the latest event by its version.
     private void publish(Stream<? extends CouponEvent> events) {
-        outbox.addAfterRush(events.map(CouponIssuer::outgoing).toList());
+        outbox.addAfterSpike(events.map(CouponIssuer::outgoing).toList());
     }
 
     private static Outgoing outgoing(CouponEvent event) {

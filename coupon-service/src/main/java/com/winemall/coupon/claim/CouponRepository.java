@@ -159,7 +159,7 @@ class CouponRepository {
     }
 
     /// Invalidates the coupon. Lock it first.
-    void giveBack(Coupon coupon, Instant now) {
+    void markReturned(Coupon coupon, Instant now) {
         jdbc.sql(
                         """
                         update coupon

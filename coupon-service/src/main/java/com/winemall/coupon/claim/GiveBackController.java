@@ -70,12 +70,12 @@ class GiveBackController {
     void giveBack(@PathVariable String code, Caller caller, HttpServletRequest request) {
         var network = ClientNetwork.of(request);
         attempts.requireAttemptLeft(caller.id(), network);
-        boolean isOwn =
+        boolean isReturned =
                 NormalizedCode.parse(code)
-                        .filter(known -> transaction.execute(_ -> giveBack(known, caller.id())))
+                        .filter(parsed -> transaction.execute(_ -> giveBack(parsed, caller.id())))
                         .isPresent();
-        if (!isOwn) {
-            attempts.failed(Map.of(caller.id(), 1, network, 1));
+        if (!isReturned) {
+            attempts.recordFailures(Map.of(caller.id(), 1, network, 1));
             throw new ProblemException(
                     CouponApiProblem.COUPON_NOT_FOUND, "You do not have a coupon with this code");
         }
@@ -92,7 +92,7 @@ class GiveBackController {
                     CouponApiProblem.COUPON_IN_USE,
                     "It can be returned if the order ends without using it");
         }
-        coupons.giveBack(coupon, clock.instant());
+        coupons.markReturned(coupon, clock.instant());
         admissions.release(List.of(coupon.claimId()), GIVEN_BACK);
         log.atInfo()
                 .addKeyValue("campaignId", coupon.campaignId())

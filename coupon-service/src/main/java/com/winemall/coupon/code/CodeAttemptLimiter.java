@@ -32,12 +32,12 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
 
     private static final int PER_CUSTOMER_MAX = 10;
 
-    private final FixedWindowCounter wrongCodes;
+    private final FixedWindowCounter failedAttempts;
     private final CodeAttemptSettings settings;
 
     CodeAttemptLimiter(JdbcClient jdbc, CodeAttemptSettings settings, Clock clock) {
         var table = new FixedWindowCounter.Table("code_guess", "guesser", "text", "wrong");
-        this.wrongCodes = new FixedWindowCounter(jdbc, clock, table, Duration.ofMinutes(10));
+        this.failedAttempts = new FixedWindowCounter(jdbc, clock, table, Duration.ofMinutes(10));
         this.settings = settings;
     }
 
@@ -51,18 +51,18 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
     public <T> Optional<T> attempt(
             @Nullable CustomerId customer, String network, Supplier<Optional<T>> lookup) {
         // Adding 0 locks the counters, so that concurrent guesses cannot exceed the limit.
-        wrongCodes.add(attempts(customer, network, 0));
+        failedAttempts.add(attempts(customer, network, 0));
         requireAttemptLeft(customer, network);
         var found = lookup.get();
         if (found.isEmpty()) {
-            wrongCodes.add(attempts(customer, network, 1));
+            failedAttempts.add(attempts(customer, network, 1));
         }
         return found;
     }
 
     /// @throws RetryLaterException if the customer or the network has no attempt left
     public void requireAttemptLeft(@Nullable CustomerId customer, String network) {
-        wrongCodes.counts(attempts(customer, network, 0).keySet()).entrySet().stream()
+        failedAttempts.counts(attempts(customer, network, 0).keySet()).entrySet().stream()
                 .filter(it ->
                         it.getValue().attempts()
                                 >= (it.getKey().equals(network)
@@ -83,8 +83,8 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
     }
 
     /// How many invalid codes these customers may still try.
-    public Map<CustomerId, Integer> left(Collection<CustomerId> customers) {
-        var counts = wrongCodes.counts(customers.stream().map(CustomerId::toString).toList());
+    public Map<CustomerId, Integer> attemptsLeft(Collection<CustomerId> customers) {
+        var counts = failedAttempts.counts(customers.stream().map(CustomerId::toString).toList());
         Map<CustomerId, Integer> left = new HashMap<>();
         for (var customer : customers) {
             var count = counts.get(customer.toString());
@@ -94,15 +94,15 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
     }
 
     /// @param failures how many invalid codes each customer tried, or each network
-    public void failed(Map<?, Integer> failures) {
+    public void recordFailures(Map<?, Integer> failures) {
         Map<String, Integer> byKey = new HashMap<>();
-        failures.forEach((guesser, wrong) -> byKey.put(guesser.toString(), wrong));
-        wrongCodes.add(byKey);
+        failures.forEach((guesser, count) -> byKey.put(guesser.toString(), count));
+        failedAttempts.add(byKey);
     }
 
     @Override
     public List<RetentionPolicy> retentionPolicies() {
-        return List.of(wrongCodes.retentionPolicy());
+        return List.of(failedAttempts.retentionPolicy());
     }
 
     /// @param wrongPerAddressMax the maximum number of invalid codes per IP address within ten

@@ -17,7 +17,7 @@ public record NormalizedCode(String symbols) implements Comparable<NormalizedCod
 
     private static final int GROUP = 4;
 
-    private static final Pattern TYPED = Pattern.compile("[0-9A-Za-z -]{16,64}");
+    private static final Pattern INPUT_FORMAT = Pattern.compile("[0-9A-Za-z -]{16,64}");
 
     public NormalizedCode {
         if (!isValid(symbols)) {
@@ -38,12 +38,12 @@ public record NormalizedCode(String symbols) implements Comparable<NormalizedCod
     }
 
     /// @return empty if the text cannot be a code
-    public static Optional<NormalizedCode> parse(String typed) {
-        if (!TYPED.matcher(typed).matches()) {
+    public static Optional<NormalizedCode> parse(String input) {
+        if (!INPUT_FORMAT.matcher(input).matches()) {
             return Optional.empty();
         }
         var symbols =
-                typed.replace("-", "")
+                input.replace("-", "")
                         .replace(" ", "")
                         .toUpperCase(Locale.ROOT)
                         .replace('I', '1')

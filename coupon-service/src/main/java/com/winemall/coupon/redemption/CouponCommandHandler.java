@@ -33,7 +33,7 @@ public class CouponCommandHandler {
     public List<CouponReply> handle(List<? extends CouponCommand> commands) {
         var now = clock.instant();
         var batch = redemptions.load(commands, now);
-        batch.limitAttempts(attempts.left(batch.possibleGuessers(commands)));
+        batch.limitAttempts(attempts.attemptsLeft(batch.customersWithUnownedCodes(commands)));
         List<CouponReply> replies = new ArrayList<>(commands.size());
         for (var command : commands) {
             var reply = batch.handle(command);
@@ -45,7 +45,7 @@ public class CouponCommandHandler {
                     .log("coupon command handled");
         }
         redemptions.store(batch, now);
-        attempts.failed(batch.wrongCodes());
+        attempts.recordFailures(batch.failedAttempts());
         return replies;
     }
 }

@@ -38,7 +38,7 @@ class CouponCommandListener implements PollListener<CouponCommand> {
     /// time.
     @Override
     public List<Outgoing> onPoll(List<Received<CouponCommand>> poll) {
-        return answer(
+        return handleAll(
                 dataLosses.checkInTransaction()
                         ? poll.stream()
                                 .filter(it -> !(it.message() instanceof RedeemCoupon))
@@ -46,7 +46,7 @@ class CouponCommandListener implements PollListener<CouponCommand> {
                         : poll);
     }
 
-    private List<Outgoing> answer(List<Received<CouponCommand>> poll) {
+    private List<Outgoing> handleAll(List<Received<CouponCommand>> poll) {
         var replies = handler.handle(poll.stream().map(Received::message).toList());
         List<Outgoing> messages = new ArrayList<>(poll.size());
         for (int i = 0; i < poll.size(); i++) {

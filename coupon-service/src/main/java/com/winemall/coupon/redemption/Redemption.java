@@ -23,8 +23,8 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
     State.@Nullable Redeemed redeemed() {
         return switch (state) {
             case State.Redeemed redeemed -> redeemed;
-            case State.Returned(var was) -> was;
-            case State.Refused _ -> null;
+            case State.Returned(var previous) -> previous;
+            case State.Rejected _ -> null;
         };
     }
 
@@ -39,12 +39,12 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
                 implements State {}
 
         /// The coupon was rejected. The rejection is final for this order.
-        record Refused(PromoCodeProblem problem) implements State {}
+        record Rejected(PromoCodeProblem problem) implements State {}
 
         /// The order has ended. The row is retained, so that a `RedeemCoupon` that arrives after the
         /// `ReturnCoupon` is rejected.
         ///
-        /// @param was the earlier redemption, or null if the coupon was never redeemed
-        record Returned(@Nullable Redeemed was) implements State {}
+        /// @param previous the earlier redemption, or null if the coupon was never redeemed
+        record Returned(@Nullable Redeemed previous) implements State {}
     }
 }

@@ -41,8 +41,8 @@ public final class RedemptionBatch {
     private final Map<OrderId, Redemption> redemptions = new HashMap<>();
     private final Map<NormalizedCode, OrderId> orderIds = new HashMap<>();
     private final Map<OrderId, Redemption> changed = new LinkedHashMap<>();
-    private final Map<CustomerId, Integer> wrongCodesLeft = new HashMap<>();
-    private final Map<CustomerId, Integer> wrongCodes = new HashMap<>();
+    private final Map<CustomerId, Integer> attemptsLeft = new HashMap<>();
+    private final Map<CustomerId, Integer> failedAttempts = new HashMap<>();
 
     /// @param coupons the assigned coupons that match the commands' codes
     /// @param discountCodes the discount codes that match the other codes
@@ -56,11 +56,11 @@ public final class RedemptionBatch {
         this.now = now;
         coupons.forEach(coupon -> this.coupons.put(coupon.code(), coupon));
         discountCodes.forEach(usage -> this.discountCodes.put(usage.code().code(), usage));
-        redemptions.forEach(this::remember);
+        redemptions.forEach(this::index);
     }
 
     /// Returns the customers whose new orders use a code that they do not own.
-    Set<CustomerId> possibleGuessers(Collection<? extends CouponCommand> commands) {
+    Set<CustomerId> customersWithUnownedCodes(Collection<? extends CouponCommand> commands) {
         Set<CustomerId> customers = new HashSet<>();
         for (var command : commands) {
             switch (command) {
@@ -79,14 +79,14 @@ public final class RedemptionBatch {
     /// Sets how many invalid codes each customer may still try. Beyond that limit, every code but the
     /// customer's own coupons is reported as UNKNOWN, so that guessing reveals nothing.
     public void limitAttempts(Map<CustomerId, Integer> left) {
-        wrongCodesLeft.putAll(left);
+        attemptsLeft.putAll(left);
     }
 
     public CouponReply handle(CouponCommand command) {
         return switch (command) {
             case CheckCoupon check -> check(check);
             case RedeemCoupon redeem -> redeem(redeem);
-            case ReturnCoupon giveBack -> giveBack(giveBack);
+            case ReturnCoupon returnCoupon -> returnCoupon(returnCoupon);
         };
     }
 
@@ -113,7 +113,7 @@ public final class RedemptionBatch {
                             command.orderId(),
                             discount,
                             minimumOf(command, use));
-            case State.Refused(var problem) -> rejected(command, problem);
+            case State.Rejected(var problem) -> rejected(command, problem);
             // The order ended before this command arrived.
             case State.Returned _ -> rejected(command, PromoCodeProblem.EXPIRED);
         };
@@ -122,15 +122,15 @@ public final class RedemptionBatch {
     /// Returns the coupon's minimum subtotal in minor units, or null if it has none.
     private @Nullable Long minimumOf(RedeemCoupon command, @Nullable DiscountCodeUse use) {
         var coupon = couponOf(command);
-        long ofCoupon = coupon == null ? 0 : coupon.terms().minimumSubtotal();
-        long minimum = use == null ? ofCoupon : use.minimumSubtotal();
+        long couponMinimum = coupon == null ? 0 : coupon.terms().minimumSubtotal();
+        long minimum = use == null ? couponMinimum : use.minimumSubtotal();
         return minimum > 0 ? minimum : null;
     }
 
     private State decide(RedeemCoupon command) {
         var problem = problem(command, command.customerId());
         if (problem != null) {
-            return new State.Refused(problem);
+            return new State.Rejected(problem);
         }
         var usage = discountCodeOf(command);
         var terms =
@@ -138,7 +138,7 @@ public final class RedemptionBatch {
                         ? Objects.requireNonNull(couponOf(command)).terms()
                         : usage.code().terms();
         if (command.subtotal() < terms.minimumSubtotal()) {
-            return new State.Refused(PromoCodeProblem.BELOW_MINIMUM);
+            return new State.Rejected(PromoCodeProblem.BELOW_MINIMUM);
         }
         var use = usage == null ? null : takeUse(usage, command.customerId());
         return new State.Redeemed(terms.discount().on(command.subtotal()), now, use);
@@ -167,7 +167,7 @@ public final class RedemptionBatch {
         }
         var usage = discountCodeOf(command);
         if (usage == null || !hasAttemptLeft(customer)) {
-            return wrongCode(command, customer);
+            return recordFailedAttempt(command, customer);
         }
         return usage.hasUseLeftFor(customer)
                 ? validityProblem(usage.code().terms())
@@ -204,20 +204,20 @@ public final class RedemptionBatch {
     }
 
     private boolean hasAttemptLeft(CustomerId customer) {
-        return wrongCodes.getOrDefault(customer, 0) < wrongCodesLeft.getOrDefault(customer, 0);
+        return failedAttempts.getOrDefault(customer, 0) < attemptsLeft.getOrDefault(customer, 0);
     }
 
-    private PromoCodeProblem wrongCode(CouponCommand command, CustomerId customer) {
-        boolean mayKnow = hasAttemptLeft(customer);
-        wrongCodes.merge(customer, 1, Integer::sum);
-        return mayKnow && couponOf(command) != null
+    private PromoCodeProblem recordFailedAttempt(CouponCommand command, CustomerId customer) {
+        boolean mayDisclose = hasAttemptLeft(customer);
+        failedAttempts.merge(customer, 1, Integer::sum);
+        return mayDisclose && couponOf(command) != null
                 ? PromoCodeProblem.NOT_YOURS
                 : PromoCodeProblem.UNKNOWN;
     }
 
     /// Compensates a redemption. The saga also compensates steps whose reply it has not seen, so a
     /// missing redemption is stored as a tombstone that rejects the late command.
-    private CouponReply giveBack(ReturnCoupon command) {
+    private CouponReply returnCoupon(ReturnCoupon command) {
         var redemption = redemptions.get(command.orderId());
         if (redemption == null) {
             put(new Redemption(command.orderId(), couponCodeOf(command), new State.Returned(null)));
@@ -237,11 +237,11 @@ public final class RedemptionBatch {
     }
 
     private void put(Redemption redemption) {
-        remember(redemption);
+        index(redemption);
         changed.put(redemption.orderId(), redemption);
     }
 
-    private void remember(Redemption redemption) {
+    private void index(Redemption redemption) {
         redemptions.put(redemption.orderId(), redemption);
         if (redemption.state() instanceof State.Redeemed && redemption.code() != null) {
             orderIds.put(redemption.code(), redemption.orderId());
@@ -254,7 +254,7 @@ public final class RedemptionBatch {
     }
 
     /// The number of invalid codes in this batch for each customer.
-    Map<CustomerId, Integer> wrongCodes() {
-        return wrongCodes;
+    Map<CustomerId, Integer> failedAttempts() {
+        return failedAttempts;
     }
 }

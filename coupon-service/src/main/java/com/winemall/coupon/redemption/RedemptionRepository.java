@@ -52,18 +52,18 @@ class RedemptionRepository {
     /// of all orders that use the coupons. That read sees what was committed while waiting for the
     /// locks.
     RedemptionBatch load(List<? extends CouponCommand> commands, Instant now) {
-        var typed = commands.stream().map(CouponCommand::promoCode).collect(toSet());
+        var promoCodes = commands.stream().map(CouponCommand::promoCode).collect(toSet());
         var coupons =
                 lockCoupons(
-                        typed.stream()
+                        promoCodes.stream()
                                 .flatMap(it -> NormalizedCode.of(it).stream())
                                 .collect(toSet()));
         var assigned = coupons.stream().map(AssignedCoupon::code).collect(toSet());
-        var others =
-                typed.stream()
+        var discountCodeCandidates =
+                promoCodes.stream()
                         .filter(it -> NormalizedCode.of(it).filter(assigned::contains).isEmpty())
                         .toList();
-        var usages = discountCodes.lock(others, customersOf(commands));
+        var usages = discountCodes.lock(discountCodeCandidates, customersOf(commands));
         var orders = commands.stream().map(CouponCommand::orderId).collect(toSet());
         return new RedemptionBatch(now, coupons, usages, redemptionsOf(coupons, orders));
     }
@@ -189,12 +189,12 @@ class RedemptionRepository {
         return switch (state) {
             case State.Redeemed _ -> "REDEEMED";
             case State.Returned _ -> "RETURNED";
-            case State.Refused _ -> "REFUSED";
+            case State.Rejected _ -> "REFUSED";
         };
     }
 
     private static @Nullable PromoCodeProblem problemOf(Redemption redemption) {
-        return redemption.state() instanceof State.Refused(var problem) ? problem : null;
+        return redemption.state() instanceof State.Rejected(var problem) ? problem : null;
     }
 
     private static @Nullable String[] redeemed(
@@ -222,7 +222,7 @@ class RedemptionRepository {
         return switch (row.getString("state")) {
             case "REDEEMED" -> Objects.requireNonNull(redeemed);
             case "RETURNED" -> new State.Returned(redeemed);
-            case "REFUSED" -> new State.Refused(PromoCodeProblem.valueOf(row.getString("problem")));
+            case "REFUSED" -> new State.Rejected(PromoCodeProblem.valueOf(row.getString("problem")));
             case String other ->
                     throw new IllegalStateException("unknown redemption state " + other);
         };

@@ -107,9 +107,9 @@ class AuditIT {
 
     @Test
     void the_audit_is_for_administrators() {
-        assertThat(mall.api().get("/audit/checks").refusal()).isEqualTo("401 UNAUTHENTICATED");
+        assertThat(mall.api().get("/audit/checks").problem()).isEqualTo("401 UNAUTHENTICATED");
         assertThat(mall.api().asService().get("/audit/checks").status()).isEqualTo(401);
-        assertThat(mall.api().as(mall.aCustomer()).get("/audit/checks").refusal())
+        assertThat(mall.api().as(mall.aCustomer()).get("/audit/checks").problem())
                 .isEqualTo("403 FORBIDDEN");
     }
 

@@ -101,12 +101,12 @@ class CampaignIT {
     void an_unknown_campaign_is_not_found() {
         var id = ids.next();
 
-        assertThat(mall.api().get(CAMPAIGNS + "/" + id).refusal())
+        assertThat(mall.api().get(CAMPAIGNS + "/" + id).problem())
                 .isEqualTo("404 CAMPAIGN_NOT_FOUND");
-        assertThat(mall.issue(new CampaignId(id), 1).refusal()).isEqualTo("404 CAMPAIGN_NOT_FOUND");
-        assertThat(mall.api().get(CAMPAIGNS + "/spring").wrongFields())
+        assertThat(mall.issue(new CampaignId(id), 1).problem()).isEqualTo("404 CAMPAIGN_NOT_FOUND");
+        assertThat(mall.api().get(CAMPAIGNS + "/spring").invalidFields())
                 .containsExactly("campaignId");
-        assertThat(mall.api().get(CAMPAIGNS + "?size=101").wrongFields()).containsExactly("size");
+        assertThat(mall.api().get(CAMPAIGNS + "?size=101").invalidFields()).containsExactly("size");
     }
 
     @Test
@@ -115,17 +115,17 @@ class CampaignIT {
         var campaign = mall.campaignOf(1);
         var customer = mall.api().as(mall.aCustomer());
 
-        assertThat(mall.api().post(CAMPAIGNS, body).refusal()).isEqualTo("401 UNAUTHENTICATED");
-        assertThat(customer.post(CAMPAIGNS, body).refusal()).isEqualTo("403 FORBIDDEN");
-        assertThat(customer.post(Mall.path(campaign) + "/issues", "{\"quantity\":1}").refusal())
+        assertThat(mall.api().post(CAMPAIGNS, body).problem()).isEqualTo("401 UNAUTHENTICATED");
+        assertThat(customer.post(CAMPAIGNS, body).problem()).isEqualTo("403 FORBIDDEN");
+        assertThat(customer.post(Mall.path(campaign) + "/issues", "{\"quantity\":1}").problem())
                 .isEqualTo("403 FORBIDDEN");
-        assertThat(mall.api().post(Mall.path(campaign) + "/issues", "{\"quantity\":1}").refusal())
+        assertThat(mall.api().post(Mall.path(campaign) + "/issues", "{\"quantity\":1}").problem())
                 .isEqualTo("401 UNAUTHENTICATED");
         assertThat(mall.look(campaign).path("quantity").asInt()).isEqualTo(1);
     }
 
     @Test
-    void the_same_key_creates_one_campaign_and_another_body_is_refused() {
+    void the_same_key_creates_one_campaign_and_another_body_is_rejected() {
         var admin = mall.admin().withKey(ids.next().toString());
         var body = body("Once", "{\"type\":\"AMOUNT\",\"value\":1}", "1");
 
@@ -135,7 +135,7 @@ class CampaignIT {
 
         assertThat(first.status()).isEqualTo(201);
         assertThat(again).isEqualTo(first);
-        assertThat(other.refusal()).isEqualTo("422 IDEMPOTENCY_KEY_REUSED");
+        assertThat(other.problem()).isEqualTo("422 IDEMPOTENCY_KEY_REUSED");
     }
 
     @Test
@@ -160,9 +160,9 @@ class CampaignIT {
         }
         assertThat(mall.issue(campaign, 999_900).status()).isEqualTo(202);
 
-        assertThat(mall.issue(campaign, 101).refusal()).isEqualTo("409 CAMPAIGN_LIMIT_REACHED");
+        assertThat(mall.issue(campaign, 101).problem()).isEqualTo("409 CAMPAIGN_LIMIT_REACHED");
         assertThat(mall.issue(campaign, 100).status()).isEqualTo(202);
-        assertThat(mall.issue(campaign, 1).refusal()).isEqualTo("409 CAMPAIGN_LIMIT_REACHED");
+        assertThat(mall.issue(campaign, 1).problem()).isEqualTo("409 CAMPAIGN_LIMIT_REACHED");
         assertThat(mall.look(campaign).path("quantity").asInt()).isEqualTo(10_000_000);
     }
 
@@ -172,22 +172,22 @@ class CampaignIT {
                 mall.campaign(1, "{\"type\":\"AMOUNT\",\"value\":1}", 0, Duration.ofMinutes(1));
         clock.advance(Duration.ofMinutes(1));
 
-        assertThat(mall.issue(campaign, 1).refusal()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
+        assertThat(mall.issue(campaign, 1).problem()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
     }
 
     @ParameterizedTest
     @CsvSource({"0", "-1", "1000001", "1.5", "\"5\"", "null"})
-    void an_issue_with_an_invalid_quantity_is_refused(String quantity) {
+    void an_issue_with_an_invalid_quantity_is_rejected(String quantity) {
         var campaign = mall.campaignOf(1);
 
-        var answer =
+        var response =
                 mall.admin()
                         .post(
                                 Mall.path(campaign) + "/issues",
                                 "{\"quantity\":%s}".formatted(quantity));
 
-        assertThat(answer.refusal()).isEqualTo("400 INVALID_REQUEST");
-        assertThat(answer.wrongFields()).containsExactly("quantity");
+        assertThat(response.problem()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(response.invalidFields()).containsExactly("quantity");
     }
 
     static Stream<Arguments> invalidCampaigns() {
@@ -234,14 +234,14 @@ class CampaignIT {
 
     @ParameterizedTest
     @MethodSource("invalidCampaigns")
-    void an_invalid_campaign_is_refused_with_the_invalid_field(String body, String field) {
-        var answer = create(body);
+    void an_invalid_campaign_is_rejected_with_the_invalid_field(String body, String field) {
+        var response = create(body);
 
-        assertThat(answer.refusal()).isEqualTo("400 INVALID_REQUEST");
-        assertThat(answer.wrongFields()).containsExactly(field);
+        assertThat(response.problem()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(response.invalidFields()).containsExactly(field);
     }
 
-    private Api.Answer create(String body) {
+    private Api.Response create(String body) {
         return mall.admin().post(CAMPAIGNS, body);
     }
 

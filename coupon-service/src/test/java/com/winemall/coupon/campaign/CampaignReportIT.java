@@ -34,7 +34,7 @@ class CampaignReportIT {
         mall.claim(campaign, anna);
         mall.claim(campaign, mall.aCustomer());
         mall.claim(campaign, mall.aCustomer());
-        mall.giveBack(code, anna);
+        mall.returnCoupon(code, anna);
 
         await().untilAsserted(() -> {
             var statistics = mall.api().get(Mall.path(campaign) + "/statistics").body();
@@ -61,8 +61,8 @@ class CampaignReportIT {
         assertThat(audit.path("redis").path("held").asInt()).isEqualTo(1);
         assertThat(audit.path("database").path("held").asInt()).isEqualTo(1);
         assertThat(audit.path("database").path("free").asInt()).isEqualTo(4);
-        assertThat(mall.api().get(path).refusal()).isEqualTo("401 UNAUTHENTICATED");
-        assertThat(mall.api().as(mall.aCustomer()).get(path).refusal()).isEqualTo("403 FORBIDDEN");
+        assertThat(mall.api().get(path).problem()).isEqualTo("401 UNAUTHENTICATED");
+        assertThat(mall.api().as(mall.aCustomer()).get(path).problem()).isEqualTo("403 FORBIDDEN");
     }
 
     @Test
@@ -88,25 +88,25 @@ class CampaignReportIT {
         assertThat(receipt.verify(new ECDSAVerifier(keys.getKeys().getFirst().toECKey()))).isTrue();
         assertThat(receipt.getJWTClaimsSet().getSubject()).isEqualTo(anna.toString());
         assertThat(receipt.getJWTClaimsSet().getLongClaim("number")).isEqualTo(2);
-        assertThat(reader.get(Mall.claims(campaign) + "/me/receipt").refusal())
+        assertThat(reader.get(Mall.claims(campaign) + "/me/receipt").problem())
                 .isEqualTo("404 CLAIM_NOT_FOUND");
-        assertThat(reader.get(log).refusal()).isEqualTo("409 CAMPAIGN_NOT_OVER");
+        assertThat(reader.get(log).problem()).isEqualTo("409 CAMPAIGN_NOT_OVER");
         clock.advance(Duration.ofMinutes(1));
         await().atMost(Duration.ofSeconds(30)).until(() -> reader.lines(log).size() == 3);
         assertThat(reader.lines(log).get(1).path("number").asInt()).isEqualTo(2);
         assertThat(reader.lines(log).get(2).path("admitted").asInt()).isEqualTo(2);
-        assertThat(mall.api().get(log).refusal()).isEqualTo("401 UNAUTHENTICATED");
+        assertThat(mall.api().get(log).problem()).isEqualTo("401 UNAUTHENTICATED");
     }
 
     @Test
     void an_unknown_campaign_has_no_reports() {
         var unknown = Mall.path(new CampaignId(new UUID(1, 1)));
 
-        assertThat(mall.api().get(unknown + "/statistics").refusal())
+        assertThat(mall.api().get(unknown + "/statistics").problem())
                 .isEqualTo("404 CAMPAIGN_NOT_FOUND");
-        assertThat(mall.admin().get(unknown + "/audit").refusal())
+        assertThat(mall.admin().get(unknown + "/audit").problem())
                 .isEqualTo("404 CAMPAIGN_NOT_FOUND");
-        assertThat(mall.admin().get(unknown + "/admissions").refusal())
+        assertThat(mall.admin().get(unknown + "/admissions").problem())
                 .isEqualTo("404 CAMPAIGN_NOT_FOUND");
     }
 

@@ -66,9 +66,9 @@ class CloseCampaignIT {
 
         assertThat(closed.status()).isEqualTo(200);
         assertThat(Instant.parse(closed.text("closedAt"))).isBetween(before, clock.instant());
-        assertThat(mall.claim(leaked, mall.aCustomer()).refusal())
+        assertThat(mall.claim(leaked, mall.aCustomer()).problem())
                 .isEqualTo("409 CAMPAIGN_NOT_OPEN");
-        assertThat(mall.issue(leaked, 1).refusal()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
+        assertThat(mall.issue(leaked, 1).problem()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
         assertThat(redeem(mall.anOrder(), ben, bens)).isEqualTo(PromoCodeProblem.EXPIRED);
         assertThat(redeem(order, anna, annas)).as("again").isInstanceOf(CouponRedeemed.class);
         handler.handle(List.of(new ReturnCoupon(new CommandId("return"), order, annas)));
@@ -88,9 +88,9 @@ class CloseCampaignIT {
 
         for (var customer : customers) {
             assertThat(mall.claim(leaked, customer).status()).isEqualTo(409);
-            var own = mall.api().as(customer).get("/api/coupons").body().path("content");
-            if (!own.isEmpty()) {
-                var code = new PromoCode(own.path(0).path("code").asString());
+            var ownCoupons = mall.api().as(customer).get("/api/coupons").body().path("content");
+            if (!ownCoupons.isEmpty()) {
+                var code = new PromoCode(ownCoupons.path(0).path("code").asString());
                 assertThat(redeem(mall.anOrder(), customer, code))
                         .isEqualTo(PromoCodeProblem.EXPIRED);
             }
@@ -105,7 +105,7 @@ class CloseCampaignIT {
 
         var closed = close(campaign, "{\"reason\":\"too many\"}");
 
-        assertThat(mall.claim(campaign, mall.aCustomer()).refusal())
+        assertThat(mall.claim(campaign, mall.aCustomer()).problem())
                 .isEqualTo("409 CAMPAIGN_NOT_OPEN");
         var order = mall.anOrder();
         assertThat(redeem(order, anna, code)).isInstanceOf(CouponRedeemed.class);
@@ -133,7 +133,7 @@ class CloseCampaignIT {
         assertThat(close(campaign, REVOKE).status()).isEqualTo(200);
 
         clock.advance(Duration.ofSeconds(61));
-        assertThat(mall.claim(campaign, mall.aCustomer()).refusal())
+        assertThat(mall.claim(campaign, mall.aCustomer()).problem())
                 .isEqualTo("409 CAMPAIGN_NOT_OPEN");
     }
 
@@ -142,7 +142,7 @@ class CloseCampaignIT {
     void closing_needs_a_reason(String body) {
         var campaign = mall.campaignOf(1);
 
-        assertThat(close(campaign, body).wrongFields()).containsExactly("reason");
+        assertThat(close(campaign, body).invalidFields()).containsExactly("reason");
 
         assertThat(mall.claim(campaign, mall.aCustomer()).status()).isEqualTo(201);
     }
@@ -152,14 +152,14 @@ class CloseCampaignIT {
         var campaign = mall.campaignOf(1);
         var path = Mall.path(campaign) + "/close";
 
-        assertThat(mall.api().as(mall.aCustomer()).post(path, REVOKE).refusal())
+        assertThat(mall.api().as(mall.aCustomer()).post(path, REVOKE).problem())
                 .isEqualTo("403 FORBIDDEN");
-        assertThat(mall.api().post(path, REVOKE).refusal()).isEqualTo("401 UNAUTHENTICATED");
-        assertThat(close(new CampaignId(mall.anOrder().value()), REVOKE).refusal())
+        assertThat(mall.api().post(path, REVOKE).problem()).isEqualTo("401 UNAUTHENTICATED");
+        assertThat(close(new CampaignId(mall.anOrder().value()), REVOKE).problem())
                 .isEqualTo("404 CAMPAIGN_NOT_FOUND");
     }
 
-    private Api.Answer close(CampaignId campaign, String body) {
+    private Api.Response close(CampaignId campaign, String body) {
         return mall.admin().post(Mall.path(campaign) + "/close", body);
     }
 

@@ -92,7 +92,7 @@ class DiscountTest {
     }
 
     @Test
-    void a_negative_subtotal_is_refused() {
+    void a_negative_subtotal_is_rejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> amountOff(1).on(-1));
         assertThatIllegalArgumentException().isThrownBy(() -> percentOff(1, null).on(-1));
     }

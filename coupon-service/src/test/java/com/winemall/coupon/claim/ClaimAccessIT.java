@@ -34,18 +34,18 @@ class ClaimAccessIT {
         var campaign = mall.campaignOf(1);
         var customer = mall.aCustomer();
 
-        var refused =
+        var rejected =
                 mall.api()
                         .with("Authorization", "Bearer " + TestTokens.unconfirmed(customer))
                         .post(Mall.claims(campaign));
 
-        assertThat(refused.refusal()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
+        assertThat(rejected.problem()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
         assertThat(mall.look(campaign).path("remaining").asInt()).isEqualTo(1);
         assertThat(mall.claim(campaign, customer).status()).isEqualTo(201);
     }
 
     @Test
-    void claims_in_a_batch_get_the_checks_and_the_answers_of_single_ones() {
+    void claims_in_a_batch_get_the_checks_and_the_responses_of_single_ones() {
         var campaign = mall.campaignOf(1);
         var first = mall.aCustomer();
         var claims =
@@ -92,7 +92,7 @@ class ClaimAccessIT {
         var second = mall.aCustomer();
         var opening = clock.instant();
 
-        assertThat(claim(campaign, second, opening.plusSeconds(60)).refusal())
+        assertThat(claim(campaign, second, opening.plusSeconds(60)).problem())
                 .isEqualTo("403 INELIGIBLE");
         assertThat(claim(campaign, second, opening.minusSeconds(60)).status()).isEqualTo(201);
     }
@@ -116,7 +116,7 @@ class ClaimAccessIT {
         assertThat(last.findValuesAsString("position")).containsExactly("2");
     }
 
-    private Api.Answer claim(CampaignId campaign, CustomerId account, Instant from) {
+    private Api.Response claim(CampaignId campaign, CustomerId account, Instant from) {
         return mall.api()
                 .with("Authorization", "Bearer " + TestTokens.secondAccount(account, from))
                 .post(Mall.claims(campaign));

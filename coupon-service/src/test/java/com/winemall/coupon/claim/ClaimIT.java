@@ -11,7 +11,7 @@ import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.coupon.AllAtOnce;
 import com.winemall.coupon.Api;
 import com.winemall.coupon.CouponServiceTest;
@@ -113,7 +113,7 @@ class ClaimIT {
     }
 
     @Test
-    void a_claim_made_again_gets_the_same_answer() {
+    void a_retried_claim_gets_the_same_response() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var ben = mall.aCustomer();
@@ -143,11 +143,11 @@ class ClaimIT {
 
         assertThat(mall.leaveWaitlist(campaign, ben).status()).isEqualTo(204);
 
-        assertThat(mall.leaveWaitlist(campaign, ben).refusal()).isEqualTo("404 NOT_WAITING");
-        assertThat(mall.leaveWaitlist(campaign, anna).refusal()).isEqualTo("404 NOT_WAITING");
-        assertThat(mall.claimOf(campaign, ben).refusal()).isEqualTo("404 CLAIM_NOT_FOUND");
+        assertThat(mall.leaveWaitlist(campaign, ben).problem()).isEqualTo("404 NOT_WAITING");
+        assertThat(mall.leaveWaitlist(campaign, anna).problem()).isEqualTo("404 NOT_WAITING");
+        assertThat(mall.claimOf(campaign, ben).problem()).isEqualTo("404 CLAIM_NOT_FOUND");
         assertThat(mall.claimOf(campaign, cleo).body().path("position").asInt()).isEqualTo(1);
-        assertThat(mall.giveBack(coupon, anna).status()).isEqualTo(204);
+        assertThat(mall.returnCoupon(coupon, anna).status()).isEqualTo(204);
         await().untilAsserted(() ->
                 assertThat(mall.claimOf(campaign, cleo).text("outcome")).isEqualTo("ASSIGNED"));
         assertThat(mall.look(campaign).path("waiting").asInt()).isZero();
@@ -164,7 +164,7 @@ class ClaimIT {
         mall.claim(campaign, cleo);
 
         try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
-            var left = new CustomerLeft(ben, 2, clock.instant());
+            var left = new CustomerDeleted(ben, 2, clock.instant());
             users.send(left);
             users.send(left);
         }
@@ -172,14 +172,14 @@ class ClaimIT {
         await().untilAsserted(() ->
                 assertThat(mall.claimOf(campaign, cleo).body().path("position").asInt())
                         .isEqualTo(1));
-        assertThat(mall.giveBack(coupon, anna).status()).isEqualTo(204);
+        assertThat(mall.returnCoupon(coupon, anna).status()).isEqualTo(204);
         await().untilAsserted(() ->
                 assertThat(mall.claimOf(campaign, cleo).text("outcome")).isEqualTo("ASSIGNED"));
-        assertThat(mall.claimOf(campaign, ben).refusal()).isEqualTo("404 CLAIM_NOT_FOUND");
+        assertThat(mall.claimOf(campaign, ben).problem()).isEqualTo("404 CLAIM_NOT_FOUND");
     }
 
     @Test
-    void a_claim_with_a_key_gets_the_stored_answer() {
+    void a_claim_with_a_key_gets_the_stored_response() {
         var campaign = mall.campaignOf(1);
         var other = mall.campaignOf(1);
         var anna = mall.api().as(mall.aCustomer()).withKey(ids.next().toString());
@@ -189,7 +189,7 @@ class ClaimIT {
 
         assertThat(first.status()).isEqualTo(201);
         assertThat(again).isEqualTo(first);
-        assertThat(anna.post(Mall.claims(other)).refusal()).isEqualTo("422 IDEMPOTENCY_KEY_REUSED");
+        assertThat(anna.post(Mall.claims(other)).problem()).isEqualTo("422 IDEMPOTENCY_KEY_REUSED");
         assertThat(mall.look(other).path("remaining").asInt()).isEqualTo(1);
     }
 
@@ -198,10 +198,10 @@ class ClaimIT {
         var campaign = mall.campaignOf(1);
         var resume = "/api/coupon-campaigns/" + campaign + "/resume";
         pools.pause(campaign.value(), PoolAuditor.DRIFT);
-        assertThat(mall.claim(campaign, mall.aCustomer()).refusal())
+        assertThat(mall.claim(campaign, mall.aCustomer()).problem())
                 .isEqualTo("409 CAMPAIGN_NOT_OPEN");
 
-        assertThat(mall.api().as(mall.aCustomer()).post(resume).refusal())
+        assertThat(mall.api().as(mall.aCustomer()).post(resume).problem())
                 .isEqualTo("403 FORBIDDEN");
         assertThat(mall.admin().post(resume).status()).isEqualTo(200);
 
@@ -217,14 +217,14 @@ class ClaimIT {
         var code = mall.couponOf(campaign, anna);
         mall.claim(campaign, ben);
 
-        mall.giveBack(code, anna);
+        mall.returnCoupon(code, anna);
 
-        var told = events.await(3, event -> event.campaignId().equals(campaign));
+        var published = events.await(3, event -> event.campaignId().equals(campaign));
         var until = Instant.parse(mall.look(campaign).path("validUntil").asString());
-        assertThat(told)
+        assertThat(published)
                 .extracting("at", Instant.class)
                 .allSatisfy(at -> assertThat(at).isBetween(start, clock.instant()));
-        assertThat(told)
+        assertThat(published)
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("at")
                 .containsExactlyInAnyOrder(
                         new CouponAssigned(
@@ -255,7 +255,7 @@ class ClaimIT {
         var cleo = mall.aCustomer();
         mall.claim(campaign, cleo);
 
-        mall.giveBack(code, anna);
+        mall.returnCoupon(code, anna);
 
         SortedMap<Long, Long> positions = new TreeMap<>();
         await().atMost(TIMEOUT)
@@ -309,10 +309,10 @@ class ClaimIT {
         assertThat(mall.issue(campaign, 200).status()).isEqualTo(202);
 
         await().atMost(TIMEOUT).until(() -> counts(campaign), List.of(700L, 0L, 2_300L)::equals);
-        var givingBack = List.copyOf(had.keySet()).subList(0, 100);
+        var returning = List.copyOf(had.keySet()).subList(0, 100);
         var given =
                 AllAtOnce.run(
-                        givingBack, one -> mall.giveBack(had.get(one).readable(), one).status());
+                        returning, one -> mall.returnCoupon(had.get(one).readable(), one).status());
 
         assertThat(given).containsOnly(204);
         await().atMost(TIMEOUT)
@@ -322,7 +322,7 @@ class ClaimIT {
         assertThat(counts(campaign)).isEqualTo(List.of(700L, 0L, 2_200L));
         var has = codes(campaign);
         assertThat(waitlist.subList(0, 300)).allMatch(has::containsKey);
-        assertThat(has).doesNotContainKeys(givingBack.toArray(CustomerId[]::new));
+        assertThat(has).doesNotContainKeys(returning.toArray(CustomerId[]::new));
         assertThat(waitlist.subList(0, 300).stream().map(has::get))
                 .doesNotHaveDuplicates()
                 .doesNotContainAnyElementsOf(had.values());
@@ -353,11 +353,11 @@ class ClaimIT {
         var campaign = mall.campaignOf(100);
         var anna = mall.aCustomer();
 
-        var answers = AllAtOnce.run(50, _ -> mall.claim(campaign, anna));
+        var responses = AllAtOnce.run(50, _ -> mall.claim(campaign, anna));
 
-        assertThat(answers.stream().filter(answer -> answer.status() == 201)).hasSize(1);
-        assertThat(answers.stream().filter(answer -> answer.status() == 200)).hasSize(49);
-        assertThat(answers.stream().map(answer -> answer.text("couponCode")).distinct()).hasSize(1);
+        assertThat(responses.stream().filter(response -> response.status() == 201)).hasSize(1);
+        assertThat(responses.stream().filter(response -> response.status() == 200)).hasSize(49);
+        assertThat(responses.stream().map(response -> response.text("couponCode")).distinct()).hasSize(1);
         assertThat(mall.look(campaign).path("remaining").asInt()).isEqualTo(99);
     }
 
@@ -409,59 +409,59 @@ class ClaimIT {
         mall.claim(campaign, ben);
         mall.claim(campaign, cleo);
 
-        assertThat(mall.giveBack(code, anna).status()).isEqualTo(204);
+        assertThat(mall.returnCoupon(code, anna).status()).isEqualTo(204);
 
         await().until(() -> codeOf(campaign, ben) != null);
         assertThat(codeOf(campaign, ben)).isNotEqualTo(code);
         assertThat(positionOf(campaign, cleo)).isEqualTo(1);
-        assertThat(mall.claimOf(campaign, anna).refusal()).isEqualTo("404 CLAIM_NOT_FOUND");
-        assertThat(mall.giveBack(code, anna).refusal()).isEqualTo("404 COUPON_NOT_FOUND");
+        assertThat(mall.claimOf(campaign, anna).problem()).isEqualTo("404 CLAIM_NOT_FOUND");
+        assertThat(mall.returnCoupon(code, anna).problem()).isEqualTo("404 COUPON_NOT_FOUND");
         assertThat(mall.claim(campaign, anna).body().path("position").asInt()).isEqualTo(2);
     }
 
     @Test
-    void a_coupon_given_back_without_a_waitlist_goes_to_the_next_customer() {
+    void a_coupon_returned_without_a_waitlist_goes_to_the_next_customer() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var code = mall.couponOf(campaign, anna);
 
-        var typed = code.value().toLowerCase(Locale.ROOT).replace("-", " ");
-        var answer = mall.api().as(anna).delete("/api/coupons/" + Api.encoded(typed));
+        var input = code.value().toLowerCase(Locale.ROOT).replace("-", " ");
+        var response = mall.api().as(anna).delete("/api/coupons/" + Api.encoded(input));
 
-        assertThat(answer.status()).isEqualTo(204);
+        assertThat(response.status()).isEqualTo(204);
         var again = mall.claim(campaign, anna);
         assertThat(again.status()).isEqualTo(201);
         assertThat(again.text("couponCode")).isNotEqualTo(code.value());
     }
 
     @Test
-    void a_coupon_given_back_many_times_at_once_is_given_back_once() {
+    void a_coupon_returned_many_times_at_once_is_returned_once() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var waitlist = customers(3);
         var code = mall.couponOf(campaign, anna);
         waitlist.forEach(one -> mall.claim(campaign, one));
 
-        var answers = AllAtOnce.run(10, _ -> mall.giveBack(code, anna));
+        var responses = AllAtOnce.run(10, _ -> mall.returnCoupon(code, anna));
 
-        assertThat(answers.stream().filter(answer -> answer.status() == 204)).hasSize(1);
-        assertThat(answers.stream().filter(answer -> answer.status() == 404)).hasSize(9);
+        assertThat(responses.stream().filter(response -> response.status() == 204)).hasSize(1);
+        assertThat(responses.stream().filter(response -> response.status() == 404)).hasSize(9);
         await().until(() -> mall.look(campaign).path("waiting").asInt() == 2);
     }
 
     @Test
-    void the_coupon_of_another_customer_cannot_be_given_back() {
+    void the_coupon_of_another_customer_cannot_be_returned() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var code = mall.couponOf(campaign, anna);
 
-        assertThat(mall.giveBack(code, mall.aCustomer()).refusal())
+        assertThat(mall.returnCoupon(code, mall.aCustomer()).problem())
                 .isEqualTo("404 COUPON_NOT_FOUND");
-        assertThat(mall.giveBack(new PromoCode("0000-0000-0000-0000"), anna).refusal())
+        assertThat(mall.returnCoupon(new PromoCode("0000-0000-0000-0000"), anna).problem())
                 .isEqualTo("404 COUPON_NOT_FOUND");
-        assertThat(mall.giveBack(new PromoCode("SPRING"), anna).refusal())
+        assertThat(mall.returnCoupon(new PromoCode("SPRING"), anna).problem())
                 .isEqualTo("404 COUPON_NOT_FOUND");
-        assertThat(mall.api().delete("/api/coupons/" + code).refusal())
+        assertThat(mall.api().delete("/api/coupons/" + code).problem())
                 .isEqualTo("401 UNAUTHENTICATED");
         assertThat(codeOf(campaign, anna)).isEqualTo(code);
     }
@@ -472,17 +472,17 @@ class ClaimIT {
         var unknown = new CampaignId(ids.next());
         var anna = mall.aCustomer();
 
-        assertThat(mall.api().post(Mall.claims(campaign)).refusal())
+        assertThat(mall.api().post(Mall.claims(campaign)).problem())
                 .isEqualTo("401 UNAUTHENTICATED");
-        assertThat(mall.claim(unknown, anna).refusal()).isEqualTo("404 CAMPAIGN_NOT_FOUND");
-        assertThat(mall.claimOf(unknown, anna).refusal()).isEqualTo("404 CAMPAIGN_NOT_FOUND");
-        assertThat(mall.claimOf(campaign, anna).refusal()).isEqualTo("404 CLAIM_NOT_FOUND");
-        assertThat(mall.api().as(anna).post("/api/coupon-campaigns/spring/claims").refusal())
+        assertThat(mall.claim(unknown, anna).problem()).isEqualTo("404 CAMPAIGN_NOT_FOUND");
+        assertThat(mall.claimOf(unknown, anna).problem()).isEqualTo("404 CAMPAIGN_NOT_FOUND");
+        assertThat(mall.claimOf(campaign, anna).problem()).isEqualTo("404 CLAIM_NOT_FOUND");
+        assertThat(mall.api().as(anna).post("/api/coupon-campaigns/spring/claims").problem())
                 .isEqualTo("400 INVALID_REQUEST");
     }
 
     @Test
-    void guessing_codes_is_refused_until_the_period_is_over() {
+    void guessing_codes_is_rejected_until_the_period_is_over() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var code = mall.couponOf(campaign, anna);
@@ -490,19 +490,19 @@ class ClaimIT {
         var start = clock.instant();
 
         for (int i = 0; i < 10; i++) {
-            assertThat(mall.giveBack(guess, anna).refusal()).isEqualTo("404 COUPON_NOT_FOUND");
+            assertThat(mall.returnCoupon(guess, anna).problem()).isEqualTo("404 COUPON_NOT_FOUND");
         }
 
-        var refused = mall.giveBack(guess, anna);
-        assertThat(refused.refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
+        var rejected = mall.returnCoupon(guess, anna);
+        assertThat(rejected.problem()).isEqualTo("429 TOO_MANY_REQUESTS");
         long passed = Duration.between(start, clock.instant()).toSeconds();
-        assertThat(refused.retryAfter().map(Long::valueOf).orElseThrow())
+        assertThat(rejected.retryAfter().map(Long::valueOf).orElseThrow())
                 .isBetween(599 - passed, 600L);
-        assertThat(mall.giveBack(code, anna).refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
-        assertThat(mall.giveBack(guess, mall.aCustomer()).refusal())
+        assertThat(mall.returnCoupon(code, anna).problem()).isEqualTo("429 TOO_MANY_REQUESTS");
+        assertThat(mall.returnCoupon(guess, mall.aCustomer()).problem())
                 .isEqualTo("404 COUPON_NOT_FOUND");
         clock.advance(Duration.ofMinutes(10));
-        assertThat(mall.giveBack(code, anna).status()).isEqualTo(204);
+        assertThat(mall.returnCoupon(code, anna).status()).isEqualTo(204);
     }
 
     @Test
@@ -535,7 +535,7 @@ class ClaimIT {
         var campaign = new CampaignId(UUID.fromString(created.text("id")));
         var anna = mall.aCustomer();
 
-        assertThat(mall.claim(campaign, anna).refusal()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
+        assertThat(mall.claim(campaign, anna).problem()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
 
         clock.advanceTo(begins);
 
@@ -553,12 +553,12 @@ class ClaimIT {
         clock.advance(Duration.ofMinutes(1));
 
         await().atMost(TIMEOUT)
-                .until(() -> mall.claimOf(campaign, ben).refusal(), "404 CLAIM_NOT_FOUND"::equals);
-        assertThat(mall.claim(campaign, mall.aCustomer()).refusal())
+                .until(() -> mall.claimOf(campaign, ben).problem(), "404 CLAIM_NOT_FOUND"::equals);
+        assertThat(mall.claim(campaign, mall.aCustomer()).problem())
                 .isEqualTo("409 CAMPAIGN_NOT_OPEN");
-        assertThat(mall.claim(campaign, anna).refusal()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
+        assertThat(mall.claim(campaign, anna).problem()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
         assertThat(codeOf(campaign, anna)).isEqualTo(code);
-        assertThat(mall.giveBack(code, anna).status()).isEqualTo(204);
+        assertThat(mall.returnCoupon(code, anna).status()).isEqualTo(204);
         assertThat(codes(campaign)).isEmpty();
     }
 
@@ -576,11 +576,11 @@ class ClaimIT {
         mall.couponOf(second, anna);
         mall.couponOf(second, mall.aCustomer());
 
-        var own = mall.api().as(anna).get("/api/coupons").body();
+        var ownCoupons = mall.api().as(anna).get("/api/coupons").body();
         var last = mall.api().as(anna).get("/api/coupons?page=1&size=1").body();
 
-        assertThat(own.path("page").path("totalElements").asInt()).isEqualTo(2);
-        assertThat(own.path("content").path(0).path("campaignId").asString())
+        assertThat(ownCoupons.path("page").path("totalElements").asInt()).isEqualTo(2);
+        assertThat(ownCoupons.path("content").path(0).path("campaignId").asString())
                 .isEqualTo(second.toString());
         assertThat(last.path("content").path(0).toString())
                 .isEqualTo(
@@ -593,8 +593,8 @@ class ClaimIT {
                                         firstCode,
                                         first,
                                         mall.look(first).path("validUntil").asString()));
-        assertThat(mall.api().get("/api/coupons").refusal()).isEqualTo("401 UNAUTHENTICATED");
-        mall.giveBack(firstCode, anna);
+        assertThat(mall.api().get("/api/coupons").problem()).isEqualTo("401 UNAUTHENTICATED");
+        mall.returnCoupon(firstCode, anna);
         assertThat(mall.api().as(anna).get("/api/coupons").body().path("content")).hasSize(1);
     }
 

@@ -26,8 +26,8 @@ class NormalizedCodeTest {
                 "OlAB-34CD-56EF-78GH",
                 "0-1-A-B-3-4-C-D-5-6-E-F-7-8-G-H"
             })
-    void a_code_is_the_same_however_it_is_typed(String typed) {
-        assertThat(NormalizedCode.parse(typed)).contains(CODE);
+    void a_code_is_the_same_however_it_is_typed(String input) {
+        assertThat(NormalizedCode.parse(input)).contains(CODE);
     }
 
     @ParameterizedTest
@@ -44,8 +44,8 @@ class NormalizedCodeTest {
                 "SPRING SALE",
                 "01AB_34CD_56EF_78GH"
             })
-    void invalid_text_is_not_a_code(String typed) {
-        assertThat(NormalizedCode.parse(typed)).isEmpty();
+    void invalid_text_is_not_a_code(String input) {
+        assertThat(NormalizedCode.parse(input)).isEmpty();
     }
 
     @Test

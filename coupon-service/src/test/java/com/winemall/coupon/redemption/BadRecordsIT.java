@@ -7,7 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
 import com.winemall.test.BadRecords;
@@ -44,7 +44,7 @@ class BadRecordsIT {
                         Topics.COUPON_COMMANDS.name(),
                         returning(mall.anOrder()),
                         Topics.USER_EVENTS.name(),
-                        new CustomerLeft(mall.aCustomer(), 2, TestClock.now())));
+                        new CustomerDeleted(mall.aCustomer(), 2, TestClock.now())));
     }
 
     @Test

@@ -73,10 +73,10 @@ class DiscountCodeIT {
     @Test
     void a_visitor_gets_a_quote_and_an_order_gets_that_discount() {
         create(Map.of("minimumSubtotal", 5_000));
-        var typed = " " + code.toLowerCase(Locale.ROOT);
-        var order = order(anna, typed, 5_009);
+        var input = " " + code.toLowerCase(Locale.ROOT);
+        var order = order(anna, input, 5_009);
 
-        assertThat(quote(mall.api(), typed).body())
+        assertThat(quote(mall.api(), input).body())
                 .hasToString(
                         """
                         {"code":"%s","discount":{"type":"PERCENT","value":10},"minimumSubtotal":5000}\
@@ -85,7 +85,7 @@ class DiscountCodeIT {
         assertRejected(order(anna, code, 4_999), PromoCodeProblem.BELOW_MINIMUM);
         assertThat(handle(order))
                 .isEqualTo(new CouponRedeemed(COMMAND, order.orderId(), 500, 5_000L));
-        assertThat(quote(mall.api().as(anna), code).refusal())
+        assertThat(quote(mall.api().as(anna), code).problem())
                 .isEqualTo("409 DISCOUNT_CODE_ALREADY_USED");
         assertThat(quote(mall.api(), code).status()).isEqualTo(200);
     }
@@ -98,9 +98,9 @@ class DiscountCodeIT {
 
         assertThat(winners).hasSize(100);
         assertThat(mall.admin().get(PATH).body().at("/content/0/uses").asInt()).isEqualTo(100);
-        assertThat(quote(mall.api(), code).refusal()).isEqualTo("409 DISCOUNT_CODE_USED_UP");
-        handle(giveBack(winners.getFirst()));
-        handle(giveBack(winners.getFirst()));
+        assertThat(quote(mall.api(), code).problem()).isEqualTo("409 DISCOUNT_CODE_USED_UP");
+        handle(returnCoupon(winners.getFirst()));
+        handle(returnCoupon(winners.getFirst()));
         assertThat(race(1, mall::aCustomer)).hasSize(1);
     }
 
@@ -116,12 +116,12 @@ class DiscountCodeIT {
         var start = clock.instant().plusSeconds(60);
         create(Map.of("validFrom", start, "validUntil", start.plusSeconds(60)));
 
-        assertThat(quote(mall.api(), code).refusal()).isEqualTo("409 DISCOUNT_CODE_NOT_YET_VALID");
+        assertThat(quote(mall.api(), code).problem()).isEqualTo("409 DISCOUNT_CODE_NOT_YET_VALID");
         assertRejected(order(anna), PromoCodeProblem.NOT_YET_VALID);
         clock.advance(Duration.ofMinutes(1));
         assertThat(handle(order(mall.aCustomer()))).isInstanceOf(CouponRedeemed.class);
         clock.advance(Duration.ofMinutes(1));
-        assertThat(quote(mall.api(), code).refusal()).isEqualTo("409 DISCOUNT_CODE_EXPIRED");
+        assertThat(quote(mall.api(), code).problem()).isEqualTo("409 DISCOUNT_CODE_EXPIRED");
         assertRejected(order(anna), PromoCodeProblem.EXPIRED);
     }
 
@@ -130,7 +130,7 @@ class DiscountCodeIT {
         var id = create(Map.of("minimumSubtotal", 1_000)).text("id");
         var earlier = order(anna);
         var reply = handle(earlier);
-        assertThat(create(Map.of("code", code.toLowerCase(Locale.ROOT))).refusal())
+        assertThat(create(Map.of("code", code.toLowerCase(Locale.ROOT))).problem())
                 .isEqualTo("409 DISCOUNT_CODE_EXISTS");
 
         mall.admin().post(PATH + "/" + id + "/close");
@@ -138,7 +138,7 @@ class DiscountCodeIT {
         create(Map.of("usesMax", 1));
 
         assertThat(handle(earlier)).isEqualTo(reply);
-        assertThat(handler.handle(List.of(order(anna), giveBack(earlier.orderId()), order(anna))))
+        assertThat(handler.handle(List.of(order(anna), returnCoupon(earlier.orderId()), order(anna))))
                 .hasExactlyElementsOfTypes(
                         CouponRedeemed.class, CouponReturned.class, CouponRejected.class);
     }
@@ -148,12 +148,12 @@ class DiscountCodeIT {
         create(Map.of());
 
         for (int i = 0; i < 5; i++) {
-            assertThat(quote(mall.api().as(anna), "GUESS").refusal())
+            assertThat(quote(mall.api().as(anna), "GUESS").problem())
                     .isEqualTo("404 DISCOUNT_CODE_NOT_FOUND");
             assertRejected(order(anna, "GUESS", 5_000), PromoCodeProblem.UNKNOWN);
         }
 
-        assertThat(quote(mall.api().as(anna), code).refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
+        assertThat(quote(mall.api().as(anna), code).problem()).isEqualTo("429 TOO_MANY_REQUESTS");
         assertRejected(order(anna), PromoCodeProblem.UNKNOWN);
         clock.advance(ATTEMPT_WINDOW);
         assertThat(handle(order(anna))).isInstanceOf(CouponRedeemed.class);
@@ -180,9 +180,9 @@ class DiscountCodeIT {
 
     @Test
     void codes_are_validated_and_hidden_from_customers() {
-        assertThat(create(Map.of("code", "A B", "usesMax", 0)).wrongFields())
+        assertThat(create(Map.of("code", "A B", "usesMax", 0)).invalidFields())
                 .containsExactlyInAnyOrder("code", "usesMax");
-        assertThat(create(Map.of("validUntil", Instant.EPOCH)).wrongFields())
+        assertThat(create(Map.of("validUntil", Instant.EPOCH)).invalidFields())
                 .containsExactly("validUntil");
         var id = create(Map.of()).text("id");
 
@@ -201,7 +201,7 @@ class DiscountCodeIT {
 
         var broken = mall.broken();
         var incremental = mall.admin().get("/audit/checks?since=" + since).body();
-        handle(giveBack(orders.getFirst()));
+        handle(returnCoupon(orders.getFirst()));
 
         assertThat(broken)
                 .containsExactly(
@@ -247,7 +247,7 @@ class DiscountCodeIT {
                 .toList();
     }
 
-    private Api.Answer create(Map<String, ?> terms) {
+    private Api.Response create(Map<String, ?> terms) {
         Map<String, Object> body = new HashMap<>(terms);
         body.putIfAbsent("code", code);
         body.putIfAbsent("usesPerCustomer", 1);
@@ -255,8 +255,8 @@ class DiscountCodeIT {
         return mall.admin().post(PATH, json(body));
     }
 
-    private static Api.Answer quote(Api client, String typed) {
-        return client.post(PATH + "/quotes", json(Map.of("code", typed)));
+    private static Api.Response quote(Api client, String input) {
+        return client.post(PATH + "/quotes", json(Map.of("code", input)));
     }
 
     private static String json(Object value) {
@@ -267,11 +267,11 @@ class DiscountCodeIT {
         return order(customer, code, 5_000);
     }
 
-    private RedeemCoupon order(CustomerId customer, String typed, long subtotal) {
-        return new RedeemCoupon(COMMAND, mall.anOrder(), customer, new PromoCode(typed), subtotal);
+    private RedeemCoupon order(CustomerId customer, String input, long subtotal) {
+        return new RedeemCoupon(COMMAND, mall.anOrder(), customer, new PromoCode(input), subtotal);
     }
 
-    private ReturnCoupon giveBack(OrderId order) {
+    private ReturnCoupon returnCoupon(OrderId order) {
         return new ReturnCoupon(COMMAND, order, new PromoCode(code));
     }
 

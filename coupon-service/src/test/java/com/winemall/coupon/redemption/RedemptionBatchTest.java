@@ -46,15 +46,15 @@ class RedemptionBatchTest {
     void a_coupon_is_redeemed_for_its_discount() {
         var batch = batchOf(annasCoupon(OPEN));
 
-        var answer = batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
+        var reply = batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
 
-        assertThat(answer).isEqualTo(redeemed(ORDER, "c1", 1_000));
+        assertThat(reply).isEqualTo(redeemed(ORDER, "c1", 1_000));
         assertThat(batch.changed())
                 .containsExactly(new Redemption(ORDER, CODE, new State.Redeemed(1_000, NOW, null)));
     }
 
     @Test
-    void a_command_delivered_twice_gets_the_answer_it_got_before() {
+    void a_command_delivered_twice_gets_the_reply_it_got_before() {
         var batch = batchOf(annasCoupon(OPEN));
 
         var first = batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
@@ -67,14 +67,14 @@ class RedemptionBatchTest {
     }
 
     @Test
-    void a_repeated_command_gets_the_stored_reply() {
+    void a_duplicate_command_gets_the_stored_reply() {
         var redemption = new Redemption(ORDER, CODE, new State.Redeemed(777, NOW, null));
-        var refusal =
+        var rejection =
                 new Redemption(
-                        OTHER_ORDER, CODE, new State.Refused(PromoCodeProblem.BELOW_MINIMUM));
+                        OTHER_ORDER, CODE, new State.Rejected(PromoCodeProblem.BELOW_MINIMUM));
         var batch =
                 new RedemptionBatch(
-                        NOW.plusSeconds(3_600), List.of(), List.of(), List.of(redemption, refusal));
+                        NOW.plusSeconds(3_600), List.of(), List.of(), List.of(redemption, rejection));
 
         assertThat(batch.handle(redeem(ORDER, "c1", ANNA, 5_000)))
                 .isEqualTo(redeemed(ORDER, "c1", 777));
@@ -99,7 +99,7 @@ class RedemptionBatchTest {
         var batch = batchOf(annasCoupon(OPEN));
         batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
 
-        var returned = batch.handle(giveBack(ORDER, "c2"));
+        var returned = batch.handle(returnCoupon(ORDER, "c2"));
         var other = batch.handle(redeem(OTHER_ORDER, "c3", ANNA, 5_000));
 
         assertThat(returned).isEqualTo(new CouponReturned(new CommandId("c2"), ORDER));
@@ -117,10 +117,10 @@ class RedemptionBatchTest {
     void returning_a_coupon_twice_has_one_effect() {
         var batch = batchOf(annasCoupon(OPEN));
         batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
-        batch.handle(giveBack(ORDER, "c2"));
+        batch.handle(returnCoupon(ORDER, "c2"));
         batch.handle(redeem(OTHER_ORDER, "c3", ANNA, 5_000));
 
-        var again = batch.handle(giveBack(ORDER, "c2"));
+        var again = batch.handle(returnCoupon(ORDER, "c2"));
         var third = batch.handle(redeem(new OrderId(new UUID(2, 3)), "c4", ANNA, 5_000));
 
         assertThat(again).isEqualTo(new CouponReturned(new CommandId("c2"), ORDER));
@@ -129,10 +129,10 @@ class RedemptionBatchTest {
     }
 
     @Test
-    void a_return_before_its_redemption_is_answered_and_the_late_redemption_refused() {
+    void a_return_before_its_redemption_gets_a_reply_and_the_late_redemption_rejected() {
         var batch = batchOf(annasCoupon(OPEN));
 
-        var returned = batch.handle(giveBack(ORDER, "c2"));
+        var returned = batch.handle(returnCoupon(ORDER, "c2"));
         var late = batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
         var other = batch.handle(redeem(OTHER_ORDER, "c3", ANNA, 5_000));
 
@@ -142,10 +142,10 @@ class RedemptionBatchTest {
     }
 
     @Test
-    void a_redemption_delivered_again_after_its_return_is_refused() {
+    void a_redemption_delivered_again_after_its_return_is_rejected() {
         var batch = batchOf(annasCoupon(OPEN));
         batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
-        batch.handle(giveBack(ORDER, "c2"));
+        batch.handle(returnCoupon(ORDER, "c2"));
 
         var late = batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
 
@@ -153,11 +153,11 @@ class RedemptionBatchTest {
     }
 
     @Test
-    void returning_a_refused_coupon_changes_nothing() {
+    void returning_a_rejected_coupon_changes_nothing() {
         var batch = batchOf(annasCoupon(OPEN));
         batch.handle(redeem(ORDER, "c1", BEN, 5_000));
 
-        var returned = batch.handle(giveBack(ORDER, "c2"));
+        var returned = batch.handle(returnCoupon(ORDER, "c2"));
         var again = batch.handle(redeem(ORDER, "c1", BEN, 5_000));
 
         assertThat(returned).isEqualTo(new CouponReturned(new CommandId("c2"), ORDER));
@@ -169,16 +169,16 @@ class RedemptionBatchTest {
     void a_code_that_does_not_exist_is_unknown(String code, PromoCodeProblem problem) {
         var batch = batchOf(annasCoupon(OPEN));
 
-        var answer =
+        var reply =
                 batch.handle(
                         new RedeemCoupon(
                                 new CommandId("c1"), ORDER, ANNA, new PromoCode(code), 5_000));
 
-        assertThat(answer).isEqualTo(rejected(ORDER, "c1", problem));
+        assertThat(reply).isEqualTo(rejected(ORDER, "c1", problem));
     }
 
     @Test
-    void another_customers_coupon_is_refused_as_not_yours_even_if_used_or_expired() {
+    void another_customers_coupon_is_rejected_as_not_yours_even_if_used_or_expired() {
         var batch =
                 new RedemptionBatch(
                         NOW,
@@ -189,9 +189,9 @@ class RedemptionBatchTest {
                                         OTHER_ORDER, CODE, new State.Redeemed(1, NOW, null))));
         batch.limitAttempts(Map.of(BEN, 1));
 
-        var answer = batch.handle(redeem(ORDER, "c1", BEN, 5_000));
+        var reply = batch.handle(redeem(ORDER, "c1", BEN, 5_000));
 
-        assertThat(answer).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_YOURS));
+        assertThat(reply).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_YOURS));
     }
 
     @Test
@@ -209,7 +209,7 @@ class RedemptionBatchTest {
     }
 
     @Test
-    void a_check_refuses_coupons_that_are_invalid_when_the_order_is_served() {
+    void a_check_rejects_coupons_that_are_invalid_when_the_order_is_served() {
         var over = batchOf(annasCoupon(new Validity(null, NOW)));
         var later = batchOf(annasCoupon(new Validity(NOW.plusSeconds(60), NOW.plusSeconds(120))));
 
@@ -217,12 +217,12 @@ class RedemptionBatchTest {
                 .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.EXPIRED));
         assertThat(over.handle(check(ORDER, BEN)))
                 .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.NOT_YOURS));
-        assertThat(over.possibleGuessers(List.of(check(ORDER, BEN)))).containsExactly(BEN);
+        assertThat(over.customersWithUnownedCodes(List.of(check(ORDER, BEN)))).containsExactly(BEN);
         assertThat(later.handle(check(ORDER, ANNA))).isInstanceOf(CouponChecked.class);
     }
 
     @Test
-    void beyond_the_limit_all_wrong_codes_are_unknown() {
+    void beyond_the_limit_all_invalid_codes_are_unknown() {
         var batch = batchOf(annasCoupon(OPEN));
         var third = new OrderId(new UUID(2, 3));
 
@@ -233,22 +233,22 @@ class RedemptionBatchTest {
 
         assertThat(second).isEqualTo(rejected(OTHER_ORDER, "c1", PromoCodeProblem.NOT_YOURS));
         assertThat(tooMany).isEqualTo(rejected(third, "c1", PromoCodeProblem.UNKNOWN));
-        assertThat(batch.wrongCodes()).containsExactly(Map.entry(BEN, 3));
+        assertThat(batch.failedAttempts()).containsExactly(Map.entry(BEN, 3));
     }
 
     @Test
-    void only_new_orders_with_wrong_codes_count_as_attempts() {
-        var answered = new Redemption(ORDER, CODE, new State.Refused(PromoCodeProblem.NOT_YOURS));
+    void only_new_orders_with_invalid_codes_count_as_attempts() {
+        var replied = new Redemption(ORDER, CODE, new State.Rejected(PromoCodeProblem.NOT_YOURS));
         var batch =
-                new RedemptionBatch(NOW, List.of(annasCoupon(OPEN)), List.of(), List.of(answered));
+                new RedemptionBatch(NOW, List.of(annasCoupon(OPEN)), List.of(), List.of(replied));
 
         assertThat(
-                        batch.possibleGuessers(
+                        batch.customersWithUnownedCodes(
                                 List.of(
                                         redeem(ORDER, "c1", BEN, 5_000),
                                         redeem(OTHER_ORDER, "c1", ANNA, 5_000))))
                 .isEmpty();
-        assertThat(batch.possibleGuessers(List.of(redeem(OTHER_ORDER, "c1", BEN, 5_000))))
+        assertThat(batch.customersWithUnownedCodes(List.of(redeem(OTHER_ORDER, "c1", BEN, 5_000))))
                 .containsExactly(BEN);
     }
 
@@ -292,8 +292,8 @@ class RedemptionBatchTest {
                                 redeem(order(1), "c", ANNA, 5_000),
                                 redeem(order(2), "c", ANNA, 5_000),
                                 redeem(order(3), "c", BEN, 5_000),
-                                giveBack(order(1), "c"),
-                                giveBack(order(1), "c"),
+                                returnCoupon(order(1), "c"),
+                                returnCoupon(order(1), "c"),
                                 redeem(order(4), "c", ANNA, 5_000),
                                 redeem(order(5), "c", carl, 5_000))
                         .map(batch::handle)
@@ -311,7 +311,7 @@ class RedemptionBatchTest {
                         redeemed(order(4), "c", 1_000),
                         rejected(order(5), "c", PromoCodeProblem.USED));
         assertThat(batch.changed()).extracting(Redemption::code).containsOnlyNulls();
-        assertThat(batch.wrongCodes()).isEmpty();
+        assertThat(batch.failedAttempts()).isEmpty();
     }
 
     @Test
@@ -375,7 +375,7 @@ class RedemptionBatchTest {
         return new RedeemCoupon(new CommandId(command), order, customer, CODE.readable(), subtotal);
     }
 
-    private static ReturnCoupon giveBack(OrderId order, String command) {
+    private static ReturnCoupon returnCoupon(OrderId order, String command) {
         return new ReturnCoupon(new CommandId(command), order, CODE.readable());
     }
 

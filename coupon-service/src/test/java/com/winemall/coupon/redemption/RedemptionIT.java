@@ -104,27 +104,27 @@ class RedemptionIT {
 
         commands.send(redeem(order, anna, code, 10_009));
 
-        assertThat(answerTo(order, "redeem"))
+        assertThat(replyTo(order, "redeem"))
                 .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, 10_000L));
         assertThat(
                         replies.records().stream()
                                 .filter(record -> record.key().equals(order.toString()))
                                 .map(record -> TestTopic.header(record, "ce_id")))
                 .containsExactly(order + "/redeem/CouponRedeemed");
-        var own = mall.api().as(anna).get("/api/coupons").body().path("content").path(0);
-        assertThat(own.path("used").asBoolean()).isTrue();
-        assertThat(own.path("usedByOrder").asString()).isEqualTo(order.toString());
-        assertThat(mall.giveBack(code, anna).refusal()).isEqualTo("409 COUPON_IN_USE");
+        var ownCoupons = mall.api().as(anna).get("/api/coupons").body().path("content").path(0);
+        assertThat(ownCoupons.path("used").asBoolean()).isTrue();
+        assertThat(ownCoupons.path("usedByOrder").asString()).isEqualTo(order.toString());
+        assertThat(mall.returnCoupon(code, anna).problem()).isEqualTo("409 COUPON_IN_USE");
     }
 
     @Test
     void a_code_can_be_typed_in_several_forms() {
         var code = mall.couponOf(mall.campaignOf(1), anna);
-        var typed = new PromoCode(code.value().toLowerCase(Locale.ROOT).replace("-", ""));
+        var input = new PromoCode(code.value().toLowerCase(Locale.ROOT).replace("-", ""));
 
-        commands.send(redeem(order, anna, typed, 700));
+        commands.send(redeem(order, anna, input, 700));
 
-        assertThat(answerTo(order, "redeem"))
+        assertThat(replyTo(order, "redeem"))
                 .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 700, null));
     }
 
@@ -134,31 +134,31 @@ class RedemptionIT {
         var code = mall.couponOf(campaign, anna);
         var next = mall.anOrder();
         commands.send(redeem(order, anna, code, 5_000));
-        answerTo(order, "redeem");
+        replyTo(order, "redeem");
 
-        commands.send(giveBack(order, code));
+        commands.send(returnCoupon(order, code));
 
-        assertThat(answerTo(order, "return"))
+        assertThat(replyTo(order, "return"))
                 .isEqualTo(new CouponReturned(id(order, "return"), order));
         assertThat(mall.claimOf(campaign, anna).text("couponCode")).isEqualTo(code.value());
         commands.send(redeem(next, anna, code, 5_000));
-        assertThat(answerTo(next, "redeem"))
+        assertThat(replyTo(next, "redeem"))
                 .isEqualTo(new CouponRedeemed(id(next, "redeem"), next, 1_000, null));
     }
 
     @Test
-    void commands_delivered_twice_are_answered_as_before() {
+    void commands_delivered_twice_get_the_same_replies() {
         var code = mall.couponOf(mall.campaignOf(1), anna);
         var redeem = redeem(order, anna, code, 5_000);
         commands.send(redeem);
         commands.send(redeem);
-        answersTo(order, "redeem", 2);
-        commands.send(giveBack(order, code));
-        commands.send(giveBack(order, code));
+        repliesTo(order, "redeem", 2);
+        commands.send(returnCoupon(order, code));
+        commands.send(returnCoupon(order, code));
 
-        var returned = answersTo(order, "return", 2);
+        var returned = repliesTo(order, "return", 2);
 
-        assertThat(answersTo(order, "redeem", 2))
+        assertThat(repliesTo(order, "redeem", 2))
                 .containsOnly(new CouponRedeemed(id(order, "redeem"), order, 1_000, null));
         assertThat(returned).containsOnly(new CouponReturned(id(order, "return"), order));
         assertThat(
@@ -171,30 +171,30 @@ class RedemptionIT {
     }
 
     @Test
-    void a_return_may_arrive_first_and_the_late_redemption_is_refused() {
+    void a_return_may_arrive_first_and_the_late_redemption_is_rejected() {
         var code = mall.couponOf(mall.campaignOf(1), anna);
-        commands.send(giveBack(order, code));
+        commands.send(returnCoupon(order, code));
         commands.send(redeem(order, anna, code, 5_000));
 
-        assertThat(answerTo(order, "return"))
+        assertThat(replyTo(order, "return"))
                 .isEqualTo(new CouponReturned(id(order, "return"), order));
-        assertThat(answerTo(order, "redeem")).isEqualTo(rejected(order, PromoCodeProblem.EXPIRED));
-        assertThat(mall.giveBack(code, anna).status()).isEqualTo(204);
+        assertThat(replyTo(order, "redeem")).isEqualTo(rejected(order, PromoCodeProblem.EXPIRED));
+        assertThat(mall.returnCoupon(code, anna).status()).isEqualTo(204);
     }
 
     @Test
     void a_redemption_redelivered_after_its_return_does_not_take_the_coupon_again() {
         var code = mall.couponOf(mall.campaignOf(1), anna);
         commands.send(redeem(order, anna, code, 5_000));
-        commands.send(giveBack(order, code));
-        answerTo(order, "return");
+        commands.send(returnCoupon(order, code));
+        replyTo(order, "return");
         commands.send(redeem(order, anna, code, 5_000));
 
-        assertThat(answersTo(order, "redeem", 2))
+        assertThat(repliesTo(order, "redeem", 2))
                 .containsExactly(
                         new CouponRedeemed(id(order, "redeem"), order, 1_000, null),
                         rejected(order, PromoCodeProblem.EXPIRED));
-        assertThat(mall.giveBack(code, anna).status()).isEqualTo(204);
+        assertThat(mall.returnCoupon(code, anna).status()).isEqualTo(204);
     }
 
     @Test
@@ -207,42 +207,42 @@ class RedemptionIT {
                         .map(RedemptionIT::outgoing)
                         .toList());
 
-        var answers = List.of(answerTo(order, "redeem"), answerTo(other, "redeem"));
-        assertThat(answers).filteredOn(CouponRedeemed.class::isInstance).hasSize(1);
-        assertThat(answers)
+        var replies = List.of(replyTo(order, "redeem"), replyTo(other, "redeem"));
+        assertThat(replies).filteredOn(CouponRedeemed.class::isInstance).hasSize(1);
+        assertThat(replies)
                 .filteredOn(CouponRejected.class::isInstance)
-                .extracting(answer -> ((CouponRejected) answer).problem())
+                .extracting(reply -> ((CouponRejected) reply).problem())
                 .containsExactly(PromoCodeProblem.USED);
     }
 
     @Test
-    void every_refusal_says_why_and_is_repeated() {
+    void every_rejection_has_a_reason_and_is_repeated() {
         var campaign = mall.campaign(10, PERCENT, 10_000, Duration.ofMinutes(1));
         var code = mall.couponOf(campaign, anna);
         var used = mall.couponOf(campaign, mall.aCustomer());
         var bens = mall.aCustomer();
-        var givenBack = mall.couponOf(campaign, bens);
-        mall.giveBack(givenBack, bens);
+        var returned = mall.couponOf(campaign, bens);
+        mall.returnCoupon(returned, bens);
         commands.send(redeem(order, anna, code, 9_999));
-        assertThat(answerTo(order, "redeem"))
+        assertThat(replyTo(order, "redeem"))
                 .isEqualTo(rejected(order, PromoCodeProblem.BELOW_MINIMUM));
 
-        assertThat(refusalOf(anna, used)).isEqualTo(PromoCodeProblem.NOT_YOURS);
-        assertThat(refusalOf(bens, givenBack)).isEqualTo(PromoCodeProblem.UNKNOWN);
-        assertThat(refusalOf(anna, new PromoCode("ZZZZ-ZZZZ-ZZZZ-ZZZZ")))
+        assertThat(rejectionOf(anna, used)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(rejectionOf(bens, returned)).isEqualTo(PromoCodeProblem.UNKNOWN);
+        assertThat(rejectionOf(anna, new PromoCode("ZZZZ-ZZZZ-ZZZZ-ZZZZ")))
                 .isEqualTo(PromoCodeProblem.UNKNOWN);
-        assertThat(refusalOf(anna, new PromoCode("a\u0000' or 1=1 --")))
+        assertThat(rejectionOf(anna, new PromoCode("a\u0000' or 1=1 --")))
                 .isEqualTo(PromoCodeProblem.UNKNOWN);
         var holder = mall.anOrder();
         commands.send(redeem(holder, anna, code, 10_000));
-        answerTo(holder, "redeem");
-        assertThat(refusalOf(anna, code)).isEqualTo(PromoCodeProblem.USED);
+        replyTo(holder, "redeem");
+        assertThat(rejectionOf(anna, code)).isEqualTo(PromoCodeProblem.USED);
         clock.advance(Duration.ofMinutes(1));
-        commands.send(giveBack(holder, code));
-        answerTo(holder, "return");
-        assertThat(refusalOf(anna, code)).isEqualTo(PromoCodeProblem.EXPIRED);
+        commands.send(returnCoupon(holder, code));
+        replyTo(holder, "return");
+        assertThat(rejectionOf(anna, code)).isEqualTo(PromoCodeProblem.EXPIRED);
         commands.send(redeem(order, anna, code, 10_000));
-        assertThat(answersTo(order, "redeem", 2))
+        assertThat(repliesTo(order, "redeem", 2))
                 .containsOnly(rejected(order, PromoCodeProblem.BELOW_MINIMUM));
     }
 
@@ -257,19 +257,19 @@ class RedemptionIT {
         handler.handle(guesses);
         handler.handle(guesses);
         for (int i = 0; i < 4; i++) {
-            assertThat(refusalOf(anna, new PromoCode("GUESS"))).isEqualTo(PromoCodeProblem.UNKNOWN);
+            assertThat(rejectionOf(anna, new PromoCode("GUESS"))).isEqualTo(PromoCodeProblem.UNKNOWN);
         }
 
-        assertThat(refusalOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
-        assertThat(refusalOf(anna, bens)).isEqualTo(PromoCodeProblem.UNKNOWN);
+        assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.UNKNOWN);
 
-        assertThat(mall.giveBack(annas, anna).refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
+        assertThat(mall.returnCoupon(annas, anna).problem()).isEqualTo("429 TOO_MANY_REQUESTS");
         commands.send(redeem(order, anna, annas, 5_000));
-        assertThat(answerTo(order, "redeem"))
+        assertThat(replyTo(order, "redeem"))
                 .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, null));
-        assertThat(refusalOf(mall.aCustomer(), bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(rejectionOf(mall.aCustomer(), bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
         clock.advance(Duration.ofMinutes(10));
-        assertThat(refusalOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
     }
 
     @Test
@@ -315,13 +315,13 @@ class RedemptionIT {
         var campaign = mall.campaignOf(20);
         var coupons = ordersWithCoupons(campaign, 20);
         // Each instance has orders of its own for the same coupons, in a different order.
-        var answers =
+        var replies =
                 AllAtOnce.run(6, instance -> handler.handle(othersWith(coupons, instance))).stream()
                         .flatMap(List::stream)
                         .toList();
 
-        assertThat(answers).filteredOn(CouponRedeemed.class::isInstance).hasSize(20);
-        assertThat(answers).filteredOn(CouponRejected.class::isInstance).hasSize(100);
+        assertThat(replies).filteredOn(CouponRedeemed.class::isInstance).hasSize(20);
+        assertThat(replies).filteredOn(CouponRejected.class::isInstance).hasSize(100);
     }
 
     @Test
@@ -333,11 +333,11 @@ class RedemptionIT {
                 2 * orders.size(),
                 i -> i % 2 == 0 ? redeemed(orders.get(i / 2)) : returned(orders.get(i / 2)));
 
-        assertThat(orders).allMatch(command -> givenBack(command).equals(204));
+        assertThat(orders).allMatch(command -> returnResult(command).equals(204));
     }
 
     @Test
-    void a_coupon_is_either_given_back_or_used() {
+    void a_coupon_is_either_returned_or_used() {
         var campaign = mall.campaignOf(40);
         var orders = ordersWithCoupons(campaign, 40);
 
@@ -347,7 +347,7 @@ class RedemptionIT {
                         i ->
                                 i % 2 == 0
                                         ? redeemed(orders.get(i / 2))
-                                        : givenBack(orders.get(i / 2)));
+                                        : returnResult(orders.get(i / 2)));
 
         for (int i = 0; i < results.size(); i += 2) {
             if (results.get(i) instanceof CouponRedeemed) {
@@ -366,10 +366,10 @@ class RedemptionIT {
         var next = mall.anOrder();
         handler.handle(List.of(redeem(order, anna, code, 5_000)));
 
-        var answers =
-                handler.handle(List.of(giveBack(order, code), redeem(next, anna, code, 5_000)));
+        var replies =
+                handler.handle(List.of(returnCoupon(order, code), redeem(next, anna, code, 5_000)));
 
-        assertThat(answers)
+        assertThat(replies)
                 .containsExactly(
                         new CouponReturned(id(order, "return"), order),
                         new CouponRedeemed(id(next, "redeem"), next, 1_000, null));
@@ -382,7 +382,7 @@ class RedemptionIT {
         var start = clock.instant();
         handler.handle(orders);
         handler.handle(
-                List.of(giveBack(orders.getFirst().orderId(), orders.getFirst().promoCode())));
+                List.of(returnCoupon(orders.getFirst().orderId(), orders.getFirst().promoCode())));
         var before = orders.getFirst().orderId();
         var live = orders.subList(1, 5);
 
@@ -404,9 +404,9 @@ class RedemptionIT {
                                 .toString()
                                 .replace(", ", ","));
         assertThat(rest).hasSize(1);
-        assertThat(mall.admin().get("/audit/live-redemptions?limit=5001").wrongFields())
+        assertThat(mall.admin().get("/audit/live-redemptions?limit=5001").invalidFields())
                 .containsExactly("limit");
-        assertThat(mall.api().as(anna).get("/audit/live-redemptions").refusal())
+        assertThat(mall.api().as(anna).get("/audit/live-redemptions").problem())
                 .isEqualTo("403 FORBIDDEN");
     }
 
@@ -445,24 +445,24 @@ class RedemptionIT {
     }
 
     private Object returned(RedeemCoupon command) {
-        return handler.handle(List.of(giveBack(command.orderId(), command.promoCode())));
+        return handler.handle(List.of(returnCoupon(command.orderId(), command.promoCode())));
     }
 
-    private Object givenBack(RedeemCoupon command) {
-        return mall.giveBack(command.promoCode(), command.customerId()).status();
+    private Object returnResult(RedeemCoupon command) {
+        return mall.returnCoupon(command.promoCode(), command.customerId()).status();
     }
 
-    private PromoCodeProblem refusalOf(CustomerId customer, PromoCode code) {
+    private PromoCodeProblem rejectionOf(CustomerId customer, PromoCode code) {
         var someOrder = mall.anOrder();
         commands.send(redeem(someOrder, customer, code, 10_000));
-        return ((CouponRejected) answerTo(someOrder, "redeem")).problem();
+        return ((CouponRejected) replyTo(someOrder, "redeem")).problem();
     }
 
-    private SagaReply answerTo(OrderId orderId, String command) {
-        return answersTo(orderId, command, 1).getFirst();
+    private SagaReply replyTo(OrderId orderId, String command) {
+        return repliesTo(orderId, command, 1).getFirst();
     }
 
-    private List<SagaReply> answersTo(OrderId orderId, String command, int count) {
+    private List<SagaReply> repliesTo(OrderId orderId, String command, int count) {
         return replies.await(count, reply -> reply.commandId().equals(id(orderId, command)));
     }
 
@@ -495,7 +495,7 @@ class RedemptionIT {
         return new RedeemCoupon(id(order, "redeem"), order, customer, code, subtotal);
     }
 
-    private static ReturnCoupon giveBack(OrderId order, PromoCode code) {
+    private static ReturnCoupon returnCoupon(OrderId order, PromoCode code) {
         return new ReturnCoupon(id(order, "return"), order, code);
     }
 

@@ -38,7 +38,7 @@ final class ControlServer {
     private void handle(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
         if (path.equals(PATH)) {
-            answerAll(exchange);
+            listServices(exchange);
             return;
         }
         var runner =
@@ -46,24 +46,24 @@ final class ControlServer {
                         .filter(it -> path.equals(PATH + "/" + it.service().id))
                         .findFirst();
         if (runner.isEmpty()) {
-            answer(exchange, 404, "no such service");
+            respond(exchange, 404, "no such service");
             return;
         }
         switch (exchange.getRequestMethod()) {
-            case "GET" -> answer(exchange, 200, runner.get().state().name());
+            case "GET" -> respond(exchange, 200, runner.get().state().name());
             case "PUT" -> {
                 runner.get().restart();
-                answer(exchange, 202, ServiceState.STARTING.name());
+                respond(exchange, 202, ServiceState.STARTING.name());
             }
-            default -> answer(exchange, 405, "GET or PUT");
+            default -> respond(exchange, 405, "GET or PUT");
         }
     }
 
-    private void answerAll(HttpExchange exchange) throws IOException {
+    private void listServices(HttpExchange exchange) throws IOException {
         record Line(String service, ServiceState state) {}
         var lines = runners.stream().map(it -> new Line(it.service().id, it.state())).toList();
         boolean ready = lines.stream().allMatch(line -> line.state() == ServiceState.READY);
-        answer(
+        respond(
                 exchange,
                 ready ? 200 : 503,
                 lines.stream()
@@ -71,7 +71,7 @@ final class ControlServer {
                         .collect(joining("\n")));
     }
 
-    private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String text) throws IOException {
         var body = (text + "\n").getBytes(StandardCharsets.UTF_8);
         try (exchange) {
             exchange.getResponseHeaders().set("Content-Type", "text/plain");

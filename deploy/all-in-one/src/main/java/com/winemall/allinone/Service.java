@@ -45,7 +45,7 @@ enum Service {
     /// @return the arguments for this service, and the properties that the shared class path
     ///   requires
     String[] arguments(String[] all) {
-        Map<String, String> own = new LinkedHashMap<>();
+        Map<String, String> specific = new LinkedHashMap<>();
         Map<String, String> common = new LinkedHashMap<>();
         for (var argument : Stream.of(all).flatMap(Service::expanded).toList()) {
             var name = argument.split("=", 2)[0];
@@ -53,12 +53,12 @@ enum Service {
             if (colon < 0) {
                 common.put(name, argument);
             } else if (name.substring(0, colon).equals("--" + id)) {
-                own.put("--" + name.substring(colon + 1), "--" + argument.substring(colon + 1));
+                specific.put("--" + name.substring(colon + 1), "--" + argument.substring(colon + 1));
             }
         }
         // Spring would join the values of two arguments with the same name.
-        common.keySet().removeAll(own.keySet());
-        return Stream.of(properties(), common.values(), own.values())
+        common.keySet().removeAll(specific.keySet());
+        return Stream.of(properties(), common.values(), specific.values())
                 .flatMap(Collection::stream)
                 .toArray(String[]::new);
     }

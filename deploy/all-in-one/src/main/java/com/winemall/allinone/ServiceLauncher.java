@@ -35,7 +35,7 @@ public final class ServiceLauncher {
         // The JVM reads it at the first HTTP call of any service. Notification-service sets it for
         // its emails, which is too late here.
         System.setProperty("http.maxConnections", "256");
-        OrderApplication.keepXmlTransformerOfJdk();
+        OrderApplication.useJdkXmlTransformer();
     }
 
     /// Returns when each service has started, or has failed to start and is going to try again. The

@@ -74,7 +74,7 @@ class DocumentsTest {
     }
 
     @Test
-    void the_calls_that_the_guide_and_the_descriptions_name_are_operations() {
+    void the_endpoints_that_the_guide_and_the_descriptions_name_are_operations() {
         var described = new ArrayList<String>();
         for (var path : openApi().get("paths").entrySet()) {
             for (var method : path.getValue().keySet()) {
@@ -105,13 +105,13 @@ class DocumentsTest {
     }
 
     @Test
-    void the_answers_of_the_http_api_are_schemas_of_its_generated_description() {
-        var answers =
+    void the_responses_of_the_http_api_are_schemas_of_its_generated_description() {
+        var responses =
                 find(
                         "`([A-Z][a-z]+[A-Z]\\w*)`",
                         read(PROJECT.resolve("docs/reference/http-api.md")));
 
-        assertThat(answers)
+        assertThat(responses)
                 .isNotEmpty()
                 .isSubsetOf(openApi().get("components").get("schemas").keySet());
     }

@@ -110,7 +110,7 @@ class KnownSettingsTest {
                 "docs/reference/settings.md"
             })
     void no_script_or_document_names_a_variable_that_would_stop_the_start(String file) {
-        assertThat(find("WINEMALL_[A-Z0-9_]*[A-Z0-9]\\b", file)).allMatch(KNOWN::knows);
+        assertThat(find("WINEMALL_[A-Z0-9_]*[A-Z0-9]\\b", file)).allMatch(KNOWN::isKnown);
     }
 
     @Test

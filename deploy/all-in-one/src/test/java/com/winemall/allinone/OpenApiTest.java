@@ -140,7 +140,7 @@ class OpenApiTest {
 
     /// springdoc says "any object" of a `ResponseEntity<?>` without an `@ApiResponse`.
     @Test
-    void every_answer_has_a_type() throws IOException {
+    void every_response_has_a_type() throws IOException {
         assertThat(operations())
                 .filteredOn(operation ->
                         operation.get("responses").findValues("schema").stream()
@@ -245,7 +245,7 @@ class OpenApiTest {
     }
 
     @Test
-    void the_main_calls_have_examples() throws IOException {
+    void the_main_endpoints_have_examples() throws IOException {
         var calls = calls();
 
         assertThat(List.of("POST /api/auth/login", "POST /api/orders", "POST /api/products"))

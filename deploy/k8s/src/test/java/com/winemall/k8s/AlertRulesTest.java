@@ -43,7 +43,7 @@ class AlertRulesTest {
     }
 
     @Test
-    void the_rules_fire_as_the_cases_say(@TempDir Path directory) throws IOException {
+    void the_rules_fire_as_the_cases_expect(@TempDir Path directory) throws IOException {
         List<String> command = new ArrayList<>(List.of("promtool", "test", "rules"));
         var rules = rules();
         for (var test : YAML.readTree(CASES.toFile()).path("tests")) {

@@ -26,18 +26,18 @@ final class ApiServer implements AutoCloseable {
 
     ApiServer(Path directory) {
         this.directory = directory;
-        this.port = FreePorts.one();
+        this.port = FreePorts.next();
     }
 
     /// Skips the test if a program is missing.
     void start() throws IOException {
         Programs.assumeInstalled("etcd", "helm", "kube-apiserver", "kubectl", "openssl");
-        var etcd = "http://127.0.0.1:" + FreePorts.one();
+        var etcd = "http://127.0.0.1:" + FreePorts.next();
         launch(
                 "etcd",
                 "--listen-client-urls=" + etcd,
                 "--advertise-client-urls=" + etcd,
-                "--listen-peer-urls=http://127.0.0.1:" + FreePorts.one());
+                "--listen-peer-urls=http://127.0.0.1:" + FreePorts.next());
         run(Stream.of("openssl", "genrsa", "-out", "accounts.key", "2048")).assertSuccess();
         Files.writeString(directory.resolve("tokens"), token + ",admin,admin,system:masters");
         Files.createFile(directory.resolve("kubeconfig"));

@@ -71,9 +71,9 @@ class ApiServerIT {
             throws IOException {
         var resources = installation.render().all().stream();
 
-        var complaints = server.dryRun(resources.filter(it -> !DOWNLOADED.contains(it.group())));
+        var violations = server.dryRun(resources.filter(it -> !DOWNLOADED.contains(it.group())));
 
-        assertThat(complaints).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     /// `.ci/full operators` downloads the definitions and runs this test.
@@ -85,9 +85,9 @@ class ApiServerIT {
         server.define(definitions);
         var resources = OPERATORS.render().all().stream();
 
-        var complaints = server.dryRun(resources.filter(it -> DOWNLOADED.contains(it.group())));
+        var violations = server.dryRun(resources.filter(it -> DOWNLOADED.contains(it.group())));
 
-        assertThat(complaints).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     @ParameterizedTest
@@ -96,15 +96,15 @@ class ApiServerIT {
         "Deployment, gateway,  /spec/template/spec/securityContext, runAsNonRoot, false, PodSecurity",
         "Kafka,      winemall, /spec/kafka,                         replica,      3,     replica"
     })
-    void a_planted_fault_is_refused(
+    void a_planted_fault_is_rejected(
             String kind, String name, String pointer, String field, String json, String reason)
             throws IOException {
         var resource = OPERATORS.render().the(kind, name);
         resource.object(pointer).set(field, new JsonMapper().readTree(json));
 
-        var complaints = server.dryRun(Stream.of(resource));
+        var violations = server.dryRun(Stream.of(resource));
 
-        assertThat(complaints).anyMatch(line -> line.contains(reason));
+        assertThat(violations).anyMatch(line -> line.contains(reason));
     }
 
     /// Runs Strimzi's generator, which the build has copied.

@@ -39,9 +39,9 @@ class ChartTest {
     void the_manifests_pass_all_checks(Installation installation) {
         var manifests = installation.render();
 
-        var complaints = Checks.complaints(manifests);
+        var violations = Checks.violations(manifests);
 
-        assertThat(complaints).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     /// The alerts and the dashboards come from outside the chart's directory.
@@ -84,7 +84,7 @@ class ChartTest {
     }
 
     @Test
-    void helm_test_asks_every_service() {
+    void helm_test_probes_every_service() {
         var manifests = OWN_SERVERS.render();
 
         var pod = manifests.the("Pod", "winemall-test");
@@ -136,14 +136,14 @@ class ChartTest {
             String service, int releases, int customers, int instances, @TempDir Path directory)
             throws IOException {
         var scaled = OPERATORS.render().the("ScaledObject", service);
-        var wanted = "vector(%s)".formatted(scaled.at("/spec/minReplicaCount"));
+        var expected = "vector(%s)".formatted(scaled.at("/spec/minReplicaCount"));
         for (var trigger : scaled.tree().findParents("query")) {
             var needed =
                     "ceil((%s) / %s)"
                             .formatted(
                                     trigger.path("query").asText(),
                                     trigger.path("threshold").asText());
-            wanted = "(%s > %s or %s)".formatted(needed, wanted, wanted);
+            expected = "(%s > %s or %s)".formatted(needed, expected, expected);
         }
         var test =
                 """
@@ -158,7 +158,7 @@ class ChartTest {
                     promql_expr_test:
                       - {expr: '%3$s', eval_time: 1m, exp_samples: [{labels: '{}', value: %4$d}]}
                 """
-                        .formatted(releases, customers, wanted, instances);
+                        .formatted(releases, customers, expected, instances);
         var file = Files.writeString(directory.resolve("test.yaml"), test);
 
         var result = Programs.output(List.of("promtool", "test", "rules", file.toString()));

@@ -6,5 +6,5 @@ import java.util.List;
 interface Check {
 
     /// One sentence for each violation, in any order.
-    List<String> complaints(Manifests manifests);
+    List<String> violations(Manifests manifests);
 }

@@ -9,21 +9,21 @@ final class Checks {
 
     private static final List<Check> ALL =
             List.of(
-                    new Access(SHOP),
-                    new Alerts(SHOP),
-                    new Calls(SHOP),
-                    new Failovers(),
-                    new Images(SHOP),
-                    new KafkaTopics(SHOP),
-                    new Outside(SHOP),
-                    new Ports(SHOP),
-                    new References(),
-                    new Scaling(SHOP),
-                    new Settings(SHOP));
+                    new KafkaAclCheck(SHOP),
+                    new AlertCheck(SHOP),
+                    new NetworkPolicyCheck(SHOP),
+                    new FailoverCheck(),
+                    new ImageCheck(SHOP),
+                    new TopicCheck(SHOP),
+                    new EgressCheck(SHOP),
+                    new PortCheck(SHOP),
+                    new ReferenceCheck(),
+                    new ScalingCheck(SHOP),
+                    new SettingsCheck(SHOP));
 
     private Checks() {}
 
-    static List<String> complaints(Manifests manifests) {
-        return ALL.stream().flatMap(it -> it.complaints(manifests).stream()).sorted().toList();
+    static List<String> violations(Manifests manifests) {
+        return ALL.stream().flatMap(it -> it.violations(manifests).stream()).sorted().toList();
     }
 }

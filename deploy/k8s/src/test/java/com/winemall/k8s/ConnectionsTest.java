@@ -100,7 +100,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void all_clients_ask_the_sentinels() {
+    void all_clients_query_the_sentinels() {
         var clients =
                 securedRedis(
                         "redis.mode=sentinel",
@@ -165,8 +165,8 @@ class ConnectionsTest {
         assertThat(after.services())
                 .isNotEmpty()
                 .allSatisfy(service -> {
-                    var opened = new TreeSet<>(Outside.openPorts(after, service));
-                    opened.removeAll(Outside.openPorts(before, service));
+                    var opened = new TreeSet<>(EgressCheck.openPorts(after, service));
+                    opened.removeAll(EgressCheck.openPorts(before, service));
                     assertThat(opened).hasToString(service.module().equals(caller) ? ports : "[]");
                 });
     }
@@ -213,7 +213,7 @@ class ConnectionsTest {
     /// Renders the chart for outside servers, and applies all checks.
     private static Manifests checked(String... values) {
         var manifests = OWN_SERVERS.render(values);
-        assertThat(Checks.complaints(manifests)).isEmpty();
+        assertThat(Checks.violations(manifests)).isEmpty();
         return manifests;
     }
 

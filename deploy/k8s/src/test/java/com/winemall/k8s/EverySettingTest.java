@@ -62,7 +62,7 @@ class EverySettingTest {
 
     /// All services would get it, and Helm would store it with the release.
     @Test
-    void a_secret_in_the_values_is_refused() {
+    void a_secret_in_the_values_is_rejected() {
         Programs.assumeInstalled("helm");
 
         assertThat(SECRETS)

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// The topics that a service consumes and sends to, according to its classes. Each `PollListener`
 /// names its topic and its consumer. Any other code that refers to a topic sends to it, unless it
 /// only reads the topic's types, or reads its records again.
-record KafkaUse(List<Hearing> hears, Set<String> says) {
+record KafkaUse(List<Subscription> subscriptions, Set<String> producedTopics) {
 
     private static final String LISTENER = "com/winemall/starter/messaging/PollListener";
     private static final Set<String> BASE_LISTENERS =
@@ -38,7 +38,7 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
     private static final String TOPIC = "com/winemall/contracts/topic/Topic";
 
     /// @param consumer name of the listener
-    record Hearing(String service, String topic, String consumer) {
+    record Subscription(String service, String topic, String consumer) {
 
         String group() {
             return service + "." + consumer;
@@ -50,23 +50,23 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
     }
 
     static KafkaUse of(String service, Path classes) {
-        List<Hearing> hears = new ArrayList<>();
-        Set<String> says = new TreeSet<>();
+        List<Subscription> subscriptions = new ArrayList<>();
+        Set<String> producedTopics = new TreeSet<>();
 
         for (var model : models(classes)) {
             var base = model.superclass().map(ClassEntry::asInternalName).orElse("");
             if (BASE_LISTENERS.contains(base) && !model.flags().has(AccessFlag.ABSTRACT)) {
-                hears.add(hearing(service, model, "<init>", "<init>"));
-                says.addAll(said(model, "<init>"));
+                subscriptions.add(subscription(service, model, "<init>", "<init>"));
+                producedTopics.addAll(producedBy(model, "<init>"));
             } else if (isListener(model)) {
-                hears.add(hearing(service, model, "topic", "name"));
-                says.addAll(said(model, "topic"));
+                subscriptions.add(subscription(service, model, "topic", "name"));
+                producedTopics.addAll(producedBy(model, "topic"));
             } else if (!pollsByItself(model)) {
-                says.addAll(said(model, ""));
+                producedTopics.addAll(producedBy(model, ""));
             }
         }
-        hears.sort(Comparator.comparing(Hearing::topic).thenComparing(Hearing::consumer));
-        return new KafkaUse(List.copyOf(hears), says);
+        subscriptions.sort(Comparator.comparing(Subscription::topic).thenComparing(Subscription::consumer));
+        return new KafkaUse(List.copyOf(subscriptions), producedTopics);
     }
 
     private static boolean pollsByItself(ClassModel model) {
@@ -83,7 +83,7 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
 
     /// A listener has methods for its topic and name, or its constructor gives both to the base
     /// class.
-    private static Hearing hearing(
+    private static Subscription subscription(
             String service, ClassModel listener, String topicMethod, String nameMethod) {
         var topic =
                 code(listener, topicMethod)
@@ -98,12 +98,12 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
                         .filter(String.class::isInstance)
                         .map(String.class::cast)
                         .findFirst();
-        return new Hearing(service, topic.orElseThrow(), name.orElseThrow());
+        return new Subscription(service, topic.orElseThrow(), name.orElseThrow());
     }
 
     /// @param except the method that names the topic of a listener
-    private static Set<String> said(ClassModel model, String except) {
-        Set<String> said = new TreeSet<>();
+    private static Set<String> producedBy(ClassModel model, String except) {
+        Set<String> topics = new TreeSet<>();
         for (var method : model.methods()) {
             if (method.methodName().equalsString(except)) {
                 continue;
@@ -112,15 +112,15 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
             for (int i = 0; i < code.size(); i++) {
                 if (code.get(i) instanceof FieldInstruction field
                         && field.owner().asInternalName().equals(TOPICS)
-                        && !asksForTypes(code, i + 1)) {
-                    said.add(topicName(field));
+                        && !readsTypes(code, i + 1)) {
+                    topics.add(topicName(field));
                 }
             }
         }
-        return said;
+        return topics;
     }
 
-    private static boolean asksForTypes(List<CodeElement> code, int at) {
+    private static boolean readsTypes(List<CodeElement> code, int at) {
         return at < code.size()
                 && code.get(at) instanceof InvokeInstruction call
                 && call.owner().asInternalName().equals(TOPIC)

@@ -29,13 +29,13 @@ class PlantedFaultsTest {
     @ParameterizedTest
     @MethodSource("faults")
     void a_planted_fault_is_found(
-            Installation installation, Consumer<Manifests> fault, List<String> complaints) {
+            Installation installation, Consumer<Manifests> fault, List<String> violations) {
         var manifests = installation.render();
         fault.accept(manifests);
 
-        var found = Checks.complaints(manifests);
+        var found = Checks.violations(manifests);
 
-        assertThat(found).isEqualTo(complaints);
+        assertThat(found).isEqualTo(violations);
     }
 
     /// Every reference to it is reported, too.
@@ -44,7 +44,7 @@ class PlantedFaultsTest {
         var manifests = TRIAL.render();
         manifests.remove(manifests.the("Deployment", "gateway"));
 
-        var found = Checks.complaints(manifests);
+        var found = Checks.violations(manifests);
 
         assertThat(found).contains("gateway does not run");
     }
@@ -410,8 +410,8 @@ class PlantedFaultsTest {
             String name,
             Installation installation,
             Consumer<Manifests> fault,
-            String... complaints) {
-        return Arguments.of(installation, Named.of(name, fault), List.of(complaints));
+            String... violations) {
+        return Arguments.of(installation, Named.of(name, fault), List.of(violations));
     }
 
     private static ObjectNode container(

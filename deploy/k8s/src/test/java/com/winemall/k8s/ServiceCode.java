@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 /// @param settings all its settings
 /// @param defaults the values in its files, and the defaults of our own settings
 /// @param meters the texts in its classes that can name a metric, in the spelling of Prometheus
-/// @param asks the services that it calls
+/// @param dependencies the services that it calls
 /// @param kafka its use of Kafka; none for the gateway
 record ServiceCode(
         String name,
@@ -40,7 +40,7 @@ record ServiceCode(
         SettingNames settings,
         Map<String, String> defaults,
         Set<String> meters,
-        Set<String> asks,
+        Set<String> dependencies,
         KafkaUse kafka) {
 
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -68,14 +68,14 @@ record ServiceCode(
                 settings(values, metadata),
                 defaults(values, metadata),
                 meters(classes),
-                asks(name, isService, classes),
+                dependenciesOf(name, isService, classes),
                 KafkaUse.of(name, classes));
     }
 
     /// The dead-letter topics of its consumers.
-    Set<String> own() {
+    Set<String> deadLetterTopics() {
         Set<String> own = new TreeSet<>();
-        kafka.hears().forEach(it -> own.add(it.deadLetters()));
+        kafka.subscriptions().forEach(it -> own.add(it.deadLetters()));
         return own;
     }
 
@@ -131,7 +131,7 @@ record ServiceCode(
 
     /// A service calls each [ShopService] that its code names, and all of them if it lists them.
     /// The gateway calls all. All but user-service itself fetch the token keys from user-service.
-    private static Set<String> asks(String name, boolean isService, Path classes) {
+    private static Set<String> dependenciesOf(String name, boolean isService, Path classes) {
         Set<String> named = new TreeSet<>();
         var services = ClassDesc.of(ShopService.class.getName());
         for (var model : KafkaUse.models(classes)) {
@@ -141,16 +141,16 @@ record ServiceCode(
                 }
             }
         }
-        Set<String> asks = new TreeSet<>(Set.of(ShopService.USERS.id()));
+        Set<String> dependencies = new TreeSet<>(Set.of(ShopService.USERS.id()));
         for (var service : ShopService.values()) {
             if (!isService || named.contains("values") || named.contains(service.name())) {
-                asks.add(service.id());
+                dependencies.add(service.id());
             }
         }
         if (name.equals("user-service")) {
-            asks.remove(name);
+            dependencies.remove(name);
         }
-        return asks;
+        return dependencies;
     }
 
     /// Settings of the service's classes, then those of all libraries.

@@ -56,7 +56,7 @@ record Shop(List<ServiceCode> services, Set<String> images) {
                         variables.remove(
                                 SettingNames.variable(
                                         "winemall.services." + other.name() + ".address"));
-                if (address != null && service.asks().contains(other.name())) {
+                if (address != null && service.dependencies().contains(other.name())) {
                     addresses.add(address);
                 }
             }
@@ -75,7 +75,7 @@ record Shop(List<ServiceCode> services, Set<String> images) {
     /// Every topic there has to be: those of `libs/contracts`, and the dead-letter topics.
     Set<String> topics() {
         var contracts = Topics.ALL.stream().map(Topic::name);
-        var own = services.stream().flatMap(service -> service.own().stream());
+        var own = services.stream().flatMap(service -> service.deadLetterTopics().stream());
         return Stream.concat(contracts, own).collect(Collectors.toCollection(TreeSet::new));
     }
 

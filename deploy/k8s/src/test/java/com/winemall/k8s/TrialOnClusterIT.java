@@ -98,23 +98,23 @@ class TrialOnClusterIT {
     private void assertShopSells(String wines) throws IOException {
         terminal.run("helm test winemall --logs");
         awaitAnotherOrder();
-        assertThat(ask("/api/products", ".page.totalElements")).isEqualTo(wines);
-        assertThat(ask("/api/dead-letters", ".content + .unavailable")).isEqualTo("[]");
+        assertThat(query("/api/products", ".page.totalElements")).isEqualTo(wines);
+        assertThat(query("/api/dead-letters", ".content + .unavailable")).isEqualTo("[]");
         assertAuditHolds();
     }
 
     private void assertAuditHolds() throws IOException {
         var verdicts = "[.. | .holds? | booleans] | unique";
-        assertThat(ask("/api/audit", verdicts)).isEqualTo("[true]");
+        assertThat(query("/api/audit", verdicts)).isEqualTo("[true]");
     }
 
     private int paidOrders() throws IOException {
         return Integer.parseInt(
-                ask("/api/orders?scope=all&status=PREPARING", ".page.totalElements"));
+                query("/api/orders?scope=all&status=PREPARING", ".page.totalElements"));
     }
 
     /// Logs in with the README's commands, and applies a filter of jq to the response.
-    private String ask(String path, String filter) throws IOException {
+    private String query(String path, String filter) throws IOException {
         var samples = block("wines.json");
         terminal.run(
                 line("port-forward service/gateway")

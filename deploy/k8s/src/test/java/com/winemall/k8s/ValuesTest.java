@@ -42,7 +42,7 @@ class ValuesTest {
                     settings.WINEMALL_SHOP_URL=http://shop   | https://HOST
                     settings.WINEMALL_LIMITS_TRUSTEDPROXIES= | share one rate limit
                     """)
-    void a_mistake_is_refused_with_its_reason(String mistake, String reason) {
+    void a_mistake_is_rejected_with_its_reason(String mistake, String reason) {
         Programs.assumeInstalled("helm");
 
         assertThatThrownBy(() -> OPERATORS.render(mistake)).hasMessageContaining(reason);

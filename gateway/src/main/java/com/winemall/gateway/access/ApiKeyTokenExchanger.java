@@ -42,12 +42,12 @@ class ApiKeyTokenExchanger {
 
     /// Rejections are cached too (negative caching), so an integration that retries a revoked key
     /// does not exhaust the rate limit of its IP address.
-    private final AsyncCache<String, Exchanged> known;
+    private final AsyncCache<String, Exchanged> cache;
 
     @Autowired
-    ApiKeyTokenExchanger(ServiceClient calls, Authenticator authenticator, JsonMapper json) {
+    ApiKeyTokenExchanger(ServiceClient serviceClient, Authenticator authenticator, JsonMapper json) {
         this(
-                body -> calls.post(USER_SERVICE, KeyExchange.PATH, Map.of(), body),
+                body -> serviceClient.post(USER_SERVICE, KeyExchange.PATH, Map.of(), body),
                 authenticator::verify,
                 Ticker.systemTicker(),
                 json);
@@ -62,7 +62,7 @@ class ApiKeyTokenExchanger {
         this.verifier = verifier;
         this.ticker = ticker;
         this.json = json;
-        this.known =
+        this.cache =
                 Caffeine.newBuilder()
                         .ticker(ticker)
                         .maximumSize(KEYS_MAX)
@@ -71,13 +71,13 @@ class ApiKeyTokenExchanger {
     }
 
     /// Whether the result for this key is cached.
-    boolean knows(String key) {
-        return known.asMap().containsKey(key);
+    boolean isCached(String key) {
+        return cache.asMap().containsKey(key);
     }
 
     Mono<Identity> identify(String key) {
         // Concurrent requests share the call, so a client that disconnects must not cancel it.
-        return Mono.fromFuture(known.get(key, (_, _) -> exchange(key).toFuture()), true)
+        return Mono.fromFuture(cache.get(key, (_, _) -> exchange(key).toFuture()), true)
                 .flatMap(exchanged -> identify(key, exchanged))
                 .defaultIfEmpty(new Identity.KeysUnavailable());
     }
@@ -88,7 +88,7 @@ class ApiKeyTokenExchanger {
             return Mono.just(new Identity.InvalidToken());
         }
         if (exchanged.claimRefresh(ticker.read())) {
-            exchange(key).subscribe(refreshed -> known.synchronous().put(key, refreshed));
+            exchange(key).subscribe(refreshed -> cache.synchronous().put(key, refreshed));
         }
         return verifier.apply(token);
     }
@@ -110,18 +110,18 @@ class ApiKeyTokenExchanger {
         if (!response.isOk()) {
             throw new IllegalStateException("user-service returned status " + response.status());
         }
-        var answer = json.readValue(response.body(), KeyExchange.Answer.class);
-        return new Exchanged(answer.accessToken(), new AtomicLong(ticker.read()));
+        var result = json.readValue(response.body(), KeyExchange.Response.class);
+        return new Exchanged(result.accessToken(), new AtomicLong(ticker.read()));
     }
 
     /// @param token the access token; null if the key was rejected
-    private record Exchanged(@Nullable String token, AtomicLong askedAtNanos) {
+    private record Exchanged(@Nullable String token, AtomicLong requestedAtNanos) {
 
         /// Returns true for one request in each interval.
         boolean claimRefresh(long now) {
-            long askedAt = askedAtNanos.get();
-            return now - askedAt >= REFRESH_INTERVAL.toNanos()
-                    && askedAtNanos.compareAndSet(askedAt, now);
+            long requestedAt = requestedAtNanos.get();
+            return now - requestedAt >= REFRESH_INTERVAL.toNanos()
+                    && requestedAtNanos.compareAndSet(requestedAt, now);
         }
     }
 }

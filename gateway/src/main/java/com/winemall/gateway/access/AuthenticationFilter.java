@@ -62,9 +62,9 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
         if (bearer == null || !KeyExchange.isKey(bearer) || isLogin(exchange)) {
             return admit(identify(exchange, bearer), exchange, chain);
         }
-        if (!keys.knows(bearer)
+        if (!keys.isCached(bearer)
                 && limits.acquireKeyExchange(Client.of(request, null))
-                        instanceof Permit.Later(var delay)) {
+                        instanceof Permit.Denied(var delay)) {
             return problems.tooManyRequests(exchange, delay);
         }
         return admit(keys.identify(bearer), exchange, chain);
@@ -77,7 +77,7 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                         .flatMap(permit ->
                                 switch (permit) {
                                     case Permit.Granted _ -> decide(identity, exchange, chain);
-                                    case Permit.Later(var delay) ->
+                                    case Permit.Denied(var delay) ->
                                             problems.tooManyRequests(exchange, delay);
                                 }));
     }
@@ -103,14 +103,14 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
     /// limit.
     private Mono<Permit> acquire(Identity identity, ServerWebExchange exchange) {
         var isPhoto = PublicPaths.isPhoto(exchange.getRequest());
-        var customer = identity instanceof Customer known && !isPhoto ? known.id() : null;
+        var customer = identity instanceof Customer user && !isPhoto ? user.id() : null;
         return limits.acquire(isLogin(exchange), Client.of(exchange.getRequest(), customer));
     }
 
     private Mono<Void> decide(
             Identity identity, ServerWebExchange exchange, GatewayFilterChain chain) {
         if (mayRevokeTokens(identity, exchange)) {
-            exchange.getResponse().beforeCommit(revocations::read);
+            exchange.getResponse().beforeCommit(revocations::poll);
         }
         return switch (identity) {
             case Customer(var token) -> {
@@ -121,11 +121,11 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                     PublicPaths.include(exchange.getRequest())
                             ? chain.filter(exchange)
                             : problems.write(
-                                    exchange, GatewayProblem.UNAUTHENTICATED, Anonymous.REFUSAL);
+                                    exchange, GatewayProblem.UNAUTHENTICATED, Anonymous.REJECTION_DETAIL);
             case InvalidToken _ ->
-                    problems.write(exchange, GatewayProblem.UNAUTHENTICATED, InvalidToken.REFUSAL);
+                    problems.write(exchange, GatewayProblem.UNAUTHENTICATED, InvalidToken.REJECTION_DETAIL);
             case CrossSiteRequest _ ->
-                    problems.write(exchange, GatewayProblem.FORBIDDEN, CrossSiteRequest.REFUSAL);
+                    problems.write(exchange, GatewayProblem.FORBIDDEN, CrossSiteRequest.REJECTION_DETAIL);
             case KeysUnavailable _ -> problems.unavailable(exchange);
         };
     }

@@ -63,7 +63,7 @@ public class Authenticator {
 
     /// Verifies the token without blocking the calling thread.
     public Mono<Identity> verify(String token) {
-        var valid = tokens.decodeAtOnce(token);
+        var valid = tokens.decodeWithCachedKeys(token);
         return valid == null
                 ? Mono.fromCallable(() -> verifyNow(token)).subscribeOn(Schedulers.boundedElastic())
                 : Mono.just(of(valid));
@@ -88,7 +88,7 @@ public class Authenticator {
     }
 
     private Identity of(Jwt token) {
-        return token.getSubject() == null || revocations.include(token)
+        return token.getSubject() == null || revocations.isRevoked(token)
                 ? new Identity.InvalidToken()
                 : new Identity.Customer(token);
     }

@@ -35,9 +35,9 @@ final class BufferedBody {
     /// has not arrived in time.
     ///
     /// @param length the `Content-Length` in bytes; zero for a chunked body
-    Mono<Void> read(Flux<DataBuffer> pieces, int length, Duration timeout) {
+    Mono<Void> read(Flux<DataBuffer> chunks, int length, Duration timeout) {
         return Mono.fromRunnable(() -> grow(length))
-                .thenMany(pieces.map(this::append))
+                .thenMany(chunks.map(this::append))
                 .then()
                 .timeout(timeout);
     }
@@ -59,9 +59,9 @@ final class BufferedBody {
     }
 
     /// @return the size so far
-    private synchronized int append(DataBuffer piece) {
+    private synchronized int append(DataBuffer chunk) {
         try {
-            int needed = size + piece.readableByteCount();
+            int needed = size + chunk.readableByteCount();
             if (needed > limit) {
                 throw new DataBufferLimitException("more than " + limit + " bytes");
             }
@@ -69,12 +69,12 @@ final class BufferedBody {
                 grow(Math.clamp(2L * bytes.length, needed, limit));
             }
             if (!isClosed) {
-                piece.read(bytes, size, needed - size);
+                chunk.read(bytes, size, needed - size);
                 size = needed;
             }
             return size;
         } finally {
-            DataBufferUtils.release(piece);
+            DataBufferUtils.release(chunk);
         }
     }
 

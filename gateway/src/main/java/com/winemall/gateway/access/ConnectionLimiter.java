@@ -25,11 +25,11 @@ class ConnectionLimiter implements NettyServerCustomizer {
     private static final AttributeKey<Boolean> DIRECT = AttributeKey.valueOf("winemall.direct");
 
     private final Quota connections;
-    private final ClientAddressResolver proxies;
+    private final ClientAddressResolver clientAddressResolver;
 
-    ConnectionLimiter(QuotaFactory quotas, ClientAddressResolver proxies) {
+    ConnectionLimiter(QuotaFactory quotas, ClientAddressResolver clientAddressResolver) {
         this.connections = quotas.create("connections", CONNECTIONS_MAX, PER_ADDRESS_MAX);
-        this.proxies = proxies;
+        this.clientAddressResolver = clientAddressResolver;
     }
 
     @Override
@@ -42,7 +42,7 @@ class ConnectionLimiter implements NettyServerCustomizer {
     @SuppressWarnings("FutureReturnValueIgnored") // nothing waits for a connection to close
     private void count(Channel channel) {
         if (channel.remoteAddress() instanceof InetSocketAddress peer
-                && !proxies.isTrusted(peer.getAddress())) {
+                && !clientAddressResolver.isTrusted(peer.getAddress())) {
             var lease = connections.tryTake(new Client(null, peer.getAddress()));
             if (lease == null) {
                 channel.close();

@@ -25,7 +25,7 @@ public class DirectRouteAuthenticator {
     /// Rejects the request, or lets the route serve it.
     ///
     /// @param isPublic whether the request needs no access token
-    public Mono<Void> admit(NettyExchange exchange, boolean isPublic, Admitted then) {
+    public Mono<Void> admit(NettyExchange exchange, boolean isPublic, Admitted handler) {
         return authenticator
                 .identify(
                         BearerToken.of(exchange.headers()),
@@ -33,29 +33,29 @@ public class DirectRouteAuthenticator {
                         () -> AccessCookie.isSameOrigin(exchange),
                         () -> isPublic)
                 .flatMap(identity -> {
-                    var token = identity instanceof Identity.Customer known ? known.token() : null;
+                    var token = identity instanceof Identity.Customer user ? user.token() : null;
                     var client =
                             new Client(
                                     token == null ? null : token.getSubject(), exchange.address());
-                    if (limits.acquireLocally(client) instanceof Permit.Later(var delay)) {
+                    if (limits.acquireLocally(client) instanceof Permit.Denied(var delay)) {
                         return exchange.tooManyRequests(delay);
                     }
                     return switch (identity) {
-                        case Identity.Customer _ -> then.serve(token);
+                        case Identity.Customer _ -> handler.serve(token);
                         case Identity.Anonymous _ ->
                                 isPublic
-                                        ? then.serve(null)
-                                        : exchange.refuse(
+                                        ? handler.serve(null)
+                                        : exchange.reject(
                                                 GatewayProblem.UNAUTHENTICATED,
-                                                Identity.Anonymous.REFUSAL);
+                                                Identity.Anonymous.REJECTION_DETAIL);
                         case Identity.InvalidToken _ ->
-                                exchange.refuse(
+                                exchange.reject(
                                         GatewayProblem.UNAUTHENTICATED,
-                                        Identity.InvalidToken.REFUSAL);
+                                        Identity.InvalidToken.REJECTION_DETAIL);
                         case Identity.CrossSiteRequest _ ->
-                                exchange.refuse(
+                                exchange.reject(
                                         GatewayProblem.FORBIDDEN,
-                                        Identity.CrossSiteRequest.REFUSAL);
+                                        Identity.CrossSiteRequest.REJECTION_DETAIL);
                         case Identity.KeysUnavailable _ -> exchange.unavailable();
                     };
                 });

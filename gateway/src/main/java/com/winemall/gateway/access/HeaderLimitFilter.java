@@ -19,7 +19,7 @@ class HeaderLimitFilter implements RequestFilter {
 
     private static final int HEAD_CHARACTERS_MAX = 7_680;
 
-    static final String REFUSAL =
+    static final String REJECTION_DETAIL =
             "Send at most %d headers, with at most %d characters together with the URL"
                     .formatted(HEADERS_MAX, HEAD_CHARACTERS_MAX);
 
@@ -28,10 +28,10 @@ class HeaderLimitFilter implements RequestFilter {
         var route = exchange.directRoute();
         if ("websocket".equalsIgnoreCase(exchange.headers().getUpgrade())
                 && (route == null || !route.hasWebSocket())) {
-            return exchange.refuse(GatewayProblem.INVALID_REQUEST, "This path has no WebSocket");
+            return exchange.reject(GatewayProblem.INVALID_REQUEST, "This path has no WebSocket");
         }
         return areExceeded(exchange.url(), exchange.headers())
-                ? exchange.refuse(GatewayProblem.INVALID_REQUEST, REFUSAL)
+                ? exchange.reject(GatewayProblem.INVALID_REQUEST, REJECTION_DETAIL)
                 : next.filter(exchange);
     }
 

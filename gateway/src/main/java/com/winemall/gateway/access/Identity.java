@@ -17,19 +17,19 @@ public sealed interface Identity {
     /// There is no token.
     record Anonymous() implements Identity {
 
-        public static final String REFUSAL = "Log in first";
+        public static final String REJECTION_DETAIL = "Log in first";
     }
 
     /// The token is expired, revoked, malformed, or signed by another party.
     record InvalidToken() implements Identity {
 
-        public static final String REFUSAL = "The access token is invalid or expired";
+        public static final String REJECTION_DETAIL = "The access token is invalid or expired";
     }
 
     /// The token is in the cookie of a cross-site request (possible CSRF).
     record CrossSiteRequest() implements Identity {
 
-        public static final String REFUSAL =
+        public static final String REJECTION_DETAIL =
                 "Cookies are accepted only with requests from the shop's own pages";
     }
 

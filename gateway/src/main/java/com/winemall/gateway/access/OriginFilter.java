@@ -26,7 +26,7 @@ class OriginFilter implements RequestFilter {
                     + " proxy pass the Host header";
 
     /// Warnings are throttled because any client can cause a rejection.
-    private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
     private final AtomicReference<Instant> nextWarning = new AtomicReference<>(Instant.MIN);
     private final CorsResponseFilter cors;
@@ -40,27 +40,27 @@ class OriginFilter implements RequestFilter {
     @Override
     public Mono<Void> filter(NettyExchange exchange, Chain next) {
         var origin = exchange.headers().getOrigin();
-        var called = exchange.origin();
+        var target = exchange.origin();
         if (origin == null
-                || origin.equalsIgnoreCase(called)
+                || origin.equalsIgnoreCase(target)
                 || cors.allows(origin, exchange.parsedPath())) {
             return next.filter(exchange);
         }
         if (isWarningDue()) {
             log.atWarn()
                     .addKeyValue("origin", origin)
-                    .addKeyValue("target", called)
+                    .addKeyValue("target", target)
                     .log("cross-origin request rejected. " + ADVICE);
         }
-        return exchange.refuse(
+        return exchange.reject(
                 GatewayProblem.FORBIDDEN,
                 "Pages of %s may not send this request to %s. %s"
-                        .formatted(origin, called, ADVICE));
+                        .formatted(origin, target, ADVICE));
     }
 
     private boolean isWarningDue() {
         var now = clock.instant();
         var next = nextWarning.get();
-        return !now.isBefore(next) && nextWarning.compareAndSet(next, now.plus(BETWEEN_WARNINGS));
+        return !now.isBefore(next) && nextWarning.compareAndSet(next, now.plus(WARNING_INTERVAL));
     }
 }

@@ -88,7 +88,7 @@ public class RateLimiter {
     }
 
     private static Permit permit(Duration wait) {
-        return wait.isZero() ? new Permit.Granted() : new Permit.Later(wait);
+        return wait.isZero() ? new Permit.Granted() : new Permit.Denied(wait);
     }
 
     /// The result of a rate limit check.
@@ -96,6 +96,6 @@ public class RateLimiter {
 
         record Granted() implements Permit {}
 
-        record Later(Duration delay) implements Permit {}
+        record Denied(Duration delay) implements Permit {}
     }
 }

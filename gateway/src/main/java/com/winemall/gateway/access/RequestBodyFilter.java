@@ -88,7 +88,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
                         Math.clamp(length, 0, limit),
                         ServerConfiguration.BODY_TIMEOUT)
                 .thenReturn(Mono.defer(() -> then.apply(withBody(exchange, body), body.bytes())))
-                .onErrorResume(failure -> Mono.just(refuse(exchange, failure, limit)))
+                .onErrorResume(failure -> Mono.just(reject(exchange, failure, limit)))
                 .flatMap(result -> result)
                 .doFinally(_ -> body.close());
     }
@@ -111,7 +111,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
                 && FILE_TYPES.contains(type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT));
     }
 
-    private Mono<Void> refuse(ServerWebExchange exchange, Throwable failure, int limit) {
+    private Mono<Void> reject(ServerWebExchange exchange, Throwable failure, int limit) {
         return switch (failure) {
             case DataBufferLimitException _ -> tooLarge(exchange, limit);
             case QuotaExceededException _ -> Mono.error(failure);

@@ -40,59 +40,59 @@ public class RevocationCache {
     private static final Duration OVERLAP = Duration.ofSeconds(10);
 
     /// A periodic full reload catches commits that took longer than the overlap.
-    private static final Duration WHOLE_LIST_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration FULL_RELOAD_INTERVAL = Duration.ofMinutes(1);
 
     /// A revocation is retained for longer than any access token is valid.
-    private static final Duration KEPT_FOR = Duration.ofHours(1);
+    private static final Duration RETENTION = Duration.ofHours(1);
 
-    private final ServiceClient calls;
+    private final ServiceClient serviceClient;
     private final JsonMapper json;
 
     /// Each list is merged into this cache instead of replacing it, so an older list that arrives
     /// late cannot undo a revocation.
-    private final Cache<String, Revocation> known =
-            Caffeine.newBuilder().expireAfterWrite(KEPT_FOR).build();
+    private final Cache<String, Revocation> revocations =
+            Caffeine.newBuilder().expireAfterWrite(RETENTION).build();
 
     private final AtomicBoolean isFailing = new AtomicBoolean();
     private Disposable reading = Disposables.disposed();
 
     /// When the last successful polls began. A full reload is due at startup.
-    private volatile long readAtNanos = System.nanoTime() - WHOLE_LIST_INTERVAL.toNanos();
+    private volatile long readAtNanos = System.nanoTime() - FULL_RELOAD_INTERVAL.toNanos();
 
-    private volatile long wholeListAtNanos = readAtNanos;
+    private volatile long fullReloadAtNanos = readAtNanos;
 
-    RevocationCache(ServiceClient calls, JsonMapper json) {
-        this.calls = calls;
+    RevocationCache(ServiceClient serviceClient, JsonMapper json) {
+        this.serviceClient = serviceClient;
         this.json = json;
     }
 
     /// Whether the token is revoked.
     ///
     /// @param token a verified JWT
-    public boolean include(Jwt token) {
+    public boolean isRevoked(Jwt token) {
         var revocation =
                 token.getClaims().get(JwtClaimNames.SUB) instanceof String id
-                        ? known.getIfPresent(id)
+                        ? revocations.getIfPresent(id)
                         : null;
         return revocation != null && revocation.includes(token.getClaims());
     }
 
     /// Returns the ids of the users who have revoked tokens.
     public Set<String> users() {
-        return Collections.unmodifiableSet(known.asMap().keySet());
+        return Collections.unmodifiableSet(revocations.asMap().keySet());
     }
 
     /// Polls immediately. A failure is logged, and the next poll catches up.
-    Mono<Void> read() {
+    Mono<Void> poll() {
         long now = System.nanoTime();
-        boolean isWhole = now - wholeListAtNanos >= WHOLE_LIST_INTERVAL.toNanos();
-        var query = isWhole ? "" : "?seconds=" + OVERLAP.plusNanos(now - readAtNanos).toSeconds();
-        return calls.get(USER_SERVICE, "/revocations" + query, Map.of())
+        boolean isFullReload = now - fullReloadAtNanos >= FULL_RELOAD_INTERVAL.toNanos();
+        var query = isFullReload ? "" : "?seconds=" + OVERLAP.plusNanos(now - readAtNanos).toSeconds();
+        return serviceClient.get(USER_SERVICE, "/revocations" + query, Map.of())
                 .doOnNext(response -> {
                     merge(response);
                     readAtNanos = now;
-                    if (isWhole) {
-                        wholeListAtNanos = now;
+                    if (isFullReload) {
+                        fullReloadAtNanos = now;
                     }
                 })
                 .doOnError(failure -> {
@@ -111,14 +111,14 @@ public class RevocationCache {
             throw new IllegalStateException("user-service returned status " + response.status());
         }
         for (var revocation : json.readValue(response.body(), Revocation[].class)) {
-            known.asMap().merge(revocation.customerId(), revocation, Revocation::and);
+            revocations.asMap().merge(revocation.customerId(), revocation, Revocation::and);
         }
         isFailing.set(false);
     }
 
     @EventListener(ApplicationStartedEvent.class)
     void start() {
-        reading = Mono.defer(this::read).then(Mono.delay(READ_INTERVAL)).repeat().subscribe();
+        reading = Mono.defer(this::poll).then(Mono.delay(READ_INTERVAL)).repeat().subscribe();
     }
 
     @PreDestroy

@@ -44,7 +44,7 @@ class UpstreamBulkheadFilter implements GlobalFilter, Ordered {
         // Authentication may have added a token to the headers, in place of a cookie or an API key.
         if (HeaderLimitFilter.areExceeded(request.getURI().toString(), request.getHeaders())) {
             return problems.write(
-                    exchange, GatewayProblem.INVALID_REQUEST, HeaderLimitFilter.REFUSAL);
+                    exchange, GatewayProblem.INVALID_REQUEST, HeaderLimitFilter.REJECTION_DETAIL);
         }
         var client = AccessToken.clientOf(exchange);
         exchange.getAttributes().put(Client.ATTRIBUTE, client);

@@ -78,8 +78,8 @@ public class AdmissionJob implements SmartLifecycle {
         double excess =
                 excessRefreshes + load.takeRefreshCount() - next * elapsed.toMillis() / 1000;
         excessRefreshes = Math.clamp(excess, 0, AdmissionQueue.BURST);
-        boolean isCrowded = queue.size() > 0 || excess > AdmissionQueue.BURST;
-        coolDown = isCrowded ? COOL_DOWN : coolDown.minus(elapsed);
+        boolean isCongested = queue.size() > 0 || excess > AdmissionQueue.BURST;
+        coolDown = isCongested ? COOL_DOWN : coolDown.minus(elapsed);
         queue.setBackpressure(load.isFarBehind());
         queue.advance(elapsed, next);
     }

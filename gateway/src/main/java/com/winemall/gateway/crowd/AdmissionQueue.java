@@ -95,7 +95,7 @@ public class AdmissionQueue {
         }
         int seconds = isNew ? FIRST_HOLD_SECONDS : HOLD_SECONDS;
         var hold = new Hold(place, nowMillis + seconds * SECOND, new CompletableFuture<>());
-        keep(place, seconds);
+        extendExpiry(place, seconds);
         holds.put(ticket, hold);
         return hold.result();
     }
@@ -194,7 +194,7 @@ public class AdmissionQueue {
     }
 
     private Admission waiting(Place place, int refreshSeconds) {
-        keep(place, refreshSeconds);
+        extendExpiry(place, refreshSeconds);
         int ahead = aheadOf(place);
         int percent = 100 - 100 * (ahead + 1) / (place.ticket.aheadOnArrival() + 1);
         return new Admission.Waiting(ahead, Math.max(0, percent), refreshSeconds);
@@ -208,7 +208,7 @@ public class AdmissionQueue {
         return isBackpressured ? BACKPRESSURE_FACTOR * interval : interval;
     }
 
-    private void keep(Place place, int seconds) {
+    private void extendExpiry(Place place, int seconds) {
         place.expiresAtMillis =
                 Math.max(place.expiresAtMillis, nowMillis + (seconds + GRACE_SECONDS) * SECOND);
     }

@@ -25,7 +25,7 @@ final class BatchPolicy {
     /// Entries that arrive at least this fast are a burst.
     private static final int BURST_PER_STEP = 10;
 
-    private boolean isBacklogWanted = true;
+    private boolean includesBacklog = true;
     private long soldOutUntilNanos = System.nanoTime();
 
     /// Lingers for a fuller batch during a burst. Otherwise the first few winners would be sent
@@ -54,17 +54,17 @@ final class BatchPolicy {
     }
 
     boolean listsBacklog() {
-        return isBacklogWanted;
+        return includesBacklog;
     }
 
     /// Batches shrink after a rejection, and stay small while bulk rejections clear most of the queue.
     ///
     /// @param queued the number of entries that were behind the batch when it was sent
     void onResponse(EntryBatchClient.Outcomes outcomes, int queued) {
-        var refused = outcomes.refusedBacklog();
-        isBacklogWanted = refused != null;
+        var rejected = outcomes.refusedBacklog();
+        includesBacklog = rejected != null;
         boolean isSoldOut =
-                outcomes.isSoldOut() && refused != null && 2 * refused.cardinality() >= queued;
+                outcomes.isSoldOut() && rejected != null && 2 * rejected.cardinality() >= queued;
         soldOutUntilNanos = System.nanoTime() + (isSoldOut ? SOLD_OUT_PERIOD.toNanos() : 0);
     }
 }

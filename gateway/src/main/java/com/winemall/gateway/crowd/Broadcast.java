@@ -34,7 +34,7 @@ final class Broadcast {
     private static final State NOTHING = new State(new Content("", ""), new byte[0]);
 
     /// Maps each client to the content that it was sent last.
-    private final Map<PageConnection, Content> pages = new ConcurrentHashMap<>();
+    private final Map<WebSocketConnection, Content> connections = new ConcurrentHashMap<>();
 
     private final Round urgent = new Round(URGENT_FRAMES_PER_TICK, Content::withoutCounters);
     private final Round ordinary = new Round(FRAMES_PER_TICK, Content::text);
@@ -42,23 +42,23 @@ final class Broadcast {
 
     /// Subscribes a client and sends it the current state, even if it already has it.
     ///
-    /// @param isAtOnce whether to send immediately, instead of in the next tick's scan of all clients
-    void add(PageConnection page, boolean isAtOnce) {
-        var sent = isAtOnce ? latest : NOTHING;
+    /// @param isImmediate whether to send immediately, instead of in the next tick's scan of all clients
+    void add(WebSocketConnection connection, boolean isImmediate) {
+        var sent = isImmediate ? latest : NOTHING;
         if (!sent.equals(NOTHING)) {
-            page.send(sent.frame());
+            connection.send(sent.frame());
         }
-        pages.put(page, sent.content());
+        connections.put(connection, sent.content());
         // A round with a newer state may have begun without this client.
         requestRoundsFor(sent.content());
     }
 
-    void remove(PageConnection page) {
-        pages.remove(page);
+    void remove(WebSocketConnection connection) {
+        connections.remove(connection);
     }
 
-    Set<PageConnection> pages() {
-        return Collections.unmodifiableSet(pages.keySet());
+    Set<WebSocketConnection> connections() {
+        return Collections.unmodifiableSet(connections.keySet());
     }
 
     /// Makes this frame the latest state. Only one thread at a time may call this.
@@ -81,9 +81,9 @@ final class Broadcast {
 
     /// Sends the frames of one tick.
     ///
-    /// @param mayHurry whether urgent changes may use the faster rate
-    synchronized void tick(boolean mayHurry) {
-        if (mayHurry) {
+    /// @param allowsUrgentRate whether urgent changes may use the faster rate
+    synchronized void tick(boolean allowsUrgentRate) {
+        if (allowsUrgentRate) {
             urgent.advance();
         }
         ordinary.advance();
@@ -96,8 +96,8 @@ final class Broadcast {
 
     /// Removes all clients. This and [#tick] are synchronized, so that no state follows the frame.
     synchronized void endWith(String frame) {
-        pages.keySet().forEach(page -> page.send(frame));
-        pages.clear();
+        connections.keySet().forEach(connection -> connection.send(frame));
+        connections.clear();
     }
 
     /// @param text a frame without the service's time
@@ -112,7 +112,7 @@ final class Broadcast {
         private final int framesPerTick;
         private final Function<Content, String> compared;
         private final AtomicBoolean isRequested = new AtomicBoolean();
-        private Iterator<PageConnection> remaining = Collections.emptyIterator();
+        private Iterator<WebSocketConnection> remaining = Collections.emptyIterator();
 
         Round(int framesPerTick, Function<Content, String> compared) {
             this.framesPerTick = framesPerTick;
@@ -127,17 +127,17 @@ final class Broadcast {
 
         void advance() {
             if (!remaining.hasNext() && isRequested.getAndSet(false)) {
-                remaining = pages.keySet().iterator();
+                remaining = connections.keySet().iterator();
             }
             for (int sent = 0; sent < framesPerTick && remaining.hasNext(); ) {
-                var page = remaining.next();
-                var before = pages.get(page);
+                var connection = remaining.next();
+                var before = connections.get(connection);
                 // The state is read last, so it is never older than what the client has.
                 var state = latest;
                 if (before != null
                         && differ(before, state.content())
-                        && pages.replace(page, before, state.content())) {
-                    page.send(state.frame());
+                        && connections.replace(connection, before, state.content())) {
+                    connection.send(state.frame());
                     sent++;
                 }
             }

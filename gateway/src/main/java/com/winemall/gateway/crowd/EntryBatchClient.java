@@ -24,22 +24,22 @@ import tools.jackson.databind.json.JsonMapper;
 class EntryBatchClient {
 
     private final UUID gateway = UUID.randomUUID();
-    private final ServiceClient calls;
+    private final ServiceClient serviceClient;
     private final JsonMapper json;
     private final Counter sent;
-    private final Counter refusedInBacklog;
+    private final Counter rejectedInBacklog;
 
-    EntryBatchClient(ServiceClient calls, JsonMapper json, MeterRegistry meters) {
+    EntryBatchClient(ServiceClient serviceClient, JsonMapper json, MeterRegistry meters) {
         this.sent =
                 Counter.builder("winemall.entries.batches")
                         .description("Batches of entries and claims that the gateway has sent")
                         .register(meters);
-        this.refusedInBacklog =
+        this.rejectedInBacklog =
                 Counter.builder("winemall.entries.backlog.refused")
                         .description(
                                 "Entries that were rejected in bulk because their release was sold out")
                         .register(meters);
-        this.calls = calls;
+        this.serviceClient = serviceClient;
         this.json = json;
     }
 
@@ -52,18 +52,18 @@ class EntryBatchClient {
         sent.increment();
         var entries = batch.stream().map(it -> new Arrived(it.entry(), it.arrivedAt())).toList();
         var lines =
-                calls.postForLines(
+                serviceClient.postForLines(
                                 kind.upstream(), kind.batches(), body(entries, backlog, watermark))
                         .blockOptional()
                         .orElseThrow();
         var first = read(kind, Objects.requireNonNull(lines.blockFirst()));
-        var refused =
+        var rejected =
                 first.refusedBacklog() == null ? null : BitSet.valueOf(first.refusedBacklog());
-        refusedInBacklog.increment(refused == null ? 0 : refused.cardinality());
+        rejectedInBacklog.increment(rejected == null ? 0 : rejected.cardinality());
         return new Outcomes(
                 first.outcomes(),
                 lines.elementAt(1).map(line -> read(kind, line).outcomes()),
-                refused,
+                rejected,
                 Boolean.TRUE.equals(first.soldOut()));
     }
 
@@ -77,7 +77,7 @@ class EntryBatchClient {
     /// Sends only the watermark. It uses a separate circuit breaker, because it succeeds even on an
     /// instance that cannot decide entries.
     Mono<Void> report(PoolKind kind, Instant watermark) {
-        return calls.post(
+        return serviceClient.post(
                         new Upstream(kind.upstream().service(), TimeoutProfile.LIVE),
                         kind.batches(),
                         Map.of(),
@@ -93,13 +93,13 @@ class EntryBatchClient {
                         backlog.items().stream().map(Backlog.Item::encoded).toList()));
     }
 
-    /// @param atOnce the immediate outcome of each entry
+    /// @param immediate the immediate outcome of each entry
     /// @param afterCommit the final outcome of each entry that was [EntryOutcome.Pending]
     /// @param refusedBacklog the indexes of the rejected [Backlog] items; null if the service has no
     ///   use for a backlog, as in a release with a waitlist
     /// @param isSoldOut whether the last entry was rejected as sold out
     record Outcomes(
-            List<EntryOutcome> atOnce,
+            List<EntryOutcome> immediate,
             Mono<List<EntryOutcome>> afterCommit,
             @Nullable BitSet refusedBacklog,
             boolean isSoldOut) {}
@@ -128,11 +128,11 @@ class EntryBatchClient {
 
         EntryOutcome outcome() {
             if (response != null) {
-                return new EntryOutcome.Answered(response);
+                return new EntryOutcome.Decided(response);
             }
             return againAfter == null
                     ? new EntryOutcome.Pending()
-                    : new EntryOutcome.Again(
+                    : new EntryOutcome.Retry(
                             Duration.ofMillis(againAfter), Objects.requireNonNull(waitsFor));
         }
     }

@@ -49,7 +49,7 @@ final class EntryBatchQueue {
     private static final long REPORT_EVERY_MILLIS = 1_000;
 
     /// The queue retries an entry for this long if its service cannot decide it yet.
-    private static final Duration REPEATED_FOR = Duration.ofSeconds(4);
+    private static final Duration RETRY_WINDOW = Duration.ofSeconds(4);
 
     private final BlockingQueue<Waiting> queue = inArrivalOrder();
 
@@ -67,7 +67,7 @@ final class EntryBatchQueue {
     private final Semaphore commits = new Semaphore(UNCOMMITTED_BATCHES_MAX);
 
     private Disposable reporting = Disposables.disposed();
-    private long places;
+    private long lastSequence;
 
     private final Thread sender =
             Thread.ofPlatform()
@@ -76,7 +76,7 @@ final class EntryBatchQueue {
                     .unstarted(() -> sendAll(queue, this::watermark));
     private final Thread sideSender =
             Thread.ofVirtual().name("side-entries").unstarted(() -> sendAll(sideQueue, () -> null));
-    private final ExecutorService answering =
+    private final ExecutorService responder =
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().name("entry-responses").daemon().factory());
     private final PoolKind kind;
@@ -91,7 +91,7 @@ final class EntryBatchQueue {
 
     private static BlockingQueue<Waiting> inArrivalOrder() {
         return new PriorityBlockingQueue<>(
-                BatchPolicy.ENTRIES_MAX, Comparator.comparingLong(it -> it.place));
+                BatchPolicy.ENTRIES_MAX, Comparator.comparingLong(it -> it.sequence));
     }
 
     /// Assigns a timestamp and a sequence number. The caller must then call [Waiting#join] or
@@ -103,7 +103,7 @@ final class EntryBatchQueue {
     /// This method is synchronized so that a later sequence number never gets an earlier time, and no
     /// watermark passes an entry that has its time already.
     private synchronized Waiting receive(Entry entry, CompletableFuture<EntryOutcome> outcome) {
-        var waiting = new Waiting(++places, clock.instant(), entry, outcome);
+        var waiting = new Waiting(++lastSequence, clock.instant(), entry, outcome);
         undecided.add(waiting);
         var _ = outcome.whenComplete((_, _) -> decided(waiting));
         return waiting;
@@ -141,7 +141,7 @@ final class EntryBatchQueue {
         reporting.dispose();
         sender.interrupt();
         sideSender.interrupt();
-        answering.shutdown();
+        responder.shutdown();
     }
 
     private void sendAll(BlockingQueue<Waiting> source, Supplier<@Nullable Instant> watermark) {
@@ -185,7 +185,7 @@ final class EntryBatchQueue {
             var backlog = policy.listsBacklog() ? Backlog.behind(batch, source) : Backlog.NONE;
             var outcomes = batches.send(kind, batch, backlog, watermark);
             policy.onResponse(outcomes, queued);
-            var pending = apply(batch, outcomes.atOnce());
+            var pending = apply(batch, outcomes.immediate());
             applyToBacklog(backlog, source, outcomes);
             if (!pending.isEmpty()) {
                 applyAfterCommit(pending, source, outcomes.afterCommit());
@@ -193,8 +193,8 @@ final class EntryBatchQueue {
             // The oldest entry still waits for a draw, so another gateway or instance has to go on
             // first.
             if (!batch.isEmpty()
-                    && outcomes.atOnce().getFirst()
-                            instanceof EntryOutcome.Again(var after, var waitsFor)
+                    && outcomes.immediate().getFirst()
+                            instanceof EntryOutcome.Retry(var after, var waitsFor)
                     && waitsFor == EntryOutcome.Wait.DRAW) {
                 LockSupport.parkNanos(after.toNanos());
             }
@@ -208,9 +208,9 @@ final class EntryBatchQueue {
         var indexes = outcomes.refusedBacklog();
         if (indexes != null && !indexes.isEmpty()) {
             var items = indexes.stream().mapToObj(backlog.items()::get).toList();
-            var refused = items.stream().map(Backlog.Item::waiting).toList();
-            apply(refused, items.stream().map(it -> outcomes.atOnce().get(it.sameAs())).toList());
-            source.removeAll(new HashSet<>(refused));
+            var rejected = items.stream().map(Backlog.Item::waiting).toList();
+            apply(rejected, items.stream().map(it -> outcomes.immediate().get(it.sameAs())).toList());
+            source.removeAll(new HashSet<>(rejected));
         }
     }
 
@@ -218,20 +218,20 @@ final class EntryBatchQueue {
     private List<Waiting> apply(List<Waiting> batch, List<EntryOutcome> outcomes) {
         var next = outcomes.iterator();
         List<Waiting> pending = new ArrayList<>();
-        List<Runnable> answers = new ArrayList<>();
+        List<Runnable> completions = new ArrayList<>();
         for (var waiting : batch) {
             switch (next.next()) {
                 case EntryOutcome.Pending _ -> pending.add(waiting);
-                case EntryOutcome.Again(var after, var waitsFor) ->
-                        repeat(waiting, after, waitsFor);
+                case EntryOutcome.Retry(var after, var waitsFor) ->
+                        retry(waiting, after, waitsFor);
                 case EntryOutcome outcome -> {
                     decided(waiting);
-                    answers.add(() -> waiting.outcome().complete(outcome));
+                    completions.add(() -> waiting.outcome().complete(outcome));
                 }
             }
         }
         // Respond asynchronously, so that the next batch is not delayed.
-        answering.execute(() -> answers.forEach(Runnable::run));
+        responder.execute(() -> completions.forEach(Runnable::run));
         return pending;
     }
 
@@ -240,9 +240,9 @@ final class EntryBatchQueue {
             List<Waiting> pending,
             BlockingQueue<Waiting> source,
             Mono<List<EntryOutcome>> outcomes) {
-        long place = pending.getFirst().place;
-        uncommitted.add(place);
-        outcomes.doOnTerminate(() -> uncommitted.remove(place))
+        long sequence = pending.getFirst().sequence;
+        uncommitted.add(sequence);
+        outcomes.doOnTerminate(() -> uncommitted.remove(sequence))
                 .doOnNext(it -> apply(pending, it))
                 .doFinally(_ -> commits.release())
                 .subscribe(null, e -> fail(pending, source, e));
@@ -264,7 +264,7 @@ final class EntryBatchQueue {
         batch.forEach(waiting -> waiting.outcome().complete(EntryOutcome.unavailable()));
     }
 
-    private void repeat(Waiting waiting, Duration after, EntryOutcome.Wait waitsFor) {
+    private void retry(Waiting waiting, Duration after, EntryOutcome.Wait waitsFor) {
         var later =
                 CompletableFuture.delayedExecutor(
                         after.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
@@ -280,7 +280,7 @@ final class EntryBatchQueue {
                         () -> receive(waiting.entry(), waiting.outcome()).join(waiting.customer()));
             }
             case TURN -> {
-                if (waiting.mayBeRepeated()) {
+                if (waiting.mayBeRetried()) {
                     later.execute(() -> queue.add(waiting));
                 } else {
                     waiting.outcome().complete(EntryOutcome.unavailable());
@@ -292,19 +292,19 @@ final class EntryBatchQueue {
     /// An entry from its arrival until its outcome.
     final class Waiting {
 
-        private final long place;
+        private final long sequence;
         private final Instant arrivedAt;
         private final Entry entry;
         private final CompletableFuture<EntryOutcome> outcome;
         private @Nullable String customer;
-        private @Nullable Long repeatedSinceNanos;
+        private @Nullable Long retryingSinceNanos;
 
         private Waiting(
-                long place,
+                long sequence,
                 Instant arrivedAt,
                 Entry entry,
                 CompletableFuture<EntryOutcome> outcome) {
-            this.place = place;
+            this.sequence = sequence;
             this.arrivedAt = arrivedAt;
             this.entry = entry;
             this.outcome = outcome;
@@ -328,7 +328,7 @@ final class EntryBatchQueue {
         }
 
         boolean isAfter(Waiting other) {
-            return place > other.place;
+            return sequence > other.sequence;
         }
 
         /// Takes its place in the queue.
@@ -341,12 +341,12 @@ final class EntryBatchQueue {
 
         /// The retry limit is suspended while an earlier entry is committing, because this one may
         /// be a duplicate that must get the same response.
-        private boolean mayBeRepeated() {
+        private boolean mayBeRetried() {
             long now = System.nanoTime();
-            if (repeatedSinceNanos == null || uncommitted.lower(place) != null) {
-                repeatedSinceNanos = now;
+            if (retryingSinceNanos == null || uncommitted.lower(sequence) != null) {
+                retryingSinceNanos = now;
             }
-            return now - repeatedSinceNanos <= REPEATED_FOR.toNanos();
+            return now - retryingSinceNanos <= RETRY_WINDOW.toNanos();
         }
     }
 }

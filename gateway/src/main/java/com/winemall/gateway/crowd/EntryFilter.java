@@ -43,12 +43,12 @@ class EntryFilter implements WebFilter {
     private final ProblemWriter problems;
     private final List<Target> targets = Stream.of(PoolKind.values()).map(Target::of).toList();
     private final EntryService entries;
-    private final RequestBodyFilter bodies;
+    private final RequestBodyFilter requestBodyFilter;
 
-    EntryFilter(ProblemWriter problems, EntryService entries, RequestBodyFilter bodies) {
+    EntryFilter(ProblemWriter problems, EntryService entries, RequestBodyFilter requestBodyFilter) {
         this.problems = problems;
         this.entries = entries;
-        this.bodies = bodies;
+        this.requestBodyFilter = requestBodyFilter;
     }
 
     @Override
@@ -62,7 +62,7 @@ class EntryFilter implements WebFilter {
             var token = poolId == null ? null : AccessToken.of(request);
             if (poolId != null && token != null) {
                 exchange.getAttributes().put(GATEWAY_ROUTE_ATTR, target.route());
-                return bodies.read(
+                return requestBodyFilter.read(
                         exchange,
                         (_, body) ->
                                 enter(
@@ -115,15 +115,15 @@ class EntryFilter implements WebFilter {
         return type != null && JSON.matcher(type).matches();
     }
 
-    private static Mono<Void> write(EntryResponse answer, ServerHttpResponse response) {
-        var status = HttpStatusCode.valueOf(answer.status());
-        var body = answer.body().getBytes(UTF_8);
+    private static Mono<Void> write(EntryResponse entryResponse, ServerHttpResponse response) {
+        var status = HttpStatusCode.valueOf(entryResponse.status());
+        var body = entryResponse.body().getBytes(UTF_8);
         var headers = response.getHeaders();
         response.setStatusCode(status);
-        headers.setAll(answer.headers());
+        headers.setAll(entryResponse.headers());
         headers.setContentType(
                 status.isError() ? MediaType.APPLICATION_PROBLEM_JSON : MediaType.APPLICATION_JSON);
-        if (answer.status() == GatewayProblem.UNAUTHENTICATED.status()) {
+        if (entryResponse.status() == GatewayProblem.UNAUTHENTICATED.status()) {
             headers.set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
         }
         headers.setCacheControl("no-store");

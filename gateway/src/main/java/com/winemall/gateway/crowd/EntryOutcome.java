@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface EntryOutcome {
 
     /// The service has decided.
-    record Answered(EntryResponse response) implements EntryOutcome {}
+    record Decided(EntryResponse response) implements EntryOutcome {}
 
     /// The entry has its place, and the service responds after the commit.
     record Pending() implements EntryOutcome {}
@@ -17,11 +17,11 @@ sealed interface EntryOutcome {
     /// The gateway itself rejects the entry.
     ///
     /// @param retryAfter the retry delay; null if retrying cannot help
-    record Refused(GatewayProblem problem, String detail, @Nullable Duration retryAfter)
+    record Rejected(GatewayProblem problem, String detail, @Nullable Duration retryAfter)
             implements EntryOutcome {}
 
     /// The entry is retried after this delay.
-    record Again(Duration after, Wait waitsFor) implements EntryOutcome {}
+    record Retry(Duration after, Wait waitsFor) implements EntryOutcome {}
 
     /// What an undecided entry is waiting for.
     enum Wait {
@@ -36,12 +36,12 @@ sealed interface EntryOutcome {
         SIDE_BATCH
     }
 
-    static Refused tooMany(Duration retryAfter) {
-        return new Refused(GatewayProblem.TOO_MANY_REQUESTS, "Try again later", retryAfter);
+    static Rejected tooMany(Duration retryAfter) {
+        return new Rejected(GatewayProblem.TOO_MANY_REQUESTS, "Try again later", retryAfter);
     }
 
-    static Refused unavailable() {
-        return new Refused(
+    static Rejected unavailable() {
+        return new Rejected(
                 GatewayProblem.SERVICE_UNAVAILABLE,
                 "Try again in a few seconds",
                 ProblemWriter.RETRY_AFTER);

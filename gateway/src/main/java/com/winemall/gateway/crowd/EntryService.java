@@ -81,10 +81,10 @@ class EntryService {
             @Nullable String ticket) {
         var kind = PoolKind.of(path).orElse(null);
         if (token == null) {
-            return refuse(source, GatewayProblem.UNAUTHENTICATED, Identity.Anonymous.REFUSAL);
+            return reject(source, GatewayProblem.UNAUTHENTICATED, Identity.Anonymous.REJECTION_DETAIL);
         }
         if (kind == null || !Entry.isPlain(key) || !Entry.isPlain(ticket)) {
-            return refuse(
+            return reject(
                     source,
                     GatewayProblem.INVALID_REQUEST,
                     "Send the path of an entry or claim, with a valid idempotency key and ticket");
@@ -93,22 +93,22 @@ class EntryService {
                 .thenApply(outcome -> response(source, outcome, path));
     }
 
-    private CompletableFuture<EntryResponse> refuse(
+    private CompletableFuture<EntryResponse> reject(
             EntrySource source, GatewayProblem problem, String detail) {
         return CompletableFuture.completedFuture(
-                response(source, new EntryOutcome.Refused(problem, detail, null), "/"));
+                response(source, new EntryOutcome.Rejected(problem, detail, null), "/"));
     }
 
     /// Timestamps the entry immediately, but enqueues it only after the token, rate limit and quota
     /// checks.
     CompletableFuture<EntryOutcome> add(EntrySource source, Entry entry) {
         var waiting = Objects.requireNonNull(queues.get(entry.kind())).receive(entry);
-        var known = source.token();
+        var verified = source.token();
         var caller =
-                known == null ? authenticator.verify(entry.token()) : authenticator.recheck(known);
+                verified == null ? authenticator.verify(entry.token()) : authenticator.recheck(verified);
         caller.flatMap(identity -> check(waiting, identity, source))
                 .subscribe(
-                        waiting.outcome()::complete, e -> waiting.outcome().complete(refusal(e)));
+                        waiting.outcome()::complete, e -> waiting.outcome().complete(rejection(e)));
         return waiting.outcome();
     }
 
@@ -124,7 +124,7 @@ class EntryService {
                         ? Mono.<Permit>just(new Permit.Granted())
                         : limits.acquire(false, client);
         return permit.flatMap(it ->
-                it instanceof Permit.Later(var delay)
+                it instanceof Permit.Denied(var delay)
                         ? Mono.just(EntryOutcome.tooMany(delay))
                         : join(waiting, identity, client));
     }
@@ -136,24 +136,24 @@ class EntryService {
         var customer = client.customer();
         if (customer == null) {
             return Mono.just(
-                    new EntryOutcome.Refused(
-                            GatewayProblem.UNAUTHENTICATED, Identity.InvalidToken.REFUSAL, null));
+                    new EntryOutcome.Rejected(
+                            GatewayProblem.UNAUTHENTICATED, Identity.InvalidToken.REJECTION_DETAIL, null));
         }
         if (waiting.entry().isTooLarge()) {
             var detail = "The body, the key or the ticket is too long for an entry";
             return Mono.just(
-                    new EntryOutcome.Refused(GatewayProblem.INVALID_REQUEST, detail, null));
+                    new EntryOutcome.Rejected(GatewayProblem.INVALID_REQUEST, detail, null));
         }
-        var place = Objects.requireNonNull(places.get(waiting.entry().kind())).take(client, 1);
-        var _ = waiting.outcome().whenComplete((_, _) -> place.close());
+        var lease = Objects.requireNonNull(places.get(waiting.entry().kind())).take(client, 1);
+        var _ = waiting.outcome().whenComplete((_, _) -> lease.close());
         waiting.join(customer);
         load.countEntry(client, waiting.outcome());
         return Mono.empty();
     }
 
-    private static EntryOutcome refusal(Throwable failure) {
-        if (failure instanceof QuotaExceededException over) {
-            return over.isOwnShare()
+    private static EntryOutcome rejection(Throwable failure) {
+        if (failure instanceof QuotaExceededException exceeded) {
+            return exceeded.isOwnShare()
                     ? EntryOutcome.tooMany(ProblemWriter.RETRY_AFTER)
                     : EntryOutcome.unavailable();
         }
@@ -164,21 +164,21 @@ class EntryService {
     /// @param outcome the final outcome of an entry
     EntryResponse response(EntrySource source, EntryOutcome outcome, String path) {
         return switch (outcome) {
-            case EntryOutcome.Answered(var response)
+            case EntryOutcome.Decided(var response)
                     when response.status() == HttpStatus.SERVICE_UNAVAILABLE.value() ->
                     new EntryResponse(
                             response.status(),
                             retryAfter(ProblemWriter.RETRY_AFTER),
                             response.body());
-            case EntryOutcome.Answered(var response) -> response;
-            case EntryOutcome.Again _, EntryOutcome.Pending _ ->
+            case EntryOutcome.Decided(var response) -> response;
+            case EntryOutcome.Retry _, EntryOutcome.Pending _ ->
                     response(source, EntryOutcome.unavailable(), path);
-            case EntryOutcome.Refused(var problem, var detail, var retryAfter) ->
+            case EntryOutcome.Rejected(var problem, var detail, var retryAfter) ->
                     new EntryResponse(
                             problem.status(),
                             retryAfter == null ? Map.of() : retryAfter(retryAfter),
                             new String(
-                                    problems.refusal(problem, detail, path, source.address()),
+                                    problems.rejection(problem, detail, path, source.address()),
                                     UTF_8));
         };
     }

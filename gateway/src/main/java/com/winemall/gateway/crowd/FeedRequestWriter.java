@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class FeedRequestWriter {
 
     /// Batching starts above this many requests per [#WINDOW].
-    static final int CROWD = 50;
+    static final int BATCHING_THRESHOLD = 50;
 
     private static final Duration WINDOW = Duration.ofSeconds(5);
     private static final Duration LINGER = Duration.ofMillis(200);
@@ -23,7 +23,7 @@ final class FeedRequestWriter {
     private final StringBuilder lines = new StringBuilder();
     private long windowNanos = System.nanoTime();
     private int requestsInWindow;
-    private boolean wasCrowded;
+    private boolean wasBusy;
 
     FeedRequestWriter(Channel channel) {
         this.channel = channel;
@@ -34,8 +34,8 @@ final class FeedRequestWriter {
         boolean isFirst = lines.isEmpty();
         lines.append(request).append('\n');
         count();
-        boolean isCrowded = wasCrowded || requestsInWindow > CROWD;
-        if (!isCrowded || lines.length() >= FULL_LENGTH) {
+        boolean isBusy = wasBusy || requestsInWindow > BATCHING_THRESHOLD;
+        if (!isBusy || lines.length() >= FULL_LENGTH) {
             flush();
         } else if (isFirst) {
             channel.eventLoop().schedule(this::flush, LINGER.toMillis(), TimeUnit.MILLISECONDS);
@@ -45,7 +45,7 @@ final class FeedRequestWriter {
     private void count() {
         long windows = (System.nanoTime() - windowNanos) / WINDOW.toNanos();
         if (windows > 0) {
-            wasCrowded = windows == 1 && requestsInWindow > CROWD;
+            wasBusy = windows == 1 && requestsInWindow > BATCHING_THRESHOLD;
             windowNanos = System.nanoTime();
             requestsInWindow = 0;
         }

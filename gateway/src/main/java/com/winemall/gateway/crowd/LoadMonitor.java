@@ -50,7 +50,7 @@ public class LoadMonitor implements SmartLifecycle {
     /// The weight of a probe in the moving average of the lag.
     private static final double SMOOTHING = 0.25;
 
-    private final ServiceBulkhead queues;
+    private final ServiceBulkhead serviceBulkhead;
     private final RecentDelay refreshLatency = new RecentDelay();
     private final AtomicInteger refreshes = new AtomicInteger();
     private final AtomicInteger entries = new AtomicInteger();
@@ -62,8 +62,8 @@ public class LoadMonitor implements SmartLifecycle {
     private volatile long lagNanos;
     private volatile Disposable probing = Disposables.disposed();
 
-    LoadMonitor(QuotaFactory quotas, ServiceBulkhead queues, MeterRegistry meters) {
-        this.queues = queues;
+    LoadMonitor(QuotaFactory quotas, ServiceBulkhead serviceBulkhead, MeterRegistry meters) {
+        this.serviceBulkhead = serviceBulkhead;
         requests = quotas.create("load", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
         countedEntries =
                 quotas.create("load-of-entries", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
@@ -93,7 +93,7 @@ public class LoadMonitor implements SmartLifecycle {
     double buyerCongestion() {
         return Math.max(
                 countedEntries.used() / ENTRIES_UNIT,
-                queues.queueingDelay().toMillis() / QUEUEING_UNIT_MILLIS);
+                serviceBulkhead.queueingDelay().toMillis() / QUEUEING_UNIT_MILLIS);
     }
 
     /// Whether the event loops have been a second late on average. A single GC pause is not enough.

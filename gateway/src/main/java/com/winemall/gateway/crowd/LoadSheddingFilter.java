@@ -30,7 +30,7 @@ class LoadSheddingFilter implements RequestFilter {
     private static final String VISITORS_CONNECTION = "/api/live";
 
     /// These endpoints are public like the catalogue, but checkout depends on them.
-    private static final Set<String> CHECKOUT_CALLS =
+    private static final Set<String> CHECKOUT_PATHS =
             Set.of("/api/checkout", "/api/addresses/rules");
 
     private final LoadMonitor load;
@@ -89,15 +89,15 @@ class LoadSheddingFilter implements RequestFilter {
         if (path.startsWith(Look.PICTURES)) {
             return Priority.WATCHING;
         }
-        if (CHECKOUT_CALLS.contains(path)) {
+        if (CHECKOUT_PATHS.contains(path)) {
             return Priority.BUYING;
         }
-        return callsTheCatalogue(exchange) ? Priority.BROWSING : Priority.BUYING;
+        return isCatalogueRequest(exchange) ? Priority.BROWSING : Priority.BUYING;
     }
 
     /// A micro-cache hit costs little more than a rejection, and misses have a quota. A request
     /// over that quota is dispatched here again, without its direct route.
-    private static boolean callsTheCatalogue(NettyExchange exchange) {
+    private static boolean isCatalogueRequest(NettyExchange exchange) {
         return exchange.directRoute() == null
                 && exchange.path().startsWith("/api/")
                 && PublicPaths.include(HttpMethod.GET, exchange.parsedPath());

@@ -34,24 +34,24 @@ public class MicroCache {
 
     /// A bulkhead for cache misses, because document requests have no rate limit. Fetches for
     /// watches are exempt, and keep a release's responses fresh.
-    private static final int CALLS_MAX = 48;
+    private static final int FETCHES_MAX = 48;
 
-    private static final int CALLS_PER_ADDRESS_MAX = 8;
+    private static final int FETCHES_PER_ADDRESS_MAX = 8;
 
     /// The maximum age of a stale response from [#getRecent].
     private static final Duration RECENT = Duration.ofSeconds(15);
 
-    private final Cache<String, Mono<ServiceClient.Response>> answers =
+    private final Cache<String, Mono<ServiceClient.Response>> responses =
             Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(TIME_TO_LIVE).build();
     private final Cache<String, ServiceClient.Response> recent =
             Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(RECENT).build();
     private final Quota running;
-    private final ServiceClient calls;
+    private final ServiceClient serviceClient;
     private final CurrentSettings settings;
 
-    MicroCache(ServiceClient calls, CurrentSettings settings, QuotaFactory quotas) {
-        this.running = quotas.create("micro-cache", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
-        this.calls = calls;
+    MicroCache(ServiceClient serviceClient, CurrentSettings settings, QuotaFactory quotas) {
+        this.running = quotas.create("micro-cache", FETCHES_MAX, FETCHES_PER_ADDRESS_MAX);
+        this.serviceClient = serviceClient;
         this.settings = settings;
     }
 
@@ -134,11 +134,11 @@ public class MicroCache {
                                 MicroCacheRequest.HEADER,
                                 "true")
                         : Map.of();
-        return calls.get(new Upstream(resource.service, TimeoutProfile.LIVE), path, headers)
-                .doOnNext(answer -> {
-                    if (answer.isOk()) {
-                        recent.put(path, answer);
-                    } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {
+        return serviceClient.get(new Upstream(resource.service, TimeoutProfile.LIVE), path, headers)
+                .doOnNext(response -> {
+                    if (response.isOk()) {
+                        recent.put(path, response);
+                    } else if (response.status() == HttpStatus.NOT_FOUND.value()) {
                         recent.invalidate(path);
                     }
                 });
@@ -147,7 +147,7 @@ public class MicroCache {
     /// A rejection is thrown instead of being cached, so it reaches no other reader of this path.
     private Mono<ServiceClient.Response> cached(
             CachedResource resource, String path, @Nullable Jwt reader, ContextView context) {
-        return answers.get(
+        return responses.get(
                 path,
                 _ -> {
                     var call = read(resource, path, reader);

@@ -22,11 +22,11 @@ import reactor.netty.http.server.HttpServerRequest;
 @Component
 class MicroCacheRoute implements DirectRoute {
 
-    private final MicroCache answers;
+    private final MicroCache microCache;
     private final DirectRouteAuthenticator authentication;
 
-    MicroCacheRoute(MicroCache answers, DirectRouteAuthenticator authentication) {
-        this.answers = answers;
+    MicroCacheRoute(MicroCache microCache, DirectRouteAuthenticator authentication) {
+        this.microCache = microCache;
         this.authentication = authentication;
     }
 
@@ -47,28 +47,28 @@ class MicroCacheRoute implements DirectRoute {
     }
 
     @Override
-    public Mono<Void> answer(NettyExchange exchange) {
-        return authentication.admit(exchange, true, reader -> answer(exchange, reader));
+    public Mono<Void> handle(NettyExchange exchange) {
+        return authentication.admit(exchange, true, reader -> handle(exchange, reader));
     }
 
-    private Mono<Void> answer(NettyExchange exchange, @Nullable Jwt reader) {
+    private Mono<Void> handle(NettyExchange exchange, @Nullable Jwt reader) {
         if (reader != null && AccessToken.isOfStaff(reader)) {
-            return exchange.passOn();
+            return exchange.fallThrough();
         }
         var query = exchange.query();
-        return answers.get(
+        return microCache.get(
                         query.isEmpty() ? exchange.path() : exchange.path() + "?" + query, reader)
                 .filter(ServiceClient.Response::isOk)
-                .map(answer -> send(exchange, answer))
+                .map(response -> send(exchange, response))
                 .onErrorComplete(QuotaExceededException.class)
                 .onErrorReturn(Mono.defer(exchange::unavailable))
-                .defaultIfEmpty(exchange.passOn())
+                .defaultIfEmpty(exchange.fallThrough())
                 .flatMap(response -> response);
     }
 
-    private static Mono<Void> send(NettyExchange exchange, ServiceClient.Response answer) {
+    private static Mono<Void> send(NettyExchange exchange, ServiceClient.Response response) {
         exchange.responseHeaders().setContentType(MediaType.APPLICATION_JSON);
         exchange.responseHeaders().setCacheControl("no-store");
-        return exchange.send(answer.status(), answer.body().getBytes(UTF_8));
+        return exchange.send(response.status(), response.body().getBytes(UTF_8));
     }
 }

@@ -40,23 +40,23 @@ class OrderFeedClient {
 
     /// order-service sends a heartbeat every five seconds, so this much silence means a dead
     /// connection.
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(20);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
     private static final int MESSAGE_BYTES_MAX = 8 * 1024 * 1024;
 
-    private final LoadBalancer instances;
+    private final LoadBalancer loadBalancer;
     private final HttpClient http;
     private final JsonMapper json;
     private volatile @Nullable FeedRequestWriter requests;
     private Disposable running = Disposables.disposed();
 
     OrderFeedClient(
-            LoadBalancer instances,
+            LoadBalancer loadBalancer,
             HttpClient http,
             ServiceKeys keys,
             JsonMapper json,
             MeterRegistry meters) {
-        this.instances = instances;
+        this.loadBalancer = loadBalancer;
         this.http = http.headers(sent -> sent.set(ServiceKeys.HEADER, keys.sent()));
         this.json = json;
         Gauge.builder("winemall.live.feed.connected", () -> requests == null ? 0 : 1)
@@ -99,7 +99,7 @@ class OrderFeedClient {
     /// Connects in the background, and reconnects automatically.
     void start(Listener listener) {
         running =
-                Mono.defer(() -> instances.call(ORDER_SERVICE, this::connect))
+                Mono.defer(() -> loadBalancer.call(ORDER_SERVICE, this::connect))
                         .flatMap(connection -> receive(connection, listener))
                         .doOnError(e ->
                                 log.atDebug()
@@ -135,7 +135,7 @@ class OrderFeedClient {
                 .aggregateFrames(MESSAGE_BYTES_MAX)
                 .receive()
                 .asString(UTF_8)
-                .timeout(SILENCE_MAX)
+                .timeout(READ_TIMEOUT)
                 .doOnNext(message ->
                         List.of(json.readValue(message, Update[].class)).forEach(listener::changed))
                 .doOnError(e ->

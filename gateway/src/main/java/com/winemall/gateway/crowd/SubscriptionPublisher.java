@@ -24,7 +24,7 @@ import reactor.core.publisher.Flux;
 /// fan-out, which is the first work to be shed under load.
 ///
 /// Access is rechecked before each push, because the merchant can change the age check while pages
-/// are open. [PageConnectionRegistry] closes connections with an expired or revoked token.
+/// are open. [WebSocketConnectionRegistry] closes connections with an expired or revoked token.
 @Component
 class SubscriptionPublisher {
 
@@ -64,32 +64,32 @@ class SubscriptionPublisher {
 
     /// Replaces a client's subscriptions. Paths that are uncacheable, forbidden or over quota are
     /// skipped, and the client keeps polling them.
-    void replace(PageConnection page, List<String> wanted) {
+    void replace(WebSocketConnection connection, List<String> requested) {
         var paths =
-                wanted.stream()
+                requested.stream()
                         .distinct()
                         .limit(PATHS_MAX)
-                        .filter(it -> cache.has(it, page.token()))
+                        .filter(it -> cache.has(it, connection.token()))
                         .toList();
-        var before = Objects.requireNonNullElse(page.watched(), List.<String>of());
+        var before = Objects.requireNonNullElse(connection.watched(), List.<String>of());
         // Only a client's first request bypasses the throttle, so that clients cannot abuse it.
-        boolean isAtOnce = page.watched() == null && load.admits(Priority.WATCHING);
-        page.watch(paths);
+        boolean isImmediate = connection.watched() == null && load.admits(Priority.WATCHING);
+        connection.watch(paths);
         for (var path : before) {
             if (!paths.contains(path)) {
-                watches.computeIfPresent(path, (_, watch) -> watch.without(List.of(page)));
+                watches.computeIfPresent(path, (_, watch) -> watch.without(List.of(connection)));
             }
         }
         for (var path : paths) {
             watches.compute(
                     path,
-                    (_, watch) -> watch == null ? begin(path, page) : watch.with(page, isAtOnce));
+                    (_, watch) -> watch == null ? begin(path, connection) : watch.with(connection, isImmediate));
         }
     }
 
-    private @Nullable Watch begin(String path, PageConnection page) {
-        var lease = quota.tryTake(page.client());
-        return lease == null ? null : new Watch(path, page, lease).with(page, false);
+    private @Nullable Watch begin(String path, WebSocketConnection connection) {
+        var lease = quota.tryTake(connection.client());
+        return lease == null ? null : new Watch(path, connection, lease).with(connection, false);
     }
 
     private void tick() {
@@ -126,39 +126,39 @@ class SubscriptionPublisher {
         private final String path;
         private final Broadcast broadcast = new Broadcast();
         private final AtomicBoolean isReading = new AtomicBoolean();
-        private volatile boolean isUnknown;
+        private volatile boolean isNotFound;
 
         /// The client whose quota the lease is charged to. Both are guarded by the map's `compute`
         /// for this path.
-        private PageConnection holder;
+        private WebSocketConnection holder;
 
         private Quota.Lease lease;
 
-        Watch(String path, PageConnection holder, Quota.Lease lease) {
+        Watch(String path, WebSocketConnection holder, Quota.Lease lease) {
             this.holder = holder;
             this.lease = lease;
             this.path = path;
         }
 
-        Watch with(PageConnection page, boolean isAtOnce) {
-            broadcast.add(page, isAtOnce);
+        Watch with(WebSocketConnection connection, boolean isImmediate) {
+            broadcast.add(connection, isImmediate);
             return this;
         }
 
         /// Removes the clients. If one was the holder, another client takes over. Returns null if no
         /// client can, which ends this watch; a frame without a body then makes the remaining clients
         /// poll.
-        @Nullable Watch without(List<PageConnection> leaving) {
-            leaving.forEach(broadcast::remove);
-            if (!leaving.contains(holder)) {
+        @Nullable Watch without(List<WebSocketConnection> removed) {
+            removed.forEach(broadcast::remove);
+            if (!removed.contains(holder)) {
                 return this;
             }
             lease.close();
-            for (var other : broadcast.pages()) {
-                var taken = quota.tryTake(other.client());
-                if (taken != null) {
+            for (var other : broadcast.connections()) {
+                var otherLease = quota.tryTake(other.client());
+                if (otherLease != null) {
                     holder = other;
-                    lease = taken;
+                    lease = otherLease;
                     return this;
                 }
             }
@@ -168,18 +168,18 @@ class SubscriptionPublisher {
 
         /// Removes the clients that may no longer read this path. The frame without a body makes them
         /// poll, and they then receive the gateway's error response.
-        private void dismissBarred() {
+        private void removeUnauthorized() {
             var readers = cache.readersOf(path);
             if (readers.size() == AccessLevel.values().length) {
                 return;
             }
-            var barred =
-                    broadcast.pages().stream()
+            var unauthorized =
+                    broadcast.connections().stream()
                             .filter(it -> !readers.contains(it.accessLevel()))
                             .toList();
-            if (!barred.isEmpty()) {
-                watches.computeIfPresent(path, (_, watch) -> watch.without(barred));
-                barred.forEach(page -> page.send(frame("")));
+            if (!unauthorized.isEmpty()) {
+                watches.computeIfPresent(path, (_, watch) -> watch.without(unauthorized));
+                unauthorized.forEach(connection -> connection.send(frame("")));
             }
         }
 
@@ -196,24 +196,24 @@ class SubscriptionPublisher {
             return "{\"type\":\"resource\",\"path\":\"" + path + "\"" + body + "}";
         }
 
-        void tick(boolean mayHurry) {
-            dismissBarred();
+        void tick(boolean allowsUrgentRate) {
+            removeUnauthorized();
             read();
-            broadcast.tick(mayHurry);
+            broadcast.tick(allowsUrgentRate);
             // A path that is not found is no longer read once all its clients have been notified.
-            if (isUnknown && broadcast.isDelivered()) {
+            if (isNotFound && broadcast.isDelivered()) {
                 end();
             }
         }
 
         /// If the service does not respond, clients keep the last state and the next tick retries.
         private void read() {
-            var reader = broadcast.pages().stream().findAny();
+            var reader = broadcast.connections().stream().findAny();
             if (reader.isPresent() && isReading.compareAndSet(false, true)) {
                 cache.get(path, reader.get().token())
                         .doFinally(_ -> isReading.set(false))
                         .subscribe(
-                                this::take,
+                                this::publish,
                                 e ->
                                         log.atDebug()
                                                 .setCause(e)
@@ -223,13 +223,13 @@ class SubscriptionPublisher {
 
         /// Publishes the response as the latest state. A 404 becomes a frame without a body, which
         /// makes the client fetch the error itself. Other errors are ignored.
-        private void take(ServiceClient.Response answer) {
-            if (answer.isOk()) {
-                isUnknown = false;
-                broadcast.publish(frame(",\"body\":" + answer.body()));
-            } else if (answer.isUnknown()) {
+        private void publish(ServiceClient.Response response) {
+            if (response.isOk()) {
+                isNotFound = false;
+                broadcast.publish(frame(",\"body\":" + response.body()));
+            } else if (response.isNotFound()) {
                 broadcast.publish(frame(""));
-                isUnknown = true;
+                isNotFound = true;
             }
         }
     }

@@ -39,25 +39,25 @@ class TokenRefreshQueue {
     private static final int BATCH_MAX = 100;
 
     /// This leaves half of an instance's database connections to other requests.
-    private static final int BATCHES_AT_ONCE = 4;
+    private static final int CONCURRENT_BATCHES_MAX = 4;
 
     /// A round trip and its commit cost as much as several refreshes, so a partial batch lingers
     /// until this long after the previous one. Under light load, a refresh is sent immediately.
-    private static final Duration BETWEEN_BATCHES = Duration.ofMillis(200);
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(200);
 
     /// With the batch timeout, this stays below the page's 40 s timeout. A refresh token must not
     /// be rotated once the page can no longer receive its successor.
     private static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
     private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
-    private final Semaphore turns = new Semaphore(BATCHES_AT_ONCE);
+    private final Semaphore permits = new Semaphore(CONCURRENT_BATCHES_MAX);
     private final Thread sender =
             Thread.ofPlatform().name("token-refreshes").daemon().unstarted(this::sendAll);
-    private final ServiceClient calls;
+    private final ServiceClient serviceClient;
     private final JsonMapper json;
 
-    TokenRefreshQueue(ServiceClient calls, JsonMapper json) {
-        this.calls = calls;
+    TokenRefreshQueue(ServiceClient serviceClient, JsonMapper json) {
+        this.serviceClient = serviceClient;
         this.json = json;
     }
 
@@ -91,10 +91,10 @@ class TokenRefreshQueue {
     private void sendAll() {
         try {
             while (true) {
-                turns.acquire();
+                permits.acquire();
                 send(nextBatch());
                 if (queue.size() < BATCH_MAX) {
-                    LockSupport.parkNanos(BETWEEN_BATCHES.toNanos());
+                    LockSupport.parkNanos(BATCH_INTERVAL.toNanos());
                 }
             }
         } catch (InterruptedException _) {
@@ -118,14 +118,14 @@ class TokenRefreshQueue {
     private void send(List<Waiting> batch) {
         Mono.fromCallable(
                         () -> json.writeValueAsBytes(batch.stream().map(Waiting::refresh).toList()))
-                .flatMap(body -> calls.post(USERS, "/batches/token-refreshes", Map.of(), body))
+                .flatMap(body -> serviceClient.post(USERS, "/batches/token-refreshes", Map.of(), body))
                 .single()
-                .doOnNext(response -> answer(batch, response))
-                .doFinally(_ -> turns.release())
+                .doOnNext(response -> complete(batch, response))
+                .doFinally(_ -> permits.release())
                 .subscribe(null, failure -> fail(batch, failure));
     }
 
-    private void answer(List<Waiting> batch, ServiceClient.Response response) {
+    private void complete(List<Waiting> batch, ServiceClient.Response response) {
         if (!response.isOk()) {
             throw new IllegalStateException(USERS + " returned status " + response.status());
         }
@@ -164,9 +164,9 @@ class TokenRefreshQueue {
             return new Refresh(token, key, https, waited().toMillis());
         }
 
-        void finish(@Nullable Reply answer) {
+        void finish(@Nullable Reply result) {
             place.close();
-            reply.complete(Optional.ofNullable(answer));
+            reply.complete(Optional.ofNullable(result));
         }
     }
 

@@ -69,18 +69,18 @@ class TokenRefreshRoute implements DirectRoute {
     /// The ordinary rate limit applies and not that of passwords, because a refresh token cannot be
     /// guessed, and many customers share the address of their mobile carrier.
     @Override
-    public Mono<Void> answer(NettyExchange exchange) {
+    public Mono<Void> handle(NettyExchange exchange) {
         var client = new Client(null, exchange.address());
-        if (limits.acquireRefresh(client) instanceof Permit.Later(var delay)) {
+        if (limits.acquireRefresh(client) instanceof Permit.Denied(var delay)) {
             return exchange.tooManyRequests(delay);
         }
         if (!AccessCookie.isSameOrigin(exchange)) {
-            return exchange.refuse(GatewayProblem.FORBIDDEN, Identity.CrossSiteRequest.REFUSAL);
+            return exchange.reject(GatewayProblem.FORBIDDEN, Identity.CrossSiteRequest.REJECTION_DETAIL);
         }
         var token = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");
         if (token == null || !TOKEN.matcher(token).matches()) {
             // user-service rejects the routed request, and clears the cookies.
-            return exchange.passOn();
+            return exchange.fallThrough();
         }
         long start = System.nanoTime();
         return Mono.fromFuture(
@@ -101,7 +101,7 @@ class TokenRefreshRoute implements DirectRoute {
             load.recordRefresh(startNanos);
         }
         if (reply.status() == GatewayProblem.UNAUTHENTICATED.status()) {
-            problems.refusedInBatch(PATH, exchange.address());
+            problems.rejectedInBatch(PATH, exchange.address());
         }
         var headers = exchange.responseHeaders();
         headers.setCacheControl("no-store");

@@ -141,7 +141,7 @@ public class WaitingRoom {
     }
 
     private boolean isFlooding(NettyExchange exchange) {
-        return limits.acquireVisit(clientOf(exchange)) instanceof RateLimiter.Permit.Later;
+        return limits.acquireVisit(clientOf(exchange)) instanceof RateLimiter.Permit.Denied;
     }
 
     private boolean trySkip(Object holder) {

@@ -19,8 +19,8 @@ import reactor.netty.Connection;
 import reactor.netty.http.server.WebsocketServerSpec;
 import reactor.netty.http.websocket.WebsocketInbound;
 
-/// Accepts WebSockets. Each connection then belongs to [PageConnectionRegistry], and
-/// [PageFrameHandler] reads its frames.
+/// Accepts WebSockets. Each connection then belongs to [WebSocketConnectionRegistry], and
+/// [WebSocketFrameHandler] reads its frames.
 @Component
 class WebSocketRoute implements DirectRoute {
 
@@ -33,21 +33,21 @@ class WebSocketRoute implements DirectRoute {
     private static final String BEARER = "bearer";
 
     private final DirectRouteAuthenticator authentication;
-    private final PageConnectionRegistry pages;
-    private final PageFrameHandler requests;
+    private final WebSocketConnectionRegistry registry;
+    private final WebSocketFrameHandler frameHandler;
     private final ConnectionSettings settings;
     private final PageLoadTracker pageLoads;
 
     WebSocketRoute(
             DirectRouteAuthenticator authentication,
-            PageConnectionRegistry pages,
-            PageFrameHandler requests,
+            WebSocketConnectionRegistry registry,
+            WebSocketFrameHandler frameHandler,
             PageLoadTracker pageLoads,
             ConnectionSettings settings) {
         this.pageLoads = pageLoads;
         this.authentication = authentication;
-        this.pages = pages;
-        this.requests = requests;
+        this.registry = registry;
+        this.frameHandler = frameHandler;
         this.settings = settings;
     }
 
@@ -67,7 +67,7 @@ class WebSocketRoute implements DirectRoute {
     }
 
     @Override
-    public Mono<Void> answer(NettyExchange exchange) {
+    public Mono<Void> handle(NettyExchange exchange) {
         pageLoads.finish(new Client(null, exchange.address()));
         return authentication.admit(
                 exchange, exchange.path().equals(FOR_ALL), token -> connect(exchange, token));
@@ -78,17 +78,17 @@ class WebSocketRoute implements DirectRoute {
         if (!exchange.method().equals(HttpMethod.GET)
                 || !"websocket".equalsIgnoreCase(headers.getUpgrade())
                 || !headers.containsHeader("Sec-WebSocket-Key")) {
-            return exchange.refuse(
+            return exchange.reject(
                     GatewayProblem.INVALID_REQUEST, "The WebSocket handshake is invalid");
         }
-        if (token != null && pages.hasExpired(token)) {
-            return exchange.refuse(GatewayProblem.UNAUTHENTICATED, "The access token has expired");
+        if (token != null && registry.hasExpired(token)) {
+            return exchange.reject(GatewayProblem.UNAUTHENTICATED, "The access token has expired");
         }
-        if (!pages.hasRoom(token)) {
+        if (!registry.hasCapacity(token)) {
             return exchange.unavailable();
         }
         var client = new Client(token == null ? null : token.getSubject(), exchange.address());
-        return pages.hasTooMany(client)
+        return registry.hasTooMany(client)
                 ? exchange.tooManyRequests(settings.heartbeat())
                 : accept(exchange, token);
     }
@@ -112,18 +112,18 @@ class WebSocketRoute implements DirectRoute {
         var channel = ((Connection) in).channel();
         // Coalesce the replies to one `watch` into one packet.
         channel.pipeline().addFirst(new FlushConsolidationHandler());
-        var page = pages.add(channel, address, token);
+        var connection = registry.add(channel, address, token);
         return in.aggregateFrames(FRAME_BYTES_MAX)
                 .receiveFrames()
                 .doOnNext(frame -> {
-                    if (!page.received()) {
+                    if (!connection.received()) {
                         return;
                     }
                     // Pongs are sent here, so that the connection's limits apply to pings, too.
                     if (frame instanceof PingWebSocketFrame) {
-                        page.write(new PongWebSocketFrame(frame.content().copy()));
+                        connection.write(new PongWebSocketFrame(frame.content().copy()));
                     } else if (frame instanceof TextWebSocketFrame text) {
-                        requests.handle(page, text.text());
+                        frameHandler.handle(connection, text.text());
                     }
                 })
                 .then();

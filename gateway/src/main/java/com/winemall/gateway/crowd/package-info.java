@@ -1,5 +1,5 @@
 /// Handles flash sale traffic spikes: batched entries ([EntryService]) and token refreshes (ADR 51,
-/// 77), WebSockets ([PageConnectionRegistry]), the [MicroCache] and [LoadSheddingFilter] (ADR 52),
+/// 77), WebSockets ([WebSocketConnectionRegistry]), the [MicroCache] and [LoadSheddingFilter] (ADR 52),
 /// and the [WaitingRoom] (ADR 107).
 @ApplicationModule(allowedDependencies = {"access", "routing", "server"})
 @NullMarked

@@ -40,7 +40,7 @@ final class AssetRoutes implements NettyRouteProvider {
     private Publisher<Void> send(HttpServerRequest request, HttpServerResponse response) {
         var asset = Objects.requireNonNull(find(request));
         boolean isGzipped =
-                CompressedBody.takesGzip(
+                CompressedBody.acceptsGzip(
                         request.requestHeaders().get(HttpHeaderNames.ACCEPT_ENCODING));
         var body = Unpooled.wrappedBuffer(isGzipped ? asset.gzipped() : asset.plain());
         if (isGzipped) {

@@ -24,26 +24,26 @@ class AvailabilityCache {
         WAITLIST
     }
 
-    private final Cache<String, Availability> known =
+    private final Cache<String, Availability> cache =
             Caffeine.newBuilder()
                     .maximumSize(RELEASES_MAX)
                     .expireAfterWrite(REFRESH_INTERVAL)
                     .executor(Runnable::run)
                     .build();
-    private final MicroCache responses;
+    private final MicroCache microCache;
 
-    AvailabilityCache(MicroCache responses) {
-        this.responses = responses;
+    AvailabilityCache(MicroCache microCache) {
+        this.microCache = microCache;
     }
 
     Availability of(PageAddress address) {
         return address.page().equals("/sales/{id}")
-                ? known.get(address.id(), this::read)
+                ? cache.get(address.id(), this::read)
                 : Availability.OPEN;
     }
 
     private Availability read(String releaseId) {
-        return responses
+        return microCache
                 .peek("/api/sales/" + releaseId)
                 .map(it -> JsonMapper.shared().readTree(it.body()))
                 .filter(it ->

@@ -31,11 +31,11 @@ class CatalogueClient {
     private static final int PAGE_SIZE = 100;
 
     private final MicroCache cache;
-    private final ServiceClient calls;
+    private final ServiceClient serviceClient;
 
-    CatalogueClient(MicroCache cache, ServiceClient calls) {
+    CatalogueClient(MicroCache cache, ServiceClient serviceClient) {
         this.cache = cache;
-        this.calls = calls;
+        this.serviceClient = serviceClient;
     }
 
     /// Completes empty if there is no such wine, and fails without a usable response.
@@ -115,17 +115,17 @@ class CatalogueClient {
 
     private Mono<JsonNode> page(UpstreamService service, String path) {
         var upstream = new Upstream(service, TimeoutProfile.LIVE);
-        return parsed(calls.get(upstream, path, Map.of())).map(page -> page.path("content"));
+        return parsed(serviceClient.get(upstream, path, Map.of())).map(page -> page.path("content"));
     }
 
     private static Mono<JsonNode> parsed(Mono<ServiceClient.Response> call) {
         return call.timeout(TIMEOUT)
-                .filter(answer -> !answer.isUnknown())
-                .flatMap(answer ->
-                        answer.isOk()
-                                ? Mono.just(JsonMapper.shared().readTree(answer.body()))
+                .filter(response -> !response.isNotFound())
+                .flatMap(response ->
+                        response.isOk()
+                                ? Mono.just(JsonMapper.shared().readTree(response.body()))
                                 : Mono.error(
-                                        new IllegalStateException("status " + answer.status())))
+                                        new IllegalStateException("status " + response.status())))
                 .doOnError(
                         e -> !(e instanceof QuotaExceededException),
                         e ->

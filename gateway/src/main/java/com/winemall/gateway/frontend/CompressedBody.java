@@ -28,7 +28,7 @@ final class CompressedBody {
     }
 
     /// @param accepted the header `Accept-Encoding`
-    static boolean takesGzip(@Nullable String accepted) {
+    static boolean acceptsGzip(@Nullable String accepted) {
         return accepted != null && accepted.contains("gzip");
     }
 

@@ -33,8 +33,8 @@ class CrawlerRoutes {
     /// The limit of the sitemap protocol.
     private static final int URLS_MAX = 50_000;
 
-    private static final Duration KEPT_FOR = Duration.ofMinutes(10);
-    private static final Duration FAILURE_KEPT_FOR = Duration.ofSeconds(1);
+    private static final Duration SITEMAP_TTL = Duration.ofMinutes(10);
+    private static final Duration FAILURE_TTL = Duration.ofSeconds(1);
 
     private final Supplier<Mono<List<String>>> paths;
 
@@ -65,7 +65,7 @@ class CrawlerRoutes {
                         (heads.isOpenToAll() ? Flux.concat(pages, releases, wines) : pages)
                                 .take(URLS_MAX)
                                 .collectList()
-                                .cache(_ -> KEPT_FOR, _ -> FAILURE_KEPT_FOR, () -> Duration.ZERO));
+                                .cache(_ -> SITEMAP_TTL, _ -> FAILURE_TTL, () -> Duration.ZERO));
     }
 
     /// These routes precede the catch-all 404 route in [FrontendRoutes].

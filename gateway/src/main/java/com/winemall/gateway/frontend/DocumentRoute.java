@@ -92,7 +92,7 @@ class DocumentRoute implements DirectRoute {
     }
 
     @Override
-    public Mono<Void> answer(NettyExchange exchange) {
+    public Mono<Void> handle(NettyExchange exchange) {
         var address = addressOf(exchange.origin(), exchange.path(), languageIn(exchange.query()));
         boolean isStaffLogin =
                 address.page().equals("/login") && exchange.query().startsWith(STAFF_LOGIN_QUERY);
@@ -129,7 +129,7 @@ class DocumentRoute implements DirectRoute {
                 .flatMap(document ->
                         exchange.send(
                                 document.status().value(),
-                                document.answer(exchange.headers(), exchange.responseHeaders())));
+                                document.prepareResponse(exchange.headers(), exchange.responseHeaders())));
     }
 
     private @Nullable Language languageIn(String query) {

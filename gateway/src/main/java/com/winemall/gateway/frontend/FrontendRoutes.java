@@ -91,10 +91,10 @@ class FrontendRoutes {
 
     private static Mono<ServerResponse> notFound(
             ServerRequest request, HtmlDocumentRenderer documents, String entryPoint) {
-        var asked = request.headers().asHttpHeaders();
-        var document = documents.notFound(entryPoint, asked);
+        var requestHeaders = request.headers().asHttpHeaders();
+        var document = documents.notFound(entryPoint, requestHeaders);
         var headers = new HttpHeaders();
-        var body = document.answer(asked, headers);
+        var body = document.prepareResponse(requestHeaders, headers);
         return ServerResponse.status(document.status())
                 .headers(it -> it.addAll(headers))
                 .bodyValue(body);

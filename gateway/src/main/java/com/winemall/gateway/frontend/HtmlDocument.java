@@ -21,8 +21,8 @@ record HtmlDocument(HttpStatus status, CompressedBody content, String policy, bo
     }
 
     /// Sets the headers of the response, and returns its body.
-    byte[] answer(HttpHeaders request, HttpHeaders response) {
-        boolean isGzipped = CompressedBody.takesGzip(request.getFirst(HttpHeaders.ACCEPT_ENCODING));
+    byte[] prepareResponse(HttpHeaders request, HttpHeaders response) {
+        boolean isGzipped = CompressedBody.acceptsGzip(request.getFirst(HttpHeaders.ACCEPT_ENCODING));
         if (isGzipped) {
             response.set(HttpHeaders.CONTENT_ENCODING, "gzip");
         }

@@ -47,7 +47,7 @@ class HtmlDocumentRenderer {
     private static final int VARIANTS_MAX = 100;
 
     private final ShopUrl shopUrl;
-    private final Cache<Variant, Written> written =
+    private final Cache<Variant, Rendered> rendered =
             Caffeine.newBuilder().maximumSize(VARIANTS_MAX).executor(Runnable::run).build();
 
     private final Supplier<Bundle> bundle;
@@ -62,7 +62,7 @@ class HtmlDocumentRenderer {
     HtmlDocumentRenderer(
             ShopUrl shopUrl,
             Supplier<Bundle> bundle,
-            FrontendSettings pages,
+            FrontendSettings frontendSettings,
             Providers providers,
             Supplier<ShopView> shop,
             CurrentSettings settings,
@@ -77,8 +77,8 @@ class HtmlDocumentRenderer {
         this.heads = heads;
         this.preloads = preloads;
         this.clock = clock;
-        var origins = pages.originsOf(providers);
-        var scriptOrigins = pages.scriptOriginsOf(providers);
+        var origins = frontendSettings.originsOf(providers);
+        var scriptOrigins = frontendSettings.scriptOriginsOf(providers);
         this.paymentPolicy =
                 origins.isEmpty()
                         ? POLICY
@@ -93,19 +93,19 @@ class HtmlDocumentRenderer {
     }
 
     /// @param user a verified token; null for a visitor who is not logged in
-    Mono<HtmlDocument> of(PageAddress asked, HttpHeaders request, @Nullable Jwt user) {
+    Mono<HtmlDocument> of(PageAddress requested, HttpHeaders request, @Nullable Jwt user) {
         // Only the documents of listed pages depend on the id. All orders share one.
         var address =
-                heads.listed().contains(asked.page())
-                        ? asked
-                        : new PageAddress(asked.origin(), asked.page(), "", null);
-        var language = languageOf(asked, request);
+                heads.listed().contains(requested.page())
+                        ? requested
+                        : new PageAddress(requested.origin(), requested.page(), "", null);
+        var language = languageOf(requested, request);
         var variant = new Variant(address, language, AccessLevel.of(user));
         var now = new Moment(clock.instant().getEpochSecond(), settings.get());
-        var last = written.getIfPresent(variant);
+        var last = rendered.getIfPresent(variant);
         return last != null && last.at().equals(now)
                 ? Mono.just(last.document())
-                : write(variant, now, user);
+                : render(variant, now, user);
     }
 
     HtmlDocument notFound(String entryPoint, HttpHeaders request) {
@@ -118,7 +118,7 @@ class HtmlDocumentRenderer {
 
     /// An incomplete document is not cached, because the cause may be this visitor's exhausted
     /// quota.
-    private Mono<HtmlDocument> write(Variant variant, Moment now, @Nullable Jwt user) {
+    private Mono<HtmlDocument> render(Variant variant, Moment now, @Nullable Jwt user) {
         var address = variant.address();
         var entryPoint = entryPointOf(address);
         // CatalogueClient has logged the cause of an error. The document is served anyway, and its script then fetches the data itself.
@@ -137,7 +137,7 @@ class HtmlDocumentRenderer {
                                     variant.language(),
                                     isPublic);
                     if (tags.isComplete()) {
-                        written.put(variant, new Written(now, document));
+                        rendered.put(variant, new Rendered(now, document));
                     }
                     return document;
                 })
@@ -189,5 +189,5 @@ class HtmlDocumentRenderer {
 
     private record Moment(long second, ShopSettings settings) {}
 
-    private record Written(Moment at, HtmlDocument document) {}
+    private record Rendered(Moment at, HtmlDocument document) {}
 }

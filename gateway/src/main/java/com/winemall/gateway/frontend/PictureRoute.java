@@ -38,11 +38,11 @@ class PictureRoute implements DirectRoute {
     }
 
     @Override
-    public Mono<Void> answer(NettyExchange exchange) {
+    public Mono<Void> handle(NettyExchange exchange) {
         return published
                 .picture(exchange.path().substring(Look.PICTURES.length()))
                 .map(picture -> send(exchange, picture))
-                .onErrorReturn(ResponseStatusException.class, exchange.passOn())
+                .onErrorReturn(ResponseStatusException.class, exchange.fallThrough())
                 .flatMap(response -> response);
     }
 

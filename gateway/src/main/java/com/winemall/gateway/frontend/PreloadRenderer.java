@@ -50,8 +50,8 @@ class PreloadRenderer {
         this.clock = clock;
     }
 
-    private static Map.Entry<String, List<String>> page(String page, String... answers) {
-        return Map.entry(page, List.of(answers));
+    private static Map.Entry<String, List<String>> page(String page, String... paths) {
+        return Map.entry(page, List.of(paths));
     }
 
     static boolean existFor(String page) {
@@ -68,41 +68,41 @@ class PreloadRenderer {
         Set<String> missing = ConcurrentHashMap.newKeySet();
         return Flux.fromIterable(paths)
                 .flatMap(path -> read(path.replace("{id}", address.id()), user, missing))
-                .flatMap(answer ->
-                        answer.path().equals(release)
-                                ? winesOf(answer)
+                .flatMap(preload ->
+                        preload.path().equals(release)
+                                ? winesOf(preload)
                                         .flatMap(wine -> read(wine, user, missing))
-                                        .startWith(answer)
-                                : Flux.just(answer))
+                                        .startWith(preload)
+                                : Flux.just(preload))
                 .take(CatalogueClient.TIMEOUT)
-                .doOnNext(answer -> missing.remove(answer.path()))
-                .collectSortedList(Comparator.comparing(Answer::path))
-                .map(answers -> new HeadFragment(element(answers), missing.isEmpty()));
+                .doOnNext(preload -> missing.remove(preload.path()))
+                .collectSortedList(Comparator.comparing(Preload::path))
+                .map(preloads -> new HeadFragment(element(preloads), missing.isEmpty()));
     }
 
-    private static Flux<String> winesOf(Answer release) {
+    private static Flux<String> winesOf(Preload release) {
         return Flux.fromIterable(
                         CatalogueClient.itemsOf(JsonMapper.shared().readTree(release.body())))
                 .map(item -> "/api/products/" + item.path("productId").asString(""));
     }
 
     /// @param missing the set that collects paths that could not be fetched, except forbidden ones
-    private Flux<Answer> read(String path, @Nullable Jwt user, Set<String> missing) {
+    private Flux<Preload> read(String path, @Nullable Jwt user, Set<String> missing) {
         if (cache.has(path, user)) {
             missing.add(path);
         }
         return cache.getRecent(path, user)
                 .filter(ServiceClient.Response::isOk)
-                .map(answer -> new Answer(path, answer.body()))
+                .map(response -> new Preload(path, response.body()))
                 .onErrorComplete()
                 .flux();
     }
 
     /// The time has whole seconds, so that all visitors of one second get the same document.
-    private String element(List<Answer> answers) {
+    private String element(List<Preload> preloads) {
         var json =
-                answers.stream()
-                        .map(answer -> "\"" + answer.path() + "\":" + answer.body())
+                preloads.stream()
+                        .map(preload -> "\"" + preload.path() + "\":" + preload.body())
                         .collect(Collectors.joining(",", "{", "}"));
         // Escaping `<` stops merchant content from closing the script element (XSS).
         return "\n    <script type=\"application/json\" id=\"answers\" data-second=\"%d\">%s</script>"
@@ -110,5 +110,5 @@ class PreloadRenderer {
     }
 
     /// @param path the API path, which has no characters that need JSON escaping
-    private record Answer(String path, String body) {}
+    private record Preload(String path, String body) {}
 }

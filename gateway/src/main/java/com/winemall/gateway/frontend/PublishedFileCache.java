@@ -28,26 +28,26 @@ class PublishedFileCache {
     private static final Upstream OWNER =
             new Upstream(UpstreamService.ORDER_SERVICE, TimeoutProfile.ORDINARY);
     private static final int FILES_MAX = 32;
-    private static final Duration FAILURE_KEPT_FOR = Duration.ofSeconds(1);
+    private static final Duration FAILURE_TTL = Duration.ofSeconds(1);
 
     /// A bulkhead, because these requests have no rate limit.
-    private static final int CALLS_MAX = 16;
+    private static final int FETCHES_MAX = 16;
 
-    private static final int CALLS_PER_ADDRESS_MAX = 4;
+    private static final int FETCHES_PER_ADDRESS_MAX = 4;
 
     private final Cache<String, Object> files =
             Caffeine.newBuilder().maximumSize(FILES_MAX).build();
 
     /// Coalesces concurrent requests for the same file.
-    private final Cache<String, Mono<?>> recentCalls =
-            Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(FAILURE_KEPT_FOR).build();
+    private final Cache<String, Mono<?>> recentFetches =
+            Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(FAILURE_TTL).build();
 
     private final Quota running;
-    private final ServiceClient calls;
+    private final ServiceClient serviceClient;
 
-    PublishedFileCache(ServiceClient calls, QuotaFactory quotas) {
-        this.running = quotas.create("file-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
-        this.calls = calls;
+    PublishedFileCache(ServiceClient serviceClient, QuotaFactory quotas) {
+        this.running = quotas.create("file-reads", FETCHES_MAX, FETCHES_PER_ADDRESS_MAX);
+        this.serviceClient = serviceClient;
     }
 
     Mono<Picture> picture(String name) {
@@ -63,17 +63,17 @@ class PublishedFileCache {
     }
 
     private <T> Mono<T> get(String path, Class<T> type) {
-        var kept = files.getIfPresent(path);
-        return kept != null
-                ? Mono.just(type.cast(kept))
+        var cached = files.getIfPresent(path);
+        return cached != null
+                ? Mono.just(type.cast(cached))
                 : Mono.deferContextual(context ->
-                        recentCalls
+                        recentFetches
                                 .get(path, _ -> read(path, type, running.takeIn(context)).cache())
                                 .cast(type));
     }
 
     private <T> Mono<T> read(String path, Class<T> type, Quota.Lease lease) {
-        return calls.get(OWNER, path, Map.of())
+        return serviceClient.get(OWNER, path, Map.of())
                 .doOnTerminate(lease::close)
                 .onErrorMap(cause ->
                         new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, null, cause))

@@ -141,10 +141,10 @@ class ShopController {
     /// The versions that were published in the console come before those of the files.
     ///
     /// @param text the text published in the console; null if there is none
-    /// @param wanted the requested version; null for the current one
+    /// @param requested the requested version; null for the current one
     private Mono<LegalTextView> viewOf(
-            String section, @Nullable LegalText text, LegalFiles files, @Nullable String wanted) {
-        var version = wanted == null ? inForce(text, files) : wanted;
+            String section, @Nullable LegalText text, LegalFiles files, @Nullable String requested) {
+        var version = requested == null ? inForce(text, files) : requested;
         List<String> versions = new ArrayList<>();
         var wording = Mono.justOrEmpty(files.versions().get(version));
         if (text != null) {

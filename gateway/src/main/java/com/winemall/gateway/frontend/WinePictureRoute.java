@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 @Configuration(proxyBeanMethods = false)
 class WinePictureRoute {
 
-    private static final CacheControl FOR_A_WHILE = CacheControl.maxAge(Duration.ofMinutes(10));
+    private static final CacheControl TEN_MINUTES = CacheControl.maxAge(Duration.ofMinutes(10));
 
     private final HtmlHeadFactory heads;
     private final CatalogueClient catalogue;
@@ -49,7 +49,7 @@ class WinePictureRoute {
                         : Mono.<String>empty();
         // CatalogueClient has logged the cause of an error. The fallback must not be cached.
         return picture.defaultIfEmpty(HtmlHeadFactory.ANY_BOTTLE)
-                .flatMap(path -> redirectTo(path, FOR_A_WHILE))
+                .flatMap(path -> redirectTo(path, TEN_MINUTES))
                 .onErrorResume(_ -> redirectTo(HtmlHeadFactory.ANY_BOTTLE, CacheControl.noStore()));
     }
 

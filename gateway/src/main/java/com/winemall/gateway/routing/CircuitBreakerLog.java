@@ -17,11 +17,11 @@ class CircuitBreakerLog {
     private static final Logger log = LoggerFactory.getLogger(CircuitBreakerLog.class);
 
     CircuitBreakerLog(CircuitBreakerRegistry breakers) {
-        breakers.getAllCircuitBreakers().forEach(CircuitBreakerLog::watch);
-        breakers.getEventPublisher().onEntryAdded(event -> watch(event.getAddedEntry()));
+        breakers.getAllCircuitBreakers().forEach(CircuitBreakerLog::subscribe);
+        breakers.getEventPublisher().onEntryAdded(event -> subscribe(event.getAddedEntry()));
     }
 
-    private static void watch(CircuitBreaker breaker) {
+    private static void subscribe(CircuitBreaker breaker) {
         breaker.getEventPublisher().onStateTransition(CircuitBreakerLog::log);
     }
 

@@ -34,26 +34,26 @@ public class LoadBalancer {
 
     /// A timeout or a broken connection may be caused by what one client sends. So a breaker counts
     /// only one of them for each address within this time.
-    private static final Duration BETWEEN_COUNTED_FAILURES = Duration.ofSeconds(10);
+    private static final Duration FAILURE_WINDOW = Duration.ofSeconds(10);
 
     private static final int ADDRESSES_MAX = 10_000;
 
     private final Cache<String, Boolean> counted =
             Caffeine.newBuilder()
                     .maximumSize(ADDRESSES_MAX)
-                    .expireAfterWrite(BETWEEN_COUNTED_FAILURES)
+                    .expireAfterWrite(FAILURE_WINDOW)
                     .build();
     private final boolean hasShares;
-    private final ServiceDiscovery instances;
+    private final ServiceDiscovery serviceDiscovery;
     private final CircuitBreakerRegistry breakers;
 
     /// One counter per upstream. With a shared counter, requests that alternate between two
     /// services would always reach the same instance of each.
-    private final Map<Upstream, AtomicInteger> calls = new ConcurrentHashMap<>();
+    private final Map<Upstream, AtomicInteger> counters = new ConcurrentHashMap<>();
 
-    LoadBalancer(ServiceDiscovery instances, CircuitBreakerRegistry breakers, QuotaFactory quotas) {
+    LoadBalancer(ServiceDiscovery serviceDiscovery, CircuitBreakerRegistry breakers, QuotaFactory quotas) {
         this.hasShares = quotas.hasShares();
-        this.instances = instances;
+        this.serviceDiscovery = serviceDiscovery;
         this.breakers = breakers;
     }
 
@@ -67,9 +67,9 @@ public class LoadBalancer {
 
     /// @param client the client whose request is proxied; null for the gateway's own requests
     <T> Mono<T> call(Upstream upstream, @Nullable Client client, Function<URI, Mono<T>> call) {
-        var addresses = instances.of(upstream.service());
-        int turn = calls.computeIfAbsent(upstream, _ -> new AtomicInteger()).getAndIncrement();
-        int first = Math.floorMod(turn, addresses.size());
+        var addresses = serviceDiscovery.of(upstream.service());
+        int counter = counters.computeIfAbsent(upstream, _ -> new AtomicInteger()).getAndIncrement();
+        int first = Math.floorMod(counter, addresses.size());
         return call(upstream, client, addresses, first, addresses.size(), call);
     }
 

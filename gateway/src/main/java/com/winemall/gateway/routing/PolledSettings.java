@@ -36,14 +36,14 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
     /// Bounds the wait at startup, because the gateway must start even if every service is down.
     private static final Duration FIRST_READ_MAX = Duration.ofSeconds(10);
 
-    private final ServiceClient calls;
+    private final ServiceClient serviceClient;
     private final ShopSettings initial;
     private final AtomicBoolean isFailing = new AtomicBoolean();
     private volatile ShopSettings current;
     private Disposable reading = Disposables.disposed();
 
-    PolledSettings(ServiceClient calls, Environment environment) {
-        this.calls = calls;
+    PolledSettings(ServiceClient serviceClient, Environment environment) {
+        this.serviceClient = serviceClient;
         this.initial = InitialSettings.of(environment);
         this.current = initial;
     }
@@ -56,9 +56,9 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
     private Mono<Void> read() {
         return Flux.fromIterable(SOURCES)
                 .concatMap(this::readFrom)
-                .any(hasAnswered -> hasAnswered)
-                .doOnNext(hasAnswered -> {
-                    if (!isFailing.getAndSet(!hasAnswered) && !hasAnswered) {
+                .any(hasResponded -> hasResponded)
+                .doOnNext(hasResponded -> {
+                    if (!isFailing.getAndSet(!hasResponded) && !hasResponded) {
                         log.atWarn()
                                 .addKeyValue("version", current.version())
                                 .log("failed to fetch shop settings from any service; retrying");
@@ -70,7 +70,7 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
     /// Returns whether the service responded.
     private Mono<Boolean> readFrom(UpstreamService service) {
         var path = "/shop-settings?after=" + current.version();
-        return calls.get(new Upstream(service, TimeoutProfile.LIVE), path, Map.of())
+        return serviceClient.get(new Upstream(service, TimeoutProfile.LIVE), path, Map.of())
                 .map(response -> {
                     if (response.isOk()) {
                         current = SavedSettings.read(response.body(), initial);

@@ -49,7 +49,7 @@ public class ServiceBulkhead {
     private final Map<Upstream, RecentDelay> delays = new ConcurrentHashMap<>();
     private final Map<Upstream, Pool<Object>> permits = new ConcurrentHashMap<>();
     private final Map<TimeoutProfile, Integer> limits;
-    private final Map<Group, OwnQueue> ownQueues = new ConcurrentHashMap<>();
+    private final Map<Group, GroupQueue> groupQueues = new ConcurrentHashMap<>();
     private final boolean hasShares;
     private final MeterRegistry meters;
 
@@ -63,7 +63,7 @@ public class ServiceBulkhead {
     /// Cancellation removes it from the queue.
     ///
     /// @return the result, or an error with nothing sent if the queue is full or the wait times out
-    <T> Mono<T> inTurn(Upstream upstream, Client client, Supplier<Mono<T>> call) {
+    <T> Mono<T> execute(Upstream upstream, Client client, Supplier<Mono<T>> call) {
         var limit = limits.get(upstream.profile());
         if (limit == null) {
             return call.get();
@@ -77,9 +77,9 @@ public class ServiceBulkhead {
         long deadline = System.nanoTime() + WAIT_MAX.toNanos();
         return Mono.using(
                 () -> join(group, Math.ceilDiv(limit, SHARES)),
-                own ->
+                queue ->
                         withPermit(
-                                own,
+                                queue,
                                 WAIT_MAX,
                                 () -> withPermit(pool, until(deadline), timed(upstream, call))),
                 _ -> leave(group));
@@ -117,14 +117,14 @@ public class ServiceBulkhead {
     }
 
     private Pool<Object> join(Group group, int share) {
-        return ownQueues
+        return groupQueues
                 .compute(
-                        group, (_, own) -> own == null ? new OwnQueue(pool(share), 1) : own.plus(1))
+                        group, (_, queue) -> queue == null ? new GroupQueue(pool(share), 1) : queue.plus(1))
                 .permits();
     }
 
     private void leave(Group group) {
-        ownQueues.computeIfPresent(group, (_, own) -> own.requests() == 1 ? null : own.plus(-1));
+        groupQueues.computeIfPresent(group, (_, queue) -> queue.requests() == 1 ? null : queue.plus(-1));
     }
 
     private static InstrumentedPool<Object> pool(int size) {
@@ -147,10 +147,10 @@ public class ServiceBulkhead {
     private record Group(Upstream upstream, String name) {}
 
     /// @param requests the number of requests that hold or await a permit
-    private record OwnQueue(Pool<Object> permits, int requests) {
+    private record GroupQueue(Pool<Object> permits, int requests) {
 
-        OwnQueue plus(int more) {
-            return new OwnQueue(permits, requests + more);
+        GroupQueue plus(int more) {
+            return new GroupQueue(permits, requests + more);
         }
     }
 }

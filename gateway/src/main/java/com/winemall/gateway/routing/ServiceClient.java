@@ -34,20 +34,20 @@ public class ServiceClient {
 
     /// A dedicated event loop. On the web server's loops, entry batches would queue behind all
     /// client traffic in both directions.
-    private final LoopResources ownLoop = LoopResources.create("batches", 1, true);
+    private final LoopResources batchLoop = LoopResources.create("batches", 1, true);
 
     private final StringDecoder lineDecoder = StringDecoder.allMimeTypes(List.of("\n"), true);
-    private final LoadBalancer instances;
+    private final LoadBalancer loadBalancer;
     private final HttpClient http;
     private final ServiceTimeoutPolicy timeouts;
     private final ServiceKeys keys;
 
     ServiceClient(
-            LoadBalancer instances,
+            LoadBalancer loadBalancer,
             HttpClient http,
             ServiceTimeoutPolicy timeouts,
             ServiceKeys keys) {
-        this.instances = instances;
+        this.loadBalancer = loadBalancer;
         this.http = http;
         this.timeouts = timeouts;
         this.keys = keys;
@@ -78,8 +78,8 @@ public class ServiceClient {
     ///
     /// @return a result that completes on the first line, and replays all lines to each subscriber
     public Mono<Flux<Response>> postForLines(Upstream upstream, String path, byte[] body) {
-        var client = client(Map.of(HttpHeaders.ACCEPT, LINES_OR_JSON)).runOn(ownLoop);
-        return instances.call(
+        var client = client(Map.of(HttpHeaders.ACCEPT, LINES_OR_JSON)).runOn(batchLoop);
+        return loadBalancer.call(
                 upstream,
                 address -> {
                     var lines =
@@ -120,7 +120,7 @@ public class ServiceClient {
             Map<String, String> headers,
             Mono<ByteBuf> body) {
         var client = client(headers);
-        return instances.call(
+        return loadBalancer.call(
                 upstream,
                 address ->
                         client.request(method)
@@ -137,7 +137,7 @@ public class ServiceClient {
 
     @PreDestroy
     void stop() {
-        ownLoop.dispose();
+        batchLoop.dispose();
     }
 
     /// A service's HTTP response.
@@ -148,7 +148,7 @@ public class ServiceClient {
         }
 
         /// Whether the resource does not exist. That includes a 400 for a malformed ID.
-        public boolean isUnknown() {
+        public boolean isNotFound() {
             return status == HttpStatus.NOT_FOUND.value()
                     || status == HttpStatus.BAD_REQUEST.value();
         }

@@ -45,10 +45,10 @@ class UpstreamErrorFilter implements GlobalFilter, Ordered {
         var complete = new CompleteResponse(response, timeouts.ofShortBody());
         return chain.filter(exchange.mutate().response(complete).build())
                 .onErrorResume(failure ->
-                        response.isCommitted() ? Mono.error(failure) : answer(exchange, failure));
+                        response.isCommitted() ? Mono.error(failure) : respondUnavailable(exchange, failure));
     }
 
-    private Mono<Void> answer(ServerWebExchange exchange, Throwable failure) {
+    private Mono<Void> respondUnavailable(ServerWebExchange exchange, Throwable failure) {
         if (!(failure instanceof CallNotPermittedException)) {
             log.atWarn()
                     .addKeyValue("upstream", Upstream.of(exchange))

@@ -21,13 +21,13 @@ import reactor.core.publisher.Mono;
 @Component
 class UpstreamFilter implements GlobalFilter, Ordered {
 
-    private final ServiceBulkhead queues;
-    private final LoadBalancer instances;
+    private final ServiceBulkhead serviceBulkhead;
+    private final LoadBalancer loadBalancer;
     private final ServiceTimeoutPolicy timeouts;
 
-    UpstreamFilter(ServiceBulkhead queues, LoadBalancer instances, ServiceTimeoutPolicy timeouts) {
-        this.queues = queues;
-        this.instances = instances;
+    UpstreamFilter(ServiceBulkhead serviceBulkhead, LoadBalancer loadBalancer, ServiceTimeoutPolicy timeouts) {
+        this.serviceBulkhead = serviceBulkhead;
+        this.loadBalancer = loadBalancer;
         this.timeouts = timeouts;
     }
 
@@ -40,7 +40,7 @@ class UpstreamFilter implements GlobalFilter, Ordered {
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         var upstream = Upstream.of(exchange);
         Client client = exchange.getRequiredAttribute(Client.ATTRIBUTE);
-        return queues.inTurn(upstream, client, () -> send(upstream, client, exchange, chain));
+        return serviceBulkhead.execute(upstream, client, () -> send(upstream, client, exchange, chain));
     }
 
     private Mono<Void> send(
@@ -52,7 +52,7 @@ class UpstreamFilter implements GlobalFilter, Ordered {
         var query = url.getRawQuery();
         var target = query == null ? url.getRawPath() : url.getRawPath() + "?" + query;
         var timeout = timeout(upstream.profile(), exchange);
-        return instances.call(
+        return loadBalancer.call(
                 upstream,
                 client,
                 address -> {
@@ -67,7 +67,7 @@ class UpstreamFilter implements GlobalFilter, Ordered {
                                                 return chain.filter(exchange);
                                             })
                                     .timeout(timeout);
-                    return isRepeatable(exchange)
+                    return isRetryable(exchange)
                             ? call.onErrorResume(UpstreamFilter::wasStale, _ -> call)
                             : call;
                 });
@@ -79,7 +79,7 @@ class UpstreamFilter implements GlobalFilter, Ordered {
         return profile == TimeoutProfile.WAITING && wait != null ? timeout.plus(wait) : timeout;
     }
 
-    private static boolean isRepeatable(ServerWebExchange exchange) {
+    private static boolean isRetryable(ServerWebExchange exchange) {
         var method = exchange.getRequest().getMethod();
         return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     }

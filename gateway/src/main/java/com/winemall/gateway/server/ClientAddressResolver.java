@@ -45,7 +45,7 @@ public class ClientAddressResolver {
             return connection;
         }
         if (!isTrusted(proxy.getAddress())) {
-            warnOnceIfOurs(proxy.getAddress(), request);
+            warnOnceIfPrivateProxy(proxy.getAddress(), request);
             return connection;
         }
         var client = client(proxy.getAddress(), request.headers());
@@ -56,7 +56,7 @@ public class ClientAddressResolver {
     }
 
     /// A proxy in a private network is most likely the shop's own.
-    private void warnOnceIfOurs(InetAddress peer, HttpRequest request) {
+    private void warnOnceIfPrivateProxy(InetAddress peer, HttpRequest request) {
         if ((peer.isLoopbackAddress() || peer.isSiteLocalAddress())
                 && request.headers().contains("X-Forwarded-For")
                 && warned.compareAndSet(false, true)) {

@@ -31,5 +31,5 @@ public interface DirectRoute {
     }
 
     /// Responds without blocking the calling thread.
-    Mono<Void> answer(NettyExchange exchange);
+    Mono<Void> handle(NettyExchange exchange);
 }

@@ -37,8 +37,8 @@ class ErrorHandler implements ErrorWebExceptionHandler {
             }
             return Mono.error(failure);
         }
-        if (failure instanceof QuotaExceededException refusal) {
-            return refusal.isOwnShare()
+        if (failure instanceof QuotaExceededException rejection) {
+            return rejection.isOwnShare()
                     ? problems.tooManyRequests(exchange, ProblemWriter.RETRY_AFTER)
                     : problems.unavailable(exchange);
         }

@@ -42,8 +42,8 @@ public final class NettyExchange {
     private final String origin;
     private final ProblemWriter problems;
     private volatile LongConsumer beforeResponse = _ -> {};
-    private volatile boolean isPassedOn;
-    private volatile boolean isWithSpring;
+    private volatile boolean hasFallenThrough;
+    private volatile boolean isDelegated;
 
     NettyExchange(
             HttpServerRequest request,
@@ -168,19 +168,19 @@ public final class NettyExchange {
     }
 
     /// Lets Spring respond.
-    Mono<Void> handTo(HttpHandler spring) {
-        return new ReactorHttpHandlerAdapter((parsed, out) -> handTo(spring, parsed, out))
+    Mono<Void> delegateTo(HttpHandler spring) {
+        return new ReactorHttpHandlerAdapter((parsed, out) -> delegateTo(spring, parsed, out))
                 .apply(request, response);
     }
 
     /// Spring parses the host and target again. A different path would bypass the filters, which
     /// checked the original one.
-    private Mono<Void> handTo(
+    private Mono<Void> delegateTo(
             HttpHandler spring, ServerHttpRequest parsed, ServerHttpResponse out) {
         if (!path.equals(parsed.getURI().getRawPath())) {
-            return refuse(GatewayProblem.INVALID_REQUEST, "The request target is ambiguous");
+            return reject(GatewayProblem.INVALID_REQUEST, "The request target is ambiguous");
         }
-        isWithSpring = true;
+        isDelegated = true;
         out.beforeCommit(
                 () -> Mono.fromRunnable(() -> beforeResponse.accept(bytesHeld(parsed, out))));
         return spring.handle(parsed, out);
@@ -192,8 +192,8 @@ public final class NettyExchange {
                 : Math.max(0, out.getHeaders().getContentLength());
     }
 
-    boolean isWithSpring() {
-        return isWithSpring;
+    boolean isDelegated() {
+        return isDelegated;
     }
 
     /// Accepts a WebSocket. The result completes with the handshake.
@@ -210,29 +210,29 @@ public final class NettyExchange {
     }
 
     /// Leaves the request of a [DirectRoute] to Spring's routes, instead of responding.
-    public Mono<Void> passOn() {
-        return Mono.fromRunnable(() -> isPassedOn = true);
+    public Mono<Void> fallThrough() {
+        return Mono.fromRunnable(() -> hasFallenThrough = true);
     }
 
-    boolean isPassedOn() {
-        return isPassedOn;
+    boolean hasFallenThrough() {
+        return hasFallenThrough;
     }
 
     /// Responds with a problem document.
-    public Mono<Void> refuse(GatewayProblem problem, String detail) {
+    public Mono<Void> reject(GatewayProblem problem, String detail) {
         ProblemWriter.describe(problem, responseHeaders);
         var instance = path.length() > ECHOED_PATH_MAX ? "/" : path;
-        return send(problem.status(), problems.refusal(problem, detail, instance, address()));
+        return send(problem.status(), problems.rejection(problem, detail, instance, address()));
     }
 
     public Mono<Void> tooManyRequests(Duration wait) {
         responseHeaders.set(HttpHeaders.RETRY_AFTER, ProblemWriter.seconds(wait));
-        return refuse(GatewayProblem.TOO_MANY_REQUESTS, "Try again later");
+        return reject(GatewayProblem.TOO_MANY_REQUESTS, "Try again later");
     }
 
     public Mono<Void> unavailable() {
         responseHeaders.set(
                 HttpHeaders.RETRY_AFTER, ProblemWriter.seconds(ProblemWriter.RETRY_AFTER));
-        return refuse(GatewayProblem.SERVICE_UNAVAILABLE, "Try again in a few seconds");
+        return reject(GatewayProblem.SERVICE_UNAVAILABLE, "Try again in a few seconds");
     }
 }

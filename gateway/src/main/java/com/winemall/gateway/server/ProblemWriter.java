@@ -18,10 +18,10 @@ public class ProblemWriter {
     public static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
     private final JsonMapper json;
-    private final RefusalLog refusals;
+    private final RejectionLog rejections;
 
     ProblemWriter(JsonMapper json, Clock clock) {
-        this.refusals = new RefusalLog(clock);
+        this.rejections = new RejectionLog(clock);
         this.json = json;
     }
 
@@ -32,7 +32,7 @@ public class ProblemWriter {
         describe(problem, headers);
         var request = exchange.getRequest();
         var document =
-                refusal(problem, detail, request.getURI().getRawPath(), Client.addressOf(request));
+                rejection(problem, detail, request.getURI().getRawPath(), Client.addressOf(request));
         headers.setContentLength(document.length);
         return response.writeWith(Mono.just(response.bufferFactory().wrap(document)));
     }
@@ -57,15 +57,15 @@ public class ProblemWriter {
         return write(exchange, GatewayProblem.SERVICE_UNAVAILABLE, "Try again in a few seconds");
     }
 
-    /// Returns the document for a client, and reports it to the [RefusalLog].
-    public byte[] refusal(GatewayProblem problem, String detail, String path, InetAddress client) {
-        refusals.answered(problem, path, client);
+    /// Returns the document for a client, and reports it to the [RejectionLog].
+    public byte[] rejection(GatewayProblem problem, String detail, String path, InetAddress client) {
+        rejections.record(problem, path, client);
         return document(problem, detail, path);
     }
 
-    /// Reports to the [RefusalLog] that a service has rejected a client's credentials in a batch.
-    public void refusedInBatch(String path, InetAddress client) {
-        refusals.answered(GatewayProblem.UNAUTHENTICATED, path, client);
+    /// Reports to the [RejectionLog] that a service has rejected a client's credentials in a batch.
+    public void rejectedInBatch(String path, InetAddress client) {
+        rejections.record(GatewayProblem.UNAUTHENTICATED, path, client);
     }
 
     byte[] document(GatewayProblem problem, String detail, String path) {

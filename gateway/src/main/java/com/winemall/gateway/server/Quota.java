@@ -28,23 +28,23 @@ public final class Quota {
     private final long perCaller;
     private final Map<String, Long> byAddress = new HashMap<>();
     private final Map<String, Long> byCaller = new HashMap<>();
-    private final Counter sharesUsedUp;
-    private final Counter totalsUsedUp;
+    private final Counter shareRejections;
+    private final Counter totalRejections;
     private final AtomicLong used = new AtomicLong();
 
     Quota(String name, long total, long perAddress, long perCaller, MeterRegistry meters) {
         this.total = total;
         this.perAddress = perAddress;
         this.perCaller = perCaller;
-        this.sharesUsedUp = refusals(name, "share", meters);
-        this.totalsUsedUp = refusals(name, "total", meters);
+        this.shareRejections = rejections(name, "share", meters);
+        this.totalRejections = rejections(name, "total", meters);
         Gauge.builder("winemall.quota.used", used, it -> (double) it.get() / total)
                 .description("Quota utilisation, from 0 to 1")
                 .tag("quota", name)
                 .register(meters);
     }
 
-    private static Counter refusals(String name, String limit, MeterRegistry meters) {
+    private static Counter rejections(String name, String limit, MeterRegistry meters) {
         return Counter.builder("winemall.quota.refused")
                 .description("Requests that were rejected because a quota was exhausted")
                 .tags("quota", name, "limit", limit)
@@ -96,12 +96,12 @@ public final class Quota {
 
     private synchronized void reserve(String address, String caller, long amount) {
         if (used.get() + amount > total) {
-            totalsUsedUp.increment();
+            totalRejections.increment();
             throw new QuotaExceededException(false);
         }
         if (byAddress.getOrDefault(address, 0L) + amount > perAddress
                 || byCaller.getOrDefault(caller, 0L) + amount > perCaller) {
-            sharesUsedUp.increment();
+            shareRejections.increment();
             throw new QuotaExceededException(true);
         }
         add(address, caller, amount);

@@ -83,11 +83,11 @@ class RequestDispatcher implements NettyRouteProvider {
                 .onErrorResume(failure -> fail(exchange, failure))
                 .then(
                         Mono.defer(() ->
-                                exchange.isPassedOn()
+                                exchange.hasFallenThrough()
                                         ? dispatch(request, response, null)
                                         : Mono.empty()))
                 .doFinally(_ -> {
-                    if (!exchange.isPassedOn() && !exchange.isWithSpring()) {
+                    if (!exchange.hasFallenThrough() && !exchange.isDelegated()) {
                         var name = route == null ? RequestTracingFilter.NO_ROUTE : route.name();
                         var status = HttpStatusCode.valueOf(response.status().code());
                         tracing.record(exchange.method(), name, status, start);
@@ -97,18 +97,18 @@ class RequestDispatcher implements NettyRouteProvider {
 
     private Mono<Void> serve(NettyExchange exchange) {
         var route = exchange.directRoute();
-        return route == null ? exchange.handTo(spring.get()) : route.answer(exchange);
+        return route == null ? exchange.delegateTo(spring.get()) : route.handle(exchange);
     }
 
     /// Spring handles its own errors, so it is too late to respond to one that it propagates.
     private static Mono<Void> fail(NettyExchange exchange, Throwable failure) {
         if (exchange.hasResponded()
-                || exchange.isWithSpring()
+                || exchange.isDelegated()
                 || failure instanceof AbortedException) {
             return Mono.error(failure);
         }
-        if (failure instanceof QuotaExceededException refusal) {
-            return refusal.isOwnShare()
+        if (failure instanceof QuotaExceededException rejection) {
+            return rejection.isOwnShare()
                     ? exchange.tooManyRequests(ProblemWriter.RETRY_AFTER)
                     : exchange.unavailable();
         }
@@ -117,6 +117,6 @@ class RequestDispatcher implements NettyRouteProvider {
                         "traceId", exchange.responseHeaders().getFirst(RequestTracingFilter.HEADER))
                 .addKeyValue("path", exchange.path())
                 .log("unexpected error", failure);
-        return exchange.refuse(GatewayProblem.INTERNAL_ERROR, "The error was logged");
+        return exchange.reject(GatewayProblem.INTERNAL_ERROR, "The error was logged");
     }
 }

@@ -18,10 +18,10 @@ public class ServerConfiguration {
 
     /// The web server finds a request's client and origin, so all filters and routes see the same.
     @Bean
-    NettyServerCustomizer clientAndOrigin(ClientAddressResolver proxies, ShopOrigin shop) {
+    NettyServerCustomizer clientAndOrigin(ClientAddressResolver clientAddressResolver, ShopOrigin shop) {
         return server ->
                 server.forwarded((connection, request) ->
-                        shop.apply(proxies.forwarded(connection, request), request));
+                        shop.apply(clientAddressResolver.forwarded(connection, request), request));
     }
 
     /// Closes connections of clients that announce a body and do not send it, even if the gateway

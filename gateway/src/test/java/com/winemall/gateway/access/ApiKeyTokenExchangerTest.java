@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ApiKeyTokenExchangerTest {
 
     private final List<String> used = new ArrayList<>();
-    private Response answer = token("first");
+    private Response response = token("first");
     private Duration now = Duration.ZERO;
     private int exchanges;
 
@@ -22,7 +22,7 @@ class ApiKeyTokenExchangerTest {
             new ApiKeyTokenExchanger(
                     _ -> {
                         exchanges++;
-                        return Mono.just(answer);
+                        return Mono.just(response);
                     },
                     token -> {
                         used.add(token);
@@ -34,7 +34,7 @@ class ApiKeyTokenExchangerTest {
     @Test
     void a_token_is_refreshed_after_a_minute_while_the_old_one_serves_the_request() {
         callAt(0);
-        answer = token("second");
+        response = token("second");
 
         callAt(59);
         callAt(60);
@@ -47,7 +47,7 @@ class ApiKeyTokenExchangerTest {
     @Test
     void a_failed_refresh_keeps_the_token_but_not_beyond_its_lifetime() {
         callAt(0);
-        answer = new Response(503, "");
+        response = new Response(503, "");
 
         callAt(60);
         callAt(61);
@@ -59,9 +59,9 @@ class ApiKeyTokenExchangerTest {
     }
 
     @Test
-    void a_refused_refresh_ends_the_key() {
+    void a_rejected_refresh_ends_the_key() {
         callAt(0);
-        answer = new Response(200, "{}");
+        response = new Response(200, "{}");
 
         callAt(60);
 

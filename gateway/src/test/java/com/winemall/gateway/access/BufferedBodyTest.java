@@ -38,14 +38,14 @@ class BufferedBodyTest {
     }
 
     @Test
-    void a_chunked_body_is_refused_when_it_outgrows_its_share() {
+    void a_chunked_body_is_rejected_when_it_outgrows_its_share() {
         var reading = from("203.0.113.1").read(pieces("red ", "wine", "s"), 0, TIMEOUT);
 
         assertThatThrownBy(reading::block).isInstanceOf(QuotaExceededException.class);
     }
 
     @Test
-    void an_announced_body_beyond_the_total_is_refused_before_it_arrives() {
+    void an_announced_body_beyond_the_total_is_rejected_before_it_arrives() {
         from("203.0.113.1").read(pieces("red wine"), 8, TIMEOUT).block();
 
         var reading = from("203.0.113.2").read(Flux.never(), 5, TIMEOUT);

@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Test;
 
 class BroadcastTest {
 
-    private static final int PAGES = Broadcast.URGENT_FRAMES_PER_TICK + Broadcast.FRAMES_PER_TICK;
+    private static final int CONNECTIONS = Broadcast.URGENT_FRAMES_PER_TICK + Broadcast.FRAMES_PER_TICK;
 
     private final Broadcast broadcast = new Broadcast();
     private final List<EmbeddedChannel> channels =
-            Stream.generate(EmbeddedChannel::new).limit(PAGES).toList();
+            Stream.generate(EmbeddedChannel::new).limit(CONNECTIONS).toList();
     private int readings;
 
     @BeforeEach
     void connect() {
         var first = publish("SOLD_OUT", 100);
         var address = InetAddress.getLoopbackAddress();
-        channels.forEach(it -> broadcast.add(new PageConnection(it, address, null, _ -> {}), true));
-        assertThat(framesOfTick(true)).hasSize(PAGES).containsOnly(first);
+        channels.forEach(it -> broadcast.add(new WebSocketConnection(it, address, null, _ -> {}), true));
+        assertThat(framesOfTick(true)).hasSize(CONNECTIONS).containsOnly(first);
     }
 
     @Test
@@ -39,7 +39,7 @@ class BroadcastTest {
     void a_payment_of_another_customer_reaches_all_pages_slowly() {
         var paid = publish("SOLD_OUT", 99);
 
-        for (int reached = 0; reached < PAGES; reached += Broadcast.FRAMES_PER_TICK) {
+        for (int reached = 0; reached < CONNECTIONS; reached += Broadcast.FRAMES_PER_TICK) {
             assertThat(broadcast.isDelivered()).isFalse();
             assertThat(framesOfTick(true)).hasSize(Broadcast.FRAMES_PER_TICK).containsOnly(paid);
         }
@@ -53,7 +53,7 @@ class BroadcastTest {
 
         var open = publish("OPEN", 98);
 
-        assertThat(framesOfTick(true)).hasSize(PAGES).containsOnly(open);
+        assertThat(framesOfTick(true)).hasSize(CONNECTIONS).containsOnly(open);
         assertThat(framesOfTick(true)).isEmpty();
     }
 
@@ -61,7 +61,7 @@ class BroadcastTest {
     void the_last_payment_is_urgent() {
         publish("SOLD_OUT", 0);
 
-        assertThat(framesOfTick(true)).hasSize(PAGES);
+        assertThat(framesOfTick(true)).hasSize(CONNECTIONS);
     }
 
     @Test

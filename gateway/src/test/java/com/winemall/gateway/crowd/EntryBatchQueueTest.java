@@ -53,40 +53,40 @@ class EntryBatchQueueTest {
     }
 
     @Test
-    void one_round_trip_refuses_the_backlog_and_the_spared_entries_keep_their_order()
+    void one_round_trip_rejects_the_backlog_and_the_spared_entries_keep_their_order()
             throws InterruptedException {
-        var crowd = crowd(10_000);
+        var entries = enqueueMany(10_000);
         var otherBody = click("{\"quantity\":0}");
         var winner = click("{}");
         first.respond(ADMITTED, new BitSet());
         var second = calls.take();
         var late = click("{}");
-        var refused = new BitSet();
+        var rejected = new BitSet();
         var items = second.backlog().items();
         IntStream.range(0, items.size())
                 .filter(i -> !items.get(i).waiting().equals(winner))
-                .forEach(refused::set);
+                .forEach(rejected::set);
 
-        second.respond(SOLD_OUT, refused);
+        second.respond(SOLD_OUT, rejected);
 
         assertThat(calls.take().batch()).containsExactly(otherBody, winner, late);
-        assertThat(crowd).allMatch(it -> it.outcome().join().equals(SOLD_OUT));
+        assertThat(entries).allMatch(it -> it.outcome().join().equals(SOLD_OUT));
     }
 
     @Test
-    void a_backlog_that_is_not_refused_comes_next_in_arrival_order() throws InterruptedException {
-        var crowd = crowd(BatchPolicy.ENTRIES_MAX + 100);
+    void a_backlog_that_is_not_rejected_comes_next_in_arrival_order() throws InterruptedException {
+        var entries = enqueueMany(BatchPolicy.ENTRIES_MAX + 100);
         first.respond(ADMITTED, new BitSet());
 
         calls.take().respond(SOLD_OUT, new BitSet());
 
         assertThat(calls.take().batch())
-                .isEqualTo(crowd.subList(BatchPolicy.ENTRIES_MAX, crowd.size()));
+                .isEqualTo(entries.subList(BatchPolicy.ENTRIES_MAX, entries.size()));
     }
 
     @Test
-    void after_a_refusal_most_entries_travel_in_the_backlog() throws InterruptedException {
-        crowd(500);
+    void after_a_rejection_most_entries_travel_in_the_backlog() throws InterruptedException {
+        enqueueMany(500);
 
         first.respond(SOLD_OUT, new BitSet());
 
@@ -94,15 +94,15 @@ class EntryBatchQueueTest {
     }
 
     @Test
-    void a_service_that_refuses_no_backlog_is_not_sent_one() throws InterruptedException {
-        crowd(BatchPolicy.ENTRIES_MAX + 1);
+    void a_service_that_rejects_no_backlog_is_not_sent_one() throws InterruptedException {
+        enqueueMany(BatchPolicy.ENTRIES_MAX + 1);
 
         first.respond(ADMITTED, null);
 
         assertThat(calls.take().backlog()).isEqualTo(Backlog.NONE);
     }
 
-    private List<Waiting> crowd(int size) {
+    private List<Waiting> enqueueMany(int size) {
         return Stream.generate(() -> click("{}")).limit(size).toList();
     }
 
@@ -121,7 +121,7 @@ class EntryBatchQueueTest {
     }
 
     private static EntryOutcome response(int status, String body) {
-        return new EntryOutcome.Answered(new EntryResponse(status, Map.of(), body));
+        return new EntryOutcome.Decided(new EntryResponse(status, Map.of(), body));
     }
 
     private record Call(

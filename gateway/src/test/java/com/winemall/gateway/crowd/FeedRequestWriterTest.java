@@ -15,12 +15,12 @@ class FeedRequestWriterTest {
     private final FeedRequestWriter requests = new FeedRequestWriter(channel);
 
     @Test
-    void requests_go_at_once_until_they_are_a_crowd_and_then_together() {
+    void requests_go_at_once_until_they_exceed_the_threshold_and_then_together() {
         channel.freezeTime();
-        IntStream.range(0, FeedRequestWriter.CROWD).forEach(_ -> requests.add("early"));
+        IntStream.range(0, FeedRequestWriter.BATCHING_THRESHOLD).forEach(_ -> requests.add("early"));
         requests.add("one");
         requests.add("two");
-        assertThat(sent()).hasSize(FeedRequestWriter.CROWD).containsOnly("early\n");
+        assertThat(sent()).hasSize(FeedRequestWriter.BATCHING_THRESHOLD).containsOnly("early\n");
 
         channel.advanceTimeBy(1, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();

@@ -27,7 +27,7 @@ class ServiceBulkheadTest {
     private static final Upstream ORDERS = new Upstream(ORDER_SERVICE, ORDINARY);
 
     private final MeterRegistry meters = new SimpleMeterRegistry();
-    private final ServiceBulkhead queues =
+    private final ServiceBulkhead serviceBulkhead =
             new ServiceBulkhead(
                     new RoutingSettings(null, Map.of(ORDINARY, 2, PAYMENT, 2), null),
                     new QuotaFactory(new QuotaFactory.Settings(true), meters),
@@ -63,7 +63,7 @@ class ServiceBulkheadTest {
     }
 
     @Test
-    void a_client_that_leaves_gives_up_its_permit_or_its_place() {
+    void a_client_that_disconnects_releases_its_permit_or_its_place() {
         var served = request(ORDERS, "a");
         request(ORDERS, "b");
         var waiting = request(ORDERS, "c");
@@ -96,17 +96,17 @@ class ServiceBulkheadTest {
 
         sent.get("a").complete("done");
 
-        assertThat(queues.queueingDelay()).isGreaterThanOrEqualTo(waited);
+        assertThat(serviceBulkhead.queueingDelay()).isGreaterThanOrEqualTo(waited);
     }
 
     @Test
-    void a_full_queue_refuses_at_once() {
+    void a_full_queue_rejects_at_once() {
         var accepted =
                 IntStream.range(0, 5_002).mapToObj(i -> request(ORDERS, "request " + i)).toList();
 
-        var refused = request(ORDERS, "one too many");
+        var rejected = request(ORDERS, "one too many");
 
-        assertThat(refused).isCompletedExceptionally();
+        assertThat(rejected).isCompletedExceptionally();
         assertThat(accepted).noneMatch(CompletableFuture::isDone);
         assertThat(sent).hasSize(2);
         accepted.reversed().forEach(request -> request.cancel(true));
@@ -117,7 +117,7 @@ class ServiceBulkheadTest {
     }
 
     private CompletableFuture<String> request(Upstream upstream, String name, String address) {
-        return queues.inTurn(
+        return serviceBulkhead.execute(
                         upstream,
                         new Client(null, InetAddress.ofLiteral(address)),
                         () ->

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientAddressResolverTest {
 
-    private final ClientAddressResolver proxies =
+    private final ClientAddressResolver clientAddressResolver =
             new ClientAddressResolver(settings("10.0.0.0/8", "fd00::/8"));
 
     @Test
@@ -50,7 +50,7 @@ class ClientAddressResolverTest {
 
     private String client(String remote, String... forwardedFor) throws UnknownHostException {
         var headers = new DefaultHttpHeaders().add("X-Forwarded-For", List.of(forwardedFor));
-        return proxies.client(InetAddress.getByName(remote), headers).getHostAddress();
+        return clientAddressResolver.client(InetAddress.getByName(remote), headers).getHostAddress();
     }
 
     private static ClientAddressResolver.Settings settings(String... networks) {

@@ -56,7 +56,7 @@ class ErrorHandlerTest {
     }
 
     @Test
-    void the_loss_of_the_channel_after_the_client_has_left_is_no_error() {
+    void the_loss_of_the_channel_after_the_client_has_disconnected_is_no_error() {
         client.dispose();
 
         assertThat(passedOn(awaitLossOfChannel())).isNull();

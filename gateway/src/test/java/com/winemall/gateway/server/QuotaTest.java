@@ -19,17 +19,17 @@ class QuotaTest {
     void a_user_has_one_share_at_all_addresses() {
         quota.take(client("ann", CARRIER), 2);
 
-        assertRefused(client("ann", "198.51.100.1"), true);
+        assertRejected(client("ann", "198.51.100.1"), true);
     }
 
     @Test
     void visitors_leave_room_for_the_users_at_their_address_until_its_share_is_used_up() {
         quota.take(client(null, CARRIER), 2);
-        assertRefused(client(null, CARRIER), true);
+        assertRejected(client(null, CARRIER), true);
 
         quota.take(client("ann", CARRIER), 1);
 
-        assertRefused(client("bob", CARRIER), true);
+        assertRejected(client("bob", CARRIER), true);
         assertThat(quota.used()).isEqualTo(3);
     }
 
@@ -37,7 +37,7 @@ class QuotaTest {
     void the_addresses_of_an_ipv6_network_have_one_share() {
         quota.take(client(null, "2001:db8:1:2::1"), 2);
 
-        assertRefused(client(null, "2001:db8:1:2:ffff::9"), true);
+        assertRejected(client(null, "2001:db8:1:2:ffff::9"), true);
         assertThat(quota.tryTake(client(null, "2001:db8:1:3::1"))).isNotNull();
     }
 
@@ -46,15 +46,15 @@ class QuotaTest {
         quota.take(client(null, "198.51.100.1"), 2);
         quota.take(client(null, "198.51.100.2"), 2);
 
-        assertRefused(client("ann", CARRIER), false);
+        assertRejected(client("ann", CARRIER), false);
     }
 
     @Test
-    void a_lease_is_given_back_once_and_also_when_its_work_is_cancelled() {
+    void a_lease_is_released_once_and_also_when_its_work_is_cancelled() {
         var ann = client("ann", CARRIER);
         var lease = quota.take(ann, 1);
         var work = quota.during(ann, Mono::never).subscribe();
-        assertRefused(ann, true);
+        assertRejected(ann, true);
 
         lease.close();
         lease.close();
@@ -73,7 +73,7 @@ class QuotaTest {
         assertThat(wide.tryTake(client(null, CARRIER))).isNull();
     }
 
-    private void assertRefused(Client client, boolean isOwnShare) {
+    private void assertRejected(Client client, boolean isOwnShare) {
         assertThatThrownBy(() -> quota.take(client, 1))
                 .isInstanceOfSatisfying(
                         QuotaExceededException.class,

@@ -19,7 +19,7 @@ public record Check(
         @Nullable Offenders offenders) {
 
     static final int OFFENDERS_NAMED_MAX = 1_000;
-    private static final int OFFENDERS_SHOWN_MAX = 100;
+    private static final int DETAILS_MAX = 100;
 
     /// @param violations all violations; the rule holds if there are none
     public static Check of(AuditRule rule, List<Violation> violations) {
@@ -29,12 +29,12 @@ public record Check(
     /// @param first the violations to list
     /// @param total the total number of violations
     public static Check of(AuditRule rule, List<Violation> first, long total) {
-        var shown = first.stream().limit(OFFENDERS_SHOWN_MAX).map(Violation::detail).toList();
-        long more = total - shown.size();
+        var details = first.stream().limit(DETAILS_MAX).map(Violation::detail).toList();
+        long more = total - details.size();
         return new Check(
                 rule,
                 total == 0,
-                String.join("; ", shown) + (more == 0 ? "" : "; and " + more + " more"),
+                String.join("; ", details) + (more == 0 ? "" : "; and " + more + " more"),
                 total == 0 ? null : new Offenders(first, total));
     }
 

@@ -110,7 +110,7 @@ final class AsyncApi {
                 JSON.createObjectNode()
                         .put("action", party.action().name().toLowerCase(Locale.ROOT));
         operation.set("channel", Schemas.reference("channels", traffic.topic().name()));
-        operation.put("summary", party.why());
+        operation.put("summary", party.reason());
         operation.putArray("tags").addObject().put("name", party.service());
         var all = Vocabulary.messages(traffic.topic());
         var some = all.stream().filter(party::isConcernedWith).toList();

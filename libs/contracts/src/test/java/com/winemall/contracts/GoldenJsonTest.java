@@ -96,7 +96,7 @@ class GoldenJsonTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("samples")
-    void a_missing_number_flag_or_list_is_refused(String name, Message message) {
+    void a_missing_number_flag_or_list_is_rejected(String name, Message message) {
         for (var component : message.getClass().getRecordComponents()) {
             boolean isList = component.getType() == List.class && !Vocabulary.isOptional(component);
             if (!component.getType().isPrimitive() && !isList) {
@@ -104,23 +104,23 @@ class GoldenJsonTest {
             }
             var field = component.getName();
 
-            assertRefused(golden(name).without(field), message, field);
-            assertRefused(golden(name).putNull(field), message, field);
+            assertRejected(golden(name).without(field), message, field);
+            assertRejected(golden(name).putNull(field), message, field);
         }
     }
 
     @Test
-    void a_line_without_its_quantity_is_refused() {
+    void a_line_without_its_quantity_is_rejected() {
         var name = "product.commands/ReserveStock";
         var json = golden(name);
         ((ObjectNode) json.get("lines").get(0)).remove("quantity");
 
-        assertRefused(json, Samples.byGoldenFile().get(name), "quantity");
+        assertRejected(json, Samples.byGoldenFile().get(name), "quantity");
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("samples")
-    void a_value_of_the_wrong_type_is_refused(String name, Message message) {
+    void a_value_of_the_wrong_type_is_rejected(String name, Message message) {
         for (var component : message.getClass().getRecordComponents()) {
             // A string field accepts any string.
             if (component.getType() == String.class || isNamedByText(component)) {
@@ -128,7 +128,7 @@ class GoldenJsonTest {
             }
             var field = component.getName();
 
-            assertRefused(golden(name).put(field, "no such thing"), message, field);
+            assertRejected(golden(name).put(field, "no such thing"), message, field);
         }
     }
 
@@ -153,11 +153,11 @@ class GoldenJsonTest {
     /// Otherwise a field could become required without a change of any golden file.
     @Test
     void samples_show_optional_fields_present_and_absent() {
-        Map<Class<?>, List<Set<String>>> shown = new LinkedHashMap<>();
-        Samples.byGoldenFile().values().forEach(message -> collectFields(message, shown));
+        Map<Class<?>, List<Set<String>>> fieldsByType = new LinkedHashMap<>();
+        Samples.byGoldenFile().values().forEach(message -> collectFields(message, fieldsByType));
 
-        assertThat(shown.keySet()).containsAll(Vocabulary.messages());
-        shown.forEach((type, shapes) -> {
+        assertThat(fieldsByType.keySet()).containsAll(Vocabulary.messages());
+        fieldsByType.forEach((type, shapes) -> {
             var ever = new TreeSet<String>();
             shapes.forEach(ever::addAll);
             var always = new TreeSet<>(ever);
@@ -171,7 +171,7 @@ class GoldenJsonTest {
         return mapper.readValue(json.toString(), asWhat.getClass());
     }
 
-    private static void assertRefused(JsonNode json, Message message, String field) {
+    private static void assertRejected(JsonNode json, Message message, String field) {
         assertThatThrownBy(() -> read(JSON, json, message))
                 .as("%s in %s", field, json)
                 .isInstanceOf(JacksonException.class);
@@ -189,7 +189,7 @@ class GoldenJsonTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static void collectFields(Object holder, Map<Class<?>, List<Set<String>>> shown) {
+    private static void collectFields(Object holder, Map<Class<?>, List<Set<String>>> fieldsByType) {
         Set<String> present = new HashSet<>();
         for (var component : holder.getClass().getRecordComponents()) {
             var value = Vocabulary.valueOf(component, holder);
@@ -200,9 +200,9 @@ class GoldenJsonTest {
             var parts = value instanceof List<?> list ? list : List.of(value);
             parts.stream()
                     .filter(part -> part.getClass().isRecord() && !Vocabulary.isId(part.getClass()))
-                    .forEach(part -> collectFields(part, shown));
+                    .forEach(part -> collectFields(part, fieldsByType));
         }
-        shown.computeIfAbsent(holder.getClass(), _ -> new ArrayList<>()).add(present);
+        fieldsByType.computeIfAbsent(holder.getClass(), _ -> new ArrayList<>()).add(present);
     }
 
     private static Stream<ObjectNode> objectsIn(JsonNode json) {

@@ -74,34 +74,34 @@ class MessageCompatibilityTest {
 
     @Test
     void removed_and_retyped_fields_are_found() {
-        var known = tree(GOLDEN.resolve("order.outcomes/OrderCompleted.json"));
+        var previous = tree(GOLDEN.resolve("order.outcomes/OrderCompleted.json"));
 
-        var planted = (ObjectNode) known.deepCopy();
+        var planted = (ObjectNode) previous.deepCopy();
         planted.remove("customerId");
         planted.put("version", "three");
         ((ObjectNode) planted.get("lines").get(1)).remove("title");
         planted.put("addedLater", true);
 
-        assertThat(missing(known, planted))
+        assertThat(missing(previous, planted))
                 .containsExactlyInAnyOrder("/customerId", "/version", "/lines/1/title");
     }
 
     /// The fields of the known message that are missing in the sent one or have another type.
-    private static List<String> missing(JsonNode known, JsonNode sent) {
+    private static List<String> missing(JsonNode previous, JsonNode sent) {
         List<String> missing = new ArrayList<>();
-        collect("", known, sent, missing);
+        collect("", previous, sent, missing);
         return missing;
     }
 
-    private static void collect(String path, JsonNode known, JsonNode sent, List<String> missing) {
-        if (known.getNodeType() != sent.getNodeType()) {
+    private static void collect(String path, JsonNode previous, JsonNode sent, List<String> missing) {
+        if (previous.getNodeType() != sent.getNodeType()) {
             missing.add(path);
-        } else if (known instanceof ObjectNode object) {
+        } else if (previous instanceof ObjectNode object) {
             object.forEachEntry(
                     (name, value) -> collect(path + "/" + name, value, sent.path(name), missing));
         } else {
-            for (int i = 0; i < known.size(); i++) {
-                collect(path + "/" + i, known.get(i), sent.path(i), missing);
+            for (int i = 0; i < previous.size(); i++) {
+                collect(path + "/" + i, previous.get(i), sent.path(i), missing);
             }
         }
     }

@@ -35,8 +35,8 @@ class QuietHoursTest {
 
     @ParameterizedTest
     @CsvSource({"2026-03-02T06:00, 2026-03-01T21:00", "2026-03-02T12:00, 2026-03-02T12:00"})
-    void a_time_at_night_moves_to_the_evening_before(LocalDateTime wanted, LocalDateTime moved) {
-        assertThat(QuietHours.byDay(at(wanted), BERLIN)).isEqualTo(at(moved));
+    void a_time_at_night_moves_to_the_evening_before(LocalDateTime expected, LocalDateTime moved) {
+        assertThat(QuietHours.byDay(at(expected), BERLIN)).isEqualTo(at(moved));
     }
 
     private static Instant at(LocalDateTime local) {

@@ -89,7 +89,7 @@ import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.reply.StockReply.StockTaken;
-import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.AccountState;
@@ -101,7 +101,7 @@ import com.winemall.contracts.user.LinkRequest.StaffInvited;
 import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -658,7 +658,7 @@ final class Samples {
         add(
                 Topics.ORDER_NOTICES,
                 new SaleNotice.BallotListed(SALE, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
-        add(Topics.ORDER_REPLIES, new WinnerTold(new CommandId(ORDER + "/told"), ORDER, AT));
+        add(Topics.ORDER_REPLIES, new WinnerNotified(new CommandId(ORDER + "/told"), ORDER, AT));
         add(
                 Topics.ORDER_NOTICES,
                 new BallotLost(SALE, CUSTOMER, 0, "12월 배정", LATER, false, AT, null));
@@ -1248,11 +1248,11 @@ final class Samples {
                         new AccountState(List.of(), false, false, null),
                         true));
         add(Topics.USER_EVENTS, new CustomerBecameVip(CUSTOMER, 3, ORDER, AT));
-        add(Topics.USER_EVENTS, new CustomerLeft(CUSTOMER, 4, AT));
+        add(Topics.USER_EVENTS, new CustomerDeleted(CUSTOMER, 4, AT));
         add(
                 Topics.USER_EVENTS,
                 "contact",
-                new CustomerLeft(
+                new CustomerDeleted(
                         CUSTOMER,
                         4,
                         AT,
@@ -1260,7 +1260,7 @@ final class Samples {
         add(
                 Topics.USER_EVENTS,
                 "sendConfirmation",
-                new CustomerLeft(
+                new CustomerDeleted(
                         CUSTOMER,
                         4,
                         AT,

@@ -28,13 +28,13 @@ import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import java.util.List;
 
@@ -48,7 +48,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
 
     /// @param messages the message types it sends or handles; an interface stands for all its
     ///   messages
-    record Party(Action action, String service, String why, List<Class<?>> messages) {
+    record Party(Action action, String service, String reason, List<Class<?>> messages) {
 
         boolean isConcernedWith(Class<?> message) {
             return messages.stream().anyMatch(family -> family.isAssignableFrom(message));
@@ -154,7 +154,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             sends(
                                     "notification-service",
                                     "Starts the payment window of a ballot's winner.",
-                                    WinnerTold.class),
+                                    WinnerNotified.class),
                             receives(
                                     "order-service",
                                     "Opens the sale or reports the missing stock, and settles the allotment at the end. Extends payment deadlines.",
@@ -242,16 +242,16 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     "Stores the address, language, groups and consent for emails.",
                                     CustomerRegistered.class,
                                     CustomerChanged.class,
-                                    CustomerLeft.class),
+                                    CustomerDeleted.class),
                             receives(
                                     "order-service",
                                     "Cancels the orders of customers who left unless they can be sent, ends their places on waitlists, and keeps their contact while money is owed. Records when accounts were blocked.",
                                     CustomerChanged.class,
-                                    CustomerLeft.class),
+                                    CustomerDeleted.class),
                             receives(
                                     "coupon-service",
                                     "Ends the places on waitlists of customers who left.",
-                                    CustomerLeft.class)),
+                                    CustomerDeleted.class)),
                     on(
                             Topics.USER_LINKS,
                             "Requests for emails with a secret link.",
@@ -269,8 +269,8 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
         return new Traffic(topic, carries, List.of(parties));
     }
 
-    private static Party sends(String service, String why, Class<?>... messages) {
-        return new Party(Action.SEND, service, why, List.of(messages));
+    private static Party sends(String service, String reason, Class<?>... messages) {
+        return new Party(Action.SEND, service, reason, List.of(messages));
     }
 
     private static Party keepsSettings(String service) {
@@ -278,7 +278,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                 service, "Stores the newest version in its own database.", SettingsChanged.class);
     }
 
-    private static Party receives(String service, String why, Class<?>... messages) {
-        return new Party(Action.RECEIVE, service, why, List.of(messages));
+    private static Party receives(String service, String reason, Class<?>... messages) {
+        return new Party(Action.RECEIVE, service, reason, List.of(messages));
     }
 }

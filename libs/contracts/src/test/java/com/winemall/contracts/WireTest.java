@@ -69,7 +69,7 @@ class WireTest {
 
     @Test
     void every_record_and_enum_is_part_of_a_message() {
-        var said = Stream.concat(Vocabulary.messages().stream(), Vocabulary.parts().stream());
+        var types = Stream.concat(Vocabulary.messages().stream(), Vocabulary.parts().stream());
 
         // Messages carry units and bottles as plain numbers, and a language as its code. The
         // reference of a transfer follows from the order's id.
@@ -83,7 +83,7 @@ class WireTest {
 
         assertThat(recordsAndEnums())
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(said, others).distinct().toList());
+                        Stream.concat(types, others).distinct().toList());
     }
 
     @Test

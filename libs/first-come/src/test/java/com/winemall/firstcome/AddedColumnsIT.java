@@ -26,7 +26,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @Tag("nightly")
 class AddedColumnsIT {
 
-    @Autowired private JdbcAdmissionRepository stored;
+    @Autowired private JdbcAdmissionRepository admissionRepository;
 
     private final DataSource database;
     private final AdmissionService service;
@@ -70,7 +70,7 @@ class AddedColumnsIT {
                             var reference = admitted.admission().reference();
                             transaction.executeWithoutResult(
                                     _ -> admissions.release(List.of(reference), "timedOut"));
-                            assertThat(stored.ofReference(reference)).isNotEmpty();
+                            assertThat(admissionRepository.ofReference(reference)).isNotEmpty();
                         });
     }
 }

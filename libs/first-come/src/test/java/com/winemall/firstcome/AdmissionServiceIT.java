@@ -2,7 +2,7 @@ package com.winemall.firstcome;
 
 import static com.winemall.firstcome.TestPools.TIMEOUT;
 import static com.winemall.firstcome.TestPools.arrival;
-import static com.winemall.firstcome.TestPools.crowd;
+import static com.winemall.firstcome.TestPools.concurrently;
 import static com.winemall.firstcome.TestPools.decide;
 import static com.winemall.firstcome.TestPools.people;
 import static com.winemall.firstcome.TestPools.terms;
@@ -34,7 +34,7 @@ import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
-import com.winemall.firstcome.pool.Wave.Kept;
+import com.winemall.firstcome.pool.Wave.Holdback;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
@@ -99,7 +99,7 @@ import tools.jackson.databind.json.JsonMapper;
 class AdmissionServiceIT {
 
     @Autowired private HousekeepingJob housekeeping;
-    @Autowired private JdbcAdmissionRepository stored;
+    @Autowired private JdbcAdmissionRepository admissionRepository;
     @Autowired private WatermarkTracker watermarks;
     private final AdmissionService service;
     private final PoolService pools;
@@ -113,7 +113,7 @@ class AdmissionServiceIT {
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
     private final MeterRegistry meters;
-    private final JdbcPoolRepository rows;
+    private final JdbcPoolRepository poolRepository;
     private final PoolScriptClient scripts;
     private final FirstComeLimits limits;
     private final AccountDeletionJob deletions;
@@ -133,7 +133,7 @@ class AdmissionServiceIT {
             JdbcClient jdbc,
             TransactionOperations transaction,
             MeterRegistry meters,
-            JdbcPoolRepository rows,
+            JdbcPoolRepository poolRepository,
             PoolScriptClient scripts,
             FirstComeLimits limits,
             AccountDeletionJob deletions) {
@@ -149,7 +149,7 @@ class AdmissionServiceIT {
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.meters = meters;
-        this.rows = rows;
+        this.poolRepository = poolRepository;
         this.scripts = scripts;
         this.limits = limits;
         this.deletions = deletions;
@@ -163,35 +163,35 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_crowd_that_clicks_twice_gets_all_units_once_and_numbers_without_gaps() {
+    void customers_who_click_twice_get_all_units_once_and_numbers_without_gaps() {
         var pool = open(terms(100));
         var clicks = new ArrayList<>(people(2_000));
         clicks.addAll(List.copyOf(clicks));
         Collections.shuffle(clicks);
 
-        var told = crowd(clicks, person -> enterUntilDecided(pool, person));
+        var results = concurrently(clicks, person -> enterUntilDecided(pool, person));
 
-        var admitted = admissions(told);
+        var admitted = admissions(results);
         assertThat(admitted).hasSize(100);
         assertThat(admitted.stream().map(Admission::number))
                 .containsExactlyInAnyOrderElementsOf(numbers(100));
         assertThat(admitted.stream().map(Admission::person)).doesNotHaveDuplicates();
-        assertThat(told.stream().filter(AdmissionResult.AlreadyIn.class::isInstance)).hasSize(100);
-        assertThat(told.stream().filter(AdmissionResult.SoldOut.class::isInstance)).hasSize(3_800);
+        assertThat(results.stream().filter(AdmissionResult.AlreadyIn.class::isInstance)).hasSize(100);
+        assertThat(results.stream().filter(AdmissionResult.SoldOut.class::isInstance)).hasSize(3_800);
         assertThat(wares(pool)).isEqualTo(100);
         assertInOrderOfArrival(pool);
         assertNoDrift(pool);
     }
 
     @Test
-    void a_refusal_needs_no_database_work() {
+    void a_rejection_needs_no_database_work() {
         var pool = open(terms(1));
         decide(service, pool, arrival(UUID.randomUUID()));
         long before = writingTransactions();
 
-        var told = crowd(people(500), person -> decide(service, pool, arrival(person)));
+        var results = concurrently(people(500), person -> decide(service, pool, arrival(person)));
 
-        assertThat(told).containsOnly(new AdmissionResult.SoldOut());
+        assertThat(results).containsOnly(new AdmissionResult.SoldOut());
         assertThat(rowsOf(pool)).isEqualTo(1);
         assertThat(writingTransactions() - before).as("only for counters").isLessThan(100);
     }
@@ -200,11 +200,11 @@ class AdmissionServiceIT {
     void people_who_come_too_late_get_their_positions_on_the_waitlist() {
         var pool = open(withWaitlist(10));
 
-        var told = crowd(people(300), person -> enterUntilDecided(pool, person));
+        var results = concurrently(people(300), person -> enterUntilDecided(pool, person));
 
         var positions = new HashSet<Long>();
-        for (var answer : told) {
-            if (answer instanceof AdmissionResult.Waitlisted waiting) {
+        for (var result : results) {
+            if (result instanceof AdmissionResult.Waitlisted waiting) {
                 positions.add(waiting.position());
             }
         }
@@ -291,7 +291,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_repeated_request_gets_the_stored_answer() {
+    void a_retried_request_gets_the_stored_result() {
         var pool = open(terms(1));
         var person = UUID.randomUUID();
 
@@ -330,14 +330,14 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_unit_refused_by_the_owner_goes_to_the_next_person() {
+    void a_unit_rejected_by_the_owner_goes_to_the_next_person() {
         var pool = open(withWaitlist(1));
         var unwelcome = UUID.randomUUID();
         owner.unwelcome.add(unwelcome);
 
         for (int time = 0; time < 2; time++) {
             assertThat(decide(service, pool, arrival(unwelcome, "click", 1)))
-                    .isEqualTo(new AdmissionResult.Refused("UNWELCOME"));
+                    .isEqualTo(new AdmissionResult.Rejected("UNWELCOME"));
             await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 1);
         }
 
@@ -347,7 +347,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void an_admission_that_the_owner_refused_is_not_confirmed_to_a_double_click() {
+    void an_admission_that_the_owner_rejected_is_not_confirmed_to_a_double_click() {
         var pool = open(terms(5));
         var click = arrival(UUID.randomUUID(), "click", 1);
         owner.unwelcome.add(click.person());
@@ -385,7 +385,7 @@ class AdmissionServiceIT {
     /// Random batches, in which people click more than once, are decided while no commit can end.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void refusals_wait_for_no_commit_and_the_winners_keep_their_order(int seed) {
+    void rejections_wait_for_no_commit_and_the_winners_keep_their_order(int seed) {
         var random = new Random(seed);
         int units = 1 + random.nextInt(10);
         var pool = open(terms(units));
@@ -396,7 +396,7 @@ class AdmissionServiceIT {
         List<CompletableFuture<AdmissionAttempt>> attempts = new ArrayList<>();
 
         transaction.executeWithoutResult(_ -> {
-            rows.lock(List.of(pool));
+            poolRepository.lock(List.of(pool));
             clicks.stream()
                     .map(person -> arrival(person, "click", 1))
                     .gather(Gatherers.windowFixed(2 + random.nextInt(15)))
@@ -425,7 +425,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_person_who_came_just_before_the_opening_is_told_of_the_owners_refusal() {
+    void a_person_who_came_just_before_the_opening_is_notified_of_the_owners_rejection() {
         var opening = TestClock.now().plusSeconds(60);
         var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, true, 0, opening, null));
         var click = arrival(UUID.randomUUID(), "click", 1);
@@ -436,7 +436,7 @@ class AdmissionServiceIT {
         TestClock.RUNNING.advanceTo(opening);
 
         assertThat(decide(service, pool, click.withReference(UUID.randomUUID())))
-                .isEqualTo(new AdmissionResult.Refused("UNWELCOME"));
+                .isEqualTo(new AdmissionResult.Rejected("UNWELCOME"));
 
         await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 5);
         assertNoDrift(pool);
@@ -490,7 +490,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_departure_that_failed_is_repeated_when_it_is_due() {
+    void an_account_deletion_that_failed_is_retried_when_it_is_due() {
         var pool = open(withWaitlist(1));
         var gone = UUID.randomUUID();
         enter(pool, people(1));
@@ -507,7 +507,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_rebuild_keeps_the_part_that_was_given_back_and_whether_fewer_are_accepted() {
+    void a_rebuild_keeps_the_part_that_was_released_and_whether_fewer_are_accepted() {
         var pool = open(new PoolTerms(UUID.randomUUID(), 3, 3, true, 0, Instant.EPOCH, null));
         var winner =
                 admissions(List.of(decide(service, pool, arrival(UUID.randomUUID(), null, 3))))
@@ -534,14 +534,14 @@ class AdmissionServiceIT {
                 _ -> admissions.reduce(Map.of(winner.reference(), Map.of(pool, 2))));
         awaitWares(pool, 2);
         assertNoDrift(pool);
-        forget(pool);
+        deleteFromRedis(pool);
         assertNoDrift(pool);
         transaction.executeWithoutResult(
                 _ -> admissions.reduce(Map.of(winner.reference(), Map.of(pool, 2))));
         release(winner);
 
         awaitWares(pool, 3);
-        assertThat(stored.admitted(pool, 0, 9))
+        assertThat(admissionRepository.admitted(pool, 0, 9))
                 .extracting(Admission::quantity)
                 .containsExactly(3, 1, 2);
         assertNoDrift(pool);
@@ -566,7 +566,7 @@ class AdmissionServiceIT {
         var byPerson = firsts.stream().collect(Collectors.toMap(Admission::person, it -> it));
 
         var results =
-                crowd(
+                concurrently(
                         leavingOrReleasing,
                         person -> {
                             var first = byPerson.get(person);
@@ -600,7 +600,7 @@ class AdmissionServiceIT {
         enter(pool, people(1));
         var waiting = people(2);
         enter(pool, waiting);
-        forget(pool);
+        deleteFromRedis(pool);
 
         assertThat(service.leave(pool, waiting.getFirst())).isEqualTo(LeaveResult.LEFT);
 
@@ -651,7 +651,7 @@ class AdmissionServiceIT {
         var terms = terms(10);
         var pool = open(new PoolTerms(terms.poolId(), 10, 3, true, 0, terms.opensAt(), null));
         var now = terms.opensAt().plusSeconds(60);
-        var kept = List.of(new Kept(now.minusSeconds(30), 9), new Kept(now.plusSeconds(600), 6));
+        var kept = List.of(new Holdback(now.minusSeconds(30), 9), new Holdback(now.plusSeconds(600), 6));
         var first = new Wave(3, terms.opensAt(), kept);
         var second = new Wave(1, now.plusSeconds(600), kept);
 
@@ -718,16 +718,16 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_pool_that_shrinks_during_a_rush_confirms_no_more_than_it_has_left() {
+    void a_pool_that_shrinks_during_a_spike_confirms_no_more_than_it_has_left() {
         var pool = open(terms(40));
         enter(pool, people(4));
         assertThat(transaction.<Boolean>execute(_ -> pools.shrink(pool, 37))).isFalse();
 
         // Redis does not learn of this before the customers arrive.
         jdbc.sql("update pool_item set quantity = 10 where pool_id = ?").param(pool).update();
-        var answers = TestPools.crowd(people(40), person -> decide(service, pool, arrival(person)));
+        var results = TestPools.concurrently(people(40), person -> decide(service, pool, arrival(person)));
 
-        assertThat(answers).filteredOn(AdmissionResult.Admitted.class::isInstance).hasSize(6);
+        assertThat(results).filteredOn(AdmissionResult.Admitted.class::isInstance).hasSize(6);
         awaitWares(pool, 10);
         await().atMost(TIMEOUT).untilAsserted(() -> assertNoDrift(pool));
     }
@@ -735,17 +735,17 @@ class AdmissionServiceIT {
     @Test
     void added_units_go_to_the_waitlist_first() {
         var pool = open(withWaitlist(1));
-        var told = people(700);
-        enterInBatches(pool, told);
+        var notified = people(700);
+        enterInBatches(pool, notified);
 
         pools.grow(pool, 650);
         awaitWares(pool, 651);
 
         for (int i = 0; i < 651; i++) {
-            assertThat(service.status(pool, told.get(i)))
+            assertThat(service.status(pool, notified.get(i)))
                     .isInstanceOf(AdmissionResult.Admitted.class);
         }
-        assertThat(service.status(pool, told.get(651))).isEqualTo(waitlistedAt(1, true));
+        assertThat(service.status(pool, notified.get(651))).isEqualTo(waitlistedAt(1, true));
         assertNoDrift(pool);
     }
 
@@ -765,7 +765,7 @@ class AdmissionServiceIT {
         assertThat(results.subList(0, 3))
                 .extracting(
                         it -> ((AdmissionResult.Admitted) it).admission().number(),
-                        it -> ((AdmissionResult.Admitted) it).again())
+                        it -> ((AdmissionResult.Admitted) it).replayed())
                 .containsExactly(tuple(1L, false), tuple(1L, true), tuple(2L, false));
         assertThat(results.getLast()).isNotInstanceOf(AdmissionResult.Admitted.class);
         awaitWares(pool, 2);
@@ -785,7 +785,7 @@ class AdmissionServiceIT {
         var arrivals = early.stream().map(it -> arrivedAt(it, justBefore)).toList();
 
         assertThat(service.attempt(pool, arrivals))
-                .hasOnlyElementsOfType(AdmissionAttempt.Again.class);
+                .hasOnlyElementsOfType(AdmissionAttempt.Retry.class);
         service.attempt(pool, arrivals.subList(0, 3));
         allowDraws();
 
@@ -799,11 +799,11 @@ class AdmissionServiceIT {
                                         it -> lottery.lotOf(Lottery.pseudonym(pool, it))))
                         .toList();
         for (int i = 0; i < 5; i++) {
-            var told = (AdmissionResult.Admitted) decide(service, pool, arrival(inOrder.get(i)));
-            assertThat(told.again()).isFalse();
-            assertThat(told.admission().number()).isEqualTo(i + 1);
-            assertThat(told.admission().arrivedAt()).isEqualTo(opening);
-            assertThat(told.admission().fromWaitlist()).isFalse();
+            var confirmed = (AdmissionResult.Admitted) decide(service, pool, arrival(inOrder.get(i)));
+            assertThat(confirmed.replayed()).isFalse();
+            assertThat(confirmed.admission().number()).isEqualTo(i + 1);
+            assertThat(confirmed.admission().arrivedAt()).isEqualTo(opening);
+            assertThat(confirmed.admission().fromWaitlist()).isFalse();
         }
         assertThat(decide(service, pool, arrival(inOrder.get(5))))
                 .isEqualTo(waitlistedAt(1, false));
@@ -899,24 +899,24 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_pool_closed_during_a_rush_keeps_its_admissions_and_returns_the_rest() {
+    void a_pool_closed_during_a_spike_keeps_its_admissions_and_returns_the_rest() {
         var pool = open(withWaitlist(1_000));
         var closing = new AtomicBoolean();
 
-        var told =
-                crowd(
+        var results =
+                concurrently(
                         people(1_500),
                         person -> {
-                            var answer = decide(service, pool, arrival(person));
-                            if (answer instanceof AdmissionResult.Admitted admitted
+                            var result = decide(service, pool, arrival(person));
+                            if (result instanceof AdmissionResult.Admitted admitted
                                     && Objects.requireNonNull(admitted.admission().number()) > 300
                                     && closing.compareAndSet(false, true)) {
                                 pools.close(pool);
                             }
-                            return answer;
+                            return result;
                         });
 
-        int admitted = admissions(told).size();
+        int admitted = admissions(results).size();
         assertThat(admitted).isBetween(300, 1_000);
         awaitSettled(pool, 1_000 - admitted);
         assertThat(wares(pool)).isEqualTo(admitted);
@@ -930,8 +930,8 @@ class AdmissionServiceIT {
         int waiting = PoolScriptClient.CHUNK + 20;
         enterInBatches(pool, people(1 + waiting));
 
-        rows.resize(pool, waiting);
-        scripts.update(rows.find(pool).orElseThrow());
+        poolRepository.resize(pool, waiting);
+        scripts.update(poolRepository.find(pool).orElseThrow());
 
         awaitWares(pool, 1 + waiting);
         assertNoDrift(pool);
@@ -941,8 +941,8 @@ class AdmissionServiceIT {
     void an_admission_from_before_the_closing_counts_though_it_is_stored_later() {
         var pool = open(withWaitlist(1));
         enter(pool, people(3));
-        rows.resize(pool, 1);
-        scripts.update(rows.find(pool).orElseThrow());
+        poolRepository.resize(pool, 1);
+        scripts.update(poolRepository.find(pool).orElseThrow());
 
         pools.close(pool);
 
@@ -965,33 +965,33 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_pool_lost_by_redis_during_a_rush_is_rebuilt_from_postgresql() {
+    void a_pool_lost_by_redis_during_a_spike_is_rebuilt_from_postgresql() {
         var pool = open(withWaitlist(400));
         var lost = new AtomicBoolean();
-        var crowd = people(1_500);
+        var customers = people(1_500);
 
-        var told =
-                crowd(
-                        crowd,
+        var results =
+                concurrently(
+                        customers,
                         person -> {
-                            var answer = decide(service, pool, arrival(person));
-                            if (answer instanceof AdmissionResult.Admitted admitted
+                            var result = decide(service, pool, arrival(person));
+                            if (result instanceof AdmissionResult.Admitted admitted
                                     && Objects.requireNonNull(admitted.admission().number()) > 150
                                     && lost.compareAndSet(false, true)) {
-                                forget(pool);
+                                deleteFromRedis(pool);
                             }
-                            return answer;
+                            return result;
                         });
-        for (int i = 0; i < told.size(); i++) {
-            if (!(told.get(i) instanceof AdmissionResult.Admitted
-                    || told.get(i) instanceof AdmissionResult.Waitlisted)) {
-                told.set(i, decide(service, pool, arrival(crowd.get(i))));
+        for (int i = 0; i < results.size(); i++) {
+            if (!(results.get(i) instanceof AdmissionResult.Admitted
+                    || results.get(i) instanceof AdmissionResult.Waitlisted)) {
+                results.set(i, decide(service, pool, arrival(customers.get(i))));
             }
         }
 
-        assertThat(stored.admitted(pool, 0, Integer.MAX_VALUE))
+        assertThat(admissionRepository.admitted(pool, 0, Integer.MAX_VALUE))
                 .extracting(Admission::reference)
-                .containsAll(admissions(told).stream().map(Admission::reference).toList());
+                .containsAll(admissions(results).stream().map(Admission::reference).toList());
         assertThat(wares(pool)).isEqualTo(400);
         assertThat(pools.find(pool).orElseThrow())
                 .satisfies(view -> {
@@ -1008,28 +1008,28 @@ class AdmissionServiceIT {
         var terms = terms(1_000);
         var pool =
                 open(new PoolTerms(terms.poolId(), 1_000, 1, false, rate, terms.opensAt(), null));
-        var crowd = people(60);
+        var customers = people(60);
 
         long start = System.nanoTime();
-        var told = enter(pool, crowd);
+        var results = enter(pool, customers);
         int seconds = (int) Duration.ofNanos(System.nanoTime() - start).toSeconds() + 1;
 
-        assertThat(admissions(told).size()).isBetween(rate, rate * (1 + seconds));
-        var last = (AdmissionResult.Queued) told.getLast();
+        assertThat(admissions(results).size()).isBetween(rate, rate * (1 + seconds));
+        var last = (AdmissionResult.Queued) results.getLast();
         assertThat(last.position()).isBetween(1L, 50L);
         assertThat(last.retryAfter()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(6));
-        var reload = (AdmissionResult.Queued) decide(service, pool, arrival(crowd.getLast()));
+        var reload = (AdmissionResult.Queued) decide(service, pool, arrival(customers.getLast()));
         assertThat(reload.ticket()).isEqualTo(last.ticket());
         assertThat(reload.position()).isLessThanOrEqualTo(last.position());
-        assertThat(decide(service, pool, returning(crowd.getLast(), "forged")))
+        assertThat(decide(service, pool, returning(customers.getLast(), "forged")))
                 .isEqualTo(new AdmissionResult.UnknownTicket());
-        var leaving = crowd.get(crowd.size() - 2);
+        var leaving = customers.get(customers.size() - 2);
         assertThat(service.leave(pool, leaving)).isEqualTo(LeaveResult.LEFT);
         assertThat(service.status(pool, leaving)).isEqualTo(new AdmissionStatus.NotEntered());
         assertThat(decide(service, pool, returning(UUID.randomUUID(), last.ticket())))
                 .isEqualTo(new AdmissionResult.UnknownTicket());
         TestClock.RUNNING.advance(last.retryAfter());
-        assertThat(decide(service, pool, returning(crowd.getLast(), last.ticket())))
+        assertThat(decide(service, pool, returning(customers.getLast(), last.ticket())))
                 .isInstanceOf(AdmissionResult.Admitted.class);
     }
 
@@ -1039,24 +1039,24 @@ class AdmissionServiceIT {
     void the_entry_queue_keeps_the_order_of_arrival() {
         var terms = terms(100);
         var pool = open(new PoolTerms(terms.poolId(), 100, 1, false, 1, terms.opensAt(), null));
-        var crowd = people(90);
-        enter(pool, crowd);
+        var customers = people(90);
+        enter(pool, customers);
         TestClock.RUNNING.advance(Duration.ofSeconds(3));
-        assertThat(decide(service, pool, arrival(crowd.get(1))))
+        assertThat(decide(service, pool, arrival(customers.get(1))))
                 .isInstanceOf(AdmissionResult.Admitted.class);
         var latecomer = UUID.randomUUID();
 
         var positions =
-                Stream.concat(Stream.of(latecomer), crowd.reversed().stream().limit(30))
+                Stream.concat(Stream.of(latecomer), customers.reversed().stream().limit(30))
                         .map(person -> decide(service, pool, arrival(person)))
-                        .map(answer -> ((AdmissionResult.Queued) answer).position())
+                        .map(result -> ((AdmissionResult.Queued) result).position())
                         .toList();
 
         assertThat(positions.reversed()).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
-    void the_entry_queue_is_empty_without_a_rush() {
+    void the_entry_queue_is_empty_without_a_spike() {
         var terms = terms(100);
         var pool = open(new PoolTerms(terms.poolId(), 100, 1, false, 50, terms.opensAt(), null));
 
@@ -1070,7 +1070,7 @@ class AdmissionServiceIT {
         jdbc.sql("update pool set state = 'SETTLED' where pool_id = ?").param(settled).update();
         var now = TestClock.now();
         for (var pool : List.of(settled, running)) {
-            rows.saveCounts(
+            poolRepository.saveCounts(
                     pool,
                     Stream.of(92, 91, 89)
                             .map(days ->
@@ -1079,7 +1079,7 @@ class AdmissionServiceIT {
                             .toList());
         }
 
-        housekeeping.tidy(statistics);
+        housekeeping.purge(statistics);
 
         assertThat(statistics.of(settled).series()).hasSize(1);
         assertThat(statistics.of(running).series()).hasSize(3);
@@ -1099,7 +1099,7 @@ class AdmissionServiceIT {
         awaitWares(pool, 11);
 
         await().atMost(TIMEOUT).until(() -> counted(pool, "timedOut") == 1);
-        forget(pool);
+        deleteFromRedis(pool);
         await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().held() == 9);
 
         assertThat(statistics.of(pool).totals())
@@ -1122,7 +1122,7 @@ class AdmissionServiceIT {
         var pool = open(terms(100));
         enterInBatches(pool, people(40));
 
-        forget(pool);
+        deleteFromRedis(pool);
         await().atMost(TIMEOUT)
                 .until(() ->
                         decide(service, pool, arrival(UUID.randomUUID()))
@@ -1138,7 +1138,7 @@ class AdmissionServiceIT {
         var people = people(300);
         var clicks = Stream.concat(people.stream(), people.stream()).toList();
 
-        crowd(clicks, person -> enterUntilDecided(pool, person));
+        concurrently(clicks, person -> enterUntilDecided(pool, person));
 
         assertThat(statistics.of(pool).totals())
                 .containsEntry("requests", 600L)
@@ -1175,7 +1175,7 @@ class AdmissionServiceIT {
         enter(pool, people(2));
         var clock = new TestClock(TestClock.now());
         var watch = new ConsistencyMonitor(audits, pools, clock, limits, new SimpleMeterRegistry());
-        Runnable compare = () -> watch.compare(rows.ofItems(List.of(pool)), Map.of(), Set.of());
+        Runnable compare = () -> watch.compare(poolRepository.ofItems(List.of(pool)), Map.of(), Set.of());
 
         compare.run();
         assertThat(changeFirstQuantity(pool, 2)).isEqualTo(1);
@@ -1218,8 +1218,8 @@ class AdmissionServiceIT {
         var worker =
                 new PoolReconciliationJob(
                         new DirtyPoolQueue(),
-                        rows,
-                        stored,
+                        poolRepository,
+                        admissionRepository,
                         scripts,
                         reconciler,
                         pools,
@@ -1265,16 +1265,16 @@ class AdmissionServiceIT {
         awaitSettled(all.get(3), 1);
         var unknown = UUID.randomUUID();
 
-        var shown = pools.findAll(Stream.concat(all.stream(), Stream.of(unknown)).toList());
+        var views = pools.findAll(Stream.concat(all.stream(), Stream.of(unknown)).toList());
 
-        assertThat(shown).containsOnlyKeys(all);
-        assertThat(shown).allSatisfy((pool, view) -> assertThat(pools.find(pool)).contains(view));
-        assertThat(shown.get(all.get(1)))
+        assertThat(views).containsOnlyKeys(all);
+        assertThat(views).allSatisfy((pool, view) -> assertThat(pools.find(pool)).contains(view));
+        assertThat(views.get(all.get(1)))
                 .satisfies(view -> {
                     assertThat(view.held()).isEqualTo(2);
                     assertThat(view.waiting()).isEqualTo(1);
                 });
-        assertThat(shown.get(all.get(3)).withdrawn()).isEqualTo(1);
+        assertThat(views.get(all.get(3)).withdrawn()).isEqualTo(1);
     }
 
     @Test
@@ -1381,10 +1381,10 @@ class AdmissionServiceIT {
         return arrival(person, null, 1, ticket, null);
     }
 
-    private static List<Admission> admissions(List<AdmissionResult> answers) {
+    private static List<Admission> admissions(List<AdmissionResult> results) {
         List<Admission> lines = new ArrayList<>();
-        for (var answer : answers) {
-            if (answer instanceof AdmissionResult.Admitted admitted) {
+        for (var result : results) {
+            if (result instanceof AdmissionResult.Admitted admitted) {
                 lines.add(admitted.admission());
             }
         }
@@ -1409,7 +1409,7 @@ class AdmissionServiceIT {
                 _ -> admissions.sell(List.of(admission.reference()), "paid"));
     }
 
-    private void forget(UUID pool) {
+    private void deleteFromRedis(UUID pool) {
         redis.delete(redis.keys("first-come:{" + pool + "}:*"));
     }
 
@@ -1507,7 +1507,7 @@ class AdmissionServiceIT {
 
     private void assertInOrderOfArrival(UUID pool) {
         var tickets =
-                stored.admitted(pool, 0, Integer.MAX_VALUE).stream()
+                admissionRepository.admitted(pool, 0, Integer.MAX_VALUE).stream()
                         .map(Admission::ticket)
                         .toList();
         assertThat(tickets).isSorted();

@@ -39,7 +39,7 @@ class AdvancedClockIT {
 
     @Autowired private TestClock clock;
     @Autowired private AdmissionService service;
-    @Autowired private JdbcAdmissionRepository stored;
+    @Autowired private JdbcAdmissionRepository admissionRepository;
     @Autowired private PoolService pools;
     @Autowired private PoolScriptClient scripts;
     @Autowired private WatermarkTracker watermarks;
@@ -88,14 +88,14 @@ class AdvancedClockIT {
     void the_turns_of_the_entry_queue_come_as_the_clock_advances() {
         open(1);
         clock.advanceTo(opening);
-        var crowd = people(100);
-        service.attempt(pool, crowd.stream().map(TestPools::arrival).toList());
-        var last = (AdmissionResult.Queued) enter(crowd.getLast());
+        var customers = people(100);
+        service.attempt(pool, customers.stream().map(TestPools::arrival).toList());
+        var last = (AdmissionResult.Queued) enter(customers.getLast());
         assertThat(last.retryAfter()).isGreaterThan(Duration.ofMinutes(1));
 
         clock.advance(last.retryAfter().plusSeconds(2));
 
-        assertThat(enter(crowd.getLast())).isInstanceOf(AdmissionResult.Admitted.class);
+        assertThat(enter(customers.getLast())).isInstanceOf(AdmissionResult.Admitted.class);
     }
 
     @Test
@@ -127,6 +127,6 @@ class AdvancedClockIT {
 
     private List<Admission> awaitWinners() {
         return await().atMost(TIMEOUT)
-                .until(() -> stored.admitted(pool, 0, 1), winners -> !winners.isEmpty());
+                .until(() -> admissionRepository.admitted(pool, 0, 1), winners -> !winners.isEmpty());
     }
 }

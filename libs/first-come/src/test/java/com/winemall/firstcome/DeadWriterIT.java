@@ -70,9 +70,9 @@ class DeadWriterIT {
         // The clock of the other process is not advanced.
         var pool = new PoolTerms(UUID.randomUUID(), UNITS, 1, false, 0, Instant.EPOCH, null);
         pools.open(pool);
-        var told = directory.resolve("told");
+        var confirmedFile = directory.resolve("told");
 
-        var dying = dyingShop(pool.poolId(), when, told);
+        var dying = dyingShop(pool.poolId(), when, confirmedFile);
         try {
             assertThat(dying.waitFor(TIMEOUT.multipliedBy(6).toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
@@ -81,7 +81,7 @@ class DeadWriterIT {
         }
         assertThat(dying.exitValue()).isEqualTo(DyingShop.EXIT_CODE);
 
-        var promised = read(told);
+        var promised = read(confirmedFile);
         // This instance may already have stored entries that the other one left.
         assertThat(promised).as("crashed before the end").hasSizeLessThan(UNITS);
         assertThat(people(pool.poolId())).containsAll(promised);
@@ -102,7 +102,7 @@ class DeadWriterIT {
         assertThat(audits.audit(pool.poolId()).orElseThrow().drift()).isZero();
     }
 
-    private Process dyingShop(UUID pool, DyingShop.When when, Path told) {
+    private Process dyingShop(UUID pool, DyingShop.When when, Path confirmedFile) {
         var command =
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -124,7 +124,7 @@ class DeadWriterIT {
                         "--winemall.tokens.keys=" + setting("winemall.tokens.keys"),
                         "--dying.pool=" + pool,
                         "--dying.when=" + when,
-                        "--dying.confirmed=" + told);
+                        "--dying.confirmed=" + confirmedFile);
         try {
             return new ProcessBuilder(command)
                     .redirectErrorStream(true)
@@ -147,11 +147,11 @@ class DeadWriterIT {
                         .list());
     }
 
-    private static Set<UUID> read(Path told) {
+    private static Set<UUID> read(Path confirmedFile) {
         try {
             Set<UUID> people = new HashSet<>();
             // The last line may have been cut off.
-            for (var line : Files.readString(told).split("\n", -1)) {
+            for (var line : Files.readString(confirmedFile).split("\n", -1)) {
                 if (line.length() == UUID.randomUUID().toString().length()) {
                     people.add(UUID.fromString(line));
                 }

@@ -33,7 +33,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class DyingShop {
 
     static final int EXIT_CODE = 99;
-    private static final int CROWD = 250;
+    private static final int CUSTOMERS = 250;
     private static final int ADMITTED_BEFORE = 60;
 
     private static final AtomicInteger admitted = new AtomicInteger();
@@ -45,31 +45,31 @@ class DyingShop {
         /// The commit is not acknowledged in Redis.
         AFTER_COMMIT,
         /// Responses are being sent.
-        WHILE_ANSWERING
+        WHILE_RESPONDING
     }
 
     public static void main(String[] arguments) {
         var context = SpringApplication.run(DyingShop.class, arguments);
         var environment = context.getEnvironment();
         var pool = UUID.fromString(environment.getRequiredProperty("dying.pool"));
-        var told = Path.of(environment.getRequiredProperty("dying.confirmed"));
+        var confirmedFile = Path.of(environment.getRequiredProperty("dying.confirmed"));
         var when = when(environment);
         var service = context.getBean(AdmissionService.class);
-        write(told, "");
+        write(confirmedFile, "");
         Function<UUID, AdmissionResult> entering =
                 person -> {
-                    var answer = decide(service, pool, TestPools.arrival(person));
-                    if (answer instanceof AdmissionResult.Admitted) {
-                        write(told, person + "\n");
-                        if (when == When.WHILE_ANSWERING && admitted.get() >= ADMITTED_BEFORE) {
+                    var result = decide(service, pool, TestPools.arrival(person));
+                    if (result instanceof AdmissionResult.Admitted) {
+                        write(confirmedFile, person + "\n");
+                        if (when == When.WHILE_RESPONDING && admitted.get() >= ADMITTED_BEFORE) {
                             Runtime.getRuntime().halt(EXIT_CODE);
                         }
                     }
-                    return answer;
+                    return result;
                 };
         // A slow first request, alone: under load, its entries would be taken over.
-        TestPools.crowd(TestPools.people(1), entering);
-        TestPools.crowd(TestPools.people(CROWD), entering);
+        TestPools.concurrently(TestPools.people(1), entering);
+        TestPools.concurrently(TestPools.people(CUSTOMERS), entering);
     }
 
     /// The batches are small, so that the process halts between two commits.
@@ -100,16 +100,16 @@ class DyingShop {
 
         @Override
         public Map<Admission, String> admitted(List<Admission> lines) {
-            var refused = shop.admitted(lines);
+            var rejected = shop.admitted(lines);
             if (admitted.addAndGet(lines.size()) >= ADMITTED_BEFORE) {
                 switch (when) {
                     case BEFORE_COMMIT -> Runtime.getRuntime().halt(EXIT_CODE);
                     case AFTER_COMMIT ->
                             AfterCommit.run(() -> Runtime.getRuntime().halt(EXIT_CODE));
-                    case WHILE_ANSWERING -> {}
+                    case WHILE_RESPONDING -> {}
                 }
             }
-            return refused;
+            return rejected;
         }
 
         @Override

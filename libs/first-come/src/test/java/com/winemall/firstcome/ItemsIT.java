@@ -2,7 +2,7 @@ package com.winemall.firstcome;
 
 import static com.winemall.firstcome.TestPools.TIMEOUT;
 import static com.winemall.firstcome.TestPools.awaitDrawsAfterRebuild;
-import static com.winemall.firstcome.TestPools.crowd;
+import static com.winemall.firstcome.TestPools.concurrently;
 import static com.winemall.firstcome.TestPools.decide;
 import static com.winemall.firstcome.TestPools.people;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,7 +56,7 @@ class ItemsIT {
 
     @Autowired private AdmissionService service;
     @Autowired private AdmissionSettlementService admissions;
-    @Autowired private JdbcAdmissionRepository stored;
+    @Autowired private JdbcAdmissionRepository admissionRepository;
     @Autowired private PoolService pools;
     @Autowired private PoolAuditor audits;
     @Autowired private PoolScriptClient scripts;
@@ -81,13 +81,13 @@ class ItemsIT {
     }
 
     @Test
-    void a_crowd_gets_all_lines_under_one_number_or_nothing() {
+    void concurrent_customers_get_all_lines_under_one_number_or_nothing() {
         open(30, 20, 30);
 
-        var results = crowd(people(100), _ -> enter(click(ALL, 1, 2, 1)));
+        var results = concurrently(people(100), _ -> enter(click(ALL, 1, 2, 1)));
 
         assertThat(results).filteredOn(SoldOut.class::isInstance).hasSize(90);
-        assertThat(stored.admitted(pool, 9, 1))
+        assertThat(admissionRepository.admitted(pool, 9, 1))
                 .extracting(Admission::number)
                 .containsExactly(10L, 10L, 10L);
         assertFree(20, 0, 20);
@@ -124,7 +124,7 @@ class ItemsIT {
     }
 
     @Test
-    void the_database_refuses_all_lines_if_one_item_has_shrunk_meanwhile() {
+    void the_database_rejects_all_lines_if_one_item_has_shrunk_meanwhile() {
         open(2, 2);
         var click = click(ALL, 2, 2);
         var entries = scripts.enter(pool, List.of(click), null, UUID::toString, () -> "").entries();
@@ -245,8 +245,8 @@ class ItemsIT {
         var nextWave = opensAt.plusSeconds(3_600);
         waves =
                 List.of(
-                        new Wave(3, opensAt, List.of(new Wave.Kept(nextWave, 3))),
-                        new Wave(3, opensAt, List.of(new Wave.Kept(nextWave, 4))));
+                        new Wave(3, opensAt, List.of(new Wave.Holdback(nextWave, 3))),
+                        new Wave(3, opensAt, List.of(new Wave.Holdback(nextWave, 4))));
         open(5, 5);
         var clicks = Stream.generate(() -> click(WHAT_IS_LEFT, 1, 1)).limit(3).toList();
         service.attempt(pool, clicks);
@@ -258,7 +258,7 @@ class ItemsIT {
         await().atMost(TIMEOUT).until(() -> scripts.read(pool).entries() == 0);
         loseRedis();
 
-        assertThat(Admission.byReference(stored.admitted(pool, 0, 9)))
+        assertThat(Admission.byReference(admissionRepository.admitted(pool, 0, 9)))
                 .extracting(List::size)
                 .containsExactly(2, 1);
         assertThat(clicks.stream().map(it -> service.status(pool, it.person())))

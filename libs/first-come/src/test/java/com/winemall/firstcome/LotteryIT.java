@@ -49,7 +49,7 @@ class LotteryIT {
 
     @Autowired private AdmissionService service;
     @Autowired private AdmissionSettlementService admissions;
-    @Autowired private JdbcAdmissionRepository stored;
+    @Autowired private JdbcAdmissionRepository admissionRepository;
     @Autowired private PoolService pools;
     @Autowired private PoolScriptClient scripts;
     @Autowired private PoolReconciler reconciler;
@@ -152,7 +152,7 @@ class LotteryIT {
 
         assertThat(attempt(UUID.randomUUID(), TestClock.now()))
                 .isInstanceOfSatisfying(
-                        AdmissionAttempt.Again.class,
+                        AdmissionAttempt.Retry.class,
                         it -> assertThat(it.waitsFor()).isEqualTo(AdmissionAttempt.Wait.DRAW));
         var delayed = withLots(10);
         catchUp();
@@ -217,7 +217,7 @@ class LotteryIT {
     @Test
     void the_lots_of_a_wave_wait_only_for_its_units_and_until_the_next_lottery_opens() {
         var nextOpening = opening.plus(Duration.ofHours(1));
-        wave = new Wave(1, opening, List.of(new Wave.Kept(nextOpening, 4)));
+        wave = new Wave(1, opening, List.of(new Wave.Holdback(nextOpening, 4)));
         open(5);
         var people = withLots(3);
         catchUp();
@@ -244,7 +244,7 @@ class LotteryIT {
 
     @Test
     void no_latecomer_takes_the_unit_of_a_wave_whose_losers_are_in_the_next_lottery() {
-        wave = new Wave(1, opening, List.of(new Wave.Kept(opening.plus(WINDOW), 4)));
+        wave = new Wave(1, opening, List.of(new Wave.Holdback(opening.plus(WINDOW), 4)));
         open(5);
         var people = withLots(2);
         catchUp();
@@ -260,7 +260,7 @@ class LotteryIT {
 
     @Test
     void a_pause_does_not_keep_an_earlier_wave_from_the_next_lottery() {
-        wave = new Wave(1, opening, List.of(new Wave.Kept(opening.plus(WINDOW), 4)));
+        wave = new Wave(1, opening, List.of(new Wave.Holdback(opening.plus(WINDOW), 4)));
         open(5);
         catchUp();
 
@@ -310,7 +310,7 @@ class LotteryIT {
     }
 
     private void releaseFirst() {
-        var first = stored.admitted(pool, 0, 1).getFirst();
+        var first = admissionRepository.admitted(pool, 0, 1).getFirst();
         transaction.executeWithoutResult(
                 _ -> admissions.release(List.of(first.reference()), "timedOut"));
     }
@@ -320,7 +320,7 @@ class LotteryIT {
     }
 
     private List<UUID> winners() {
-        return stored.admitted(pool, 0, Integer.MAX_VALUE).stream().map(Admission::person).toList();
+        return admissionRepository.admitted(pool, 0, Integer.MAX_VALUE).stream().map(Admission::person).toList();
     }
 
     private String key(String part) {

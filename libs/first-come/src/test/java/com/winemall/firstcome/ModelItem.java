@@ -22,9 +22,9 @@ final class ModelItem {
     private final Map<Long, Ticket> unwritten = new LinkedHashMap<>();
 
     /// The quantity of each request that was admitted, by person and request key.
-    private final Map<String, Asked> answered = new HashMap<>();
+    private final Map<String, RequestedUnits> results = new HashMap<>();
 
-    private final Map<Long, Integer> givenBack = new HashMap<>();
+    private final Map<Long, Integer> releasedUnits = new HashMap<>();
 
     String state = "OPEN";
     long quantity;
@@ -52,25 +52,25 @@ final class ModelItem {
         return live != null && unwritten.containsKey(live.number);
     }
 
-    @Nullable Asked answer(UUID person, String request) {
-        return answered.get(person + request);
+    @Nullable RequestedUnits storedResult(UUID person, String request) {
+        return results.get(person + request);
     }
 
-    @Nullable Asked waitsFor(UUID person, String request) {
+    @Nullable RequestedUnits waitsFor(UUID person, String request) {
         return waits(person) && !request.isEmpty() && request.equals(live(person).request)
-                ? live(person).asked
+                ? live(person).requested
                 : null;
     }
 
-    boolean hasEnough(UUID person, int wanted) {
+    boolean hasEnough(UUID person, int requested) {
         var stand = standOf(person);
         return stand.live == null
-                ? stand.bought > 0 && stand.bought + wanted > perPerson
+                ? stand.bought > 0 && stand.bought + requested > perPerson
                 : stand.live.admitted;
     }
 
-    boolean fits(Asked asked) {
-        return free >= asked.least() && line.isEmpty();
+    boolean fits(RequestedUnits requested) {
+        return free >= requested.least() && line.isEmpty();
     }
 
     /// Returns the most that the person could have in the end, if no held unit were paid.
@@ -81,23 +81,23 @@ final class ModelItem {
     }
 
     /// Returns how many of the wanted units are free for the person now.
-    long freeFor(UUID person, int wanted) {
-        long most = Math.min(wanted, perPerson - standOf(person).bought);
+    long freeFor(UUID person, int requested) {
+        long most = Math.min(requested, perPerson - standOf(person).bought);
         return line.isEmpty() ? Math.max(0, Math.min(most, free)) : 0;
     }
 
-    boolean letsWait(Asked asked) {
-        return hasWaitlist && !state.equals("CLOSED") && !isTooMuch(asked.least());
+    boolean letsWait(RequestedUnits requested) {
+        return hasWaitlist && !state.equals("CLOSED") && !isTooMuch(requested.least());
     }
 
     int positionOf(UUID person) {
         return line.indexOf(person) + 1;
     }
 
-    String enter(UUID person, String request, Asked asked) {
-        var ticket = new Ticket(tickets.incrementAndGet(), asked, request);
+    String enter(UUID person, String request, RequestedUnits requested) {
+        var ticket = new Ticket(tickets.incrementAndGet(), requested, request);
         standOf(person).live = ticket;
-        if (fits(asked)) {
+        if (fits(requested)) {
             admit(person, ticket);
             return "ADMITTED " + ticket.number;
         }
@@ -121,19 +121,19 @@ final class ModelItem {
         return line.contains(person);
     }
 
-    List<Long> end(UUID person, long number, int units, int back, AdmissionState what) {
+    List<Long> end(UUID person, long number, int units, int released, AdmissionState newState) {
         var before = ended.get(number);
         if (before == AdmissionState.RELEASED) {
             return List.of();
         }
-        takeBack(Math.max(0, back - givenBack.getOrDefault(number, 0)), before);
-        int kept = units - givenBack.merge(number, back, Math::max);
-        if (what == AdmissionState.ADMITTED || what == before) {
+        releaseUnits(Math.max(0, released - releasedUnits.getOrDefault(number, 0)), before);
+        int kept = units - releasedUnits.merge(number, released, Math::max);
+        if (newState == AdmissionState.ADMITTED || newState == before) {
             return serve();
         }
-        ended.put(number, what);
+        ended.put(number, newState);
         var stand = stands.get(person);
-        if (what == AdmissionState.SOLD) {
+        if (newState == AdmissionState.SOLD) {
             held -= kept;
             sold += kept;
             if (stand != null && stand.live != null && stand.live.number == number) {
@@ -142,7 +142,7 @@ final class ModelItem {
             }
             return serve();
         }
-        takeBack(kept, before);
+        releaseUnits(kept, before);
         if (before == AdmissionState.SOLD && stand != null) {
             stand.bought -= units;
         } else if (stand != null && stand.live != null && stand.live.number == number) {
@@ -151,7 +151,7 @@ final class ModelItem {
         return serve();
     }
 
-    private void takeBack(int units, @Nullable AdmissionState before) {
+    private void releaseUnits(int units, @Nullable AdmissionState before) {
         if (before == AdmissionState.SOLD) {
             sold -= units;
         } else {
@@ -189,11 +189,11 @@ final class ModelItem {
         while (state.equals("OPEN") && !line.isEmpty()) {
             var person = line.getFirst();
             var ticket = live(person);
-            if (ticket.asked.least() > free && !isTooMuch(ticket.asked.least())) {
+            if (ticket.requested.least() > free && !isTooMuch(ticket.requested.least())) {
                 break;
             }
             line.removeFirst();
-            if (ticket.asked.least() <= free) {
+            if (ticket.requested.least() <= free) {
                 admit(person, ticket);
             } else {
                 forget(person);
@@ -204,8 +204,8 @@ final class ModelItem {
     }
 
     /// Whether more is wanted than there could be, even if all held units were released.
-    private boolean isTooMuch(int wanted) {
-        return free > 0 && wanted > free + held;
+    private boolean isTooMuch(int requested) {
+        return free > 0 && requested > free + held;
     }
 
     private Ticket live(UUID person) {
@@ -218,7 +218,7 @@ final class ModelItem {
 
     private void admit(UUID person, Ticket ticket) {
         if (!ticket.request.isEmpty()) {
-            answered.put(person + ticket.request, ticket.asked);
+            results.put(person + ticket.request, ticket.requested);
         }
         ticket.admitted = true;
         ticket.quantity = (int) Math.min(ticket.quantity, free);
@@ -234,7 +234,7 @@ final class ModelItem {
         }
     }
 
-    record Asked(int units, boolean acceptsFewer) {
+    record RequestedUnits(int units, boolean acceptsFewer) {
 
         int least() {
             return acceptsFewer ? 1 : units;
@@ -248,15 +248,15 @@ final class ModelItem {
 
     private static final class Ticket {
         private final long number;
-        private final Asked asked;
+        private final RequestedUnits requested;
         private int quantity;
         private final String request;
         private boolean admitted;
 
-        private Ticket(long number, Asked asked, String request) {
+        private Ticket(long number, RequestedUnits requested, String request) {
             this.number = number;
-            this.asked = asked;
-            this.quantity = asked.units();
+            this.requested = requested;
+            this.quantity = requested.units();
             this.request = request;
         }
     }

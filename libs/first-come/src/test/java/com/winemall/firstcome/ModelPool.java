@@ -1,6 +1,6 @@
 package com.winemall.firstcome;
 
-import com.winemall.firstcome.ModelItem.Asked;
+import com.winemall.firstcome.ModelItem.RequestedUnits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,78 +23,78 @@ final class ModelPool {
         items.add(new ModelItem(items.size(), quantity, perPerson, hasWaitlist, tickets));
     }
 
-    /// @param wanted the units for each item; 0 for none
-    String enter(UUID person, String request, List<Integer> wanted, boolean acceptsFewer) {
+    /// @param requested the units for each item; 0 for none
+    String enter(UUID person, String request, List<Integer> requested, boolean acceptsFewer) {
         return state.equals("CLOSED")
                 ? "CLOSED"
-                : new Click(person, request, wanted, acceptsFewer).decide();
+                : new Click(person, request, requested, acceptsFewer).decide();
     }
 
     private final class Click {
 
         private final UUID person;
         private final String request;
-        private final List<Integer> wanted;
+        private final List<Integer> requested;
         private final boolean acceptsFewer;
         private final List<ModelItem> lines;
 
-        private Click(UUID person, String request, List<Integer> wanted, boolean acceptsFewer) {
+        private Click(UUID person, String request, List<Integer> requested, boolean acceptsFewer) {
             this.person = person;
             this.request = request;
-            this.wanted = wanted;
+            this.requested = requested;
             this.acceptsFewer = acceptsFewer;
-            this.lines = items.stream().filter(it -> wanted.get(it.position) > 0).toList();
+            this.lines = items.stream().filter(it -> requested.get(it.position) > 0).toList();
         }
 
         private String decide() {
             if (any(it -> it.isUnwritten(person))) {
                 return "UNWRITTEN";
             }
-            boolean isAnswered = any(it -> it.answer(person, request) != null);
+            boolean hasResult = any(it -> it.storedResult(person, request) != null);
             boolean waitsForOther =
                     any(it -> it.waitsFor(person, request) != null)
                             && differs(it -> it.waitsFor(person, request));
-            if (waitsForOther && !isAnswered) {
+            if (waitsForOther && !hasResult) {
                 return "KEY_REUSED";
             }
             if (lines.stream().allMatch(it -> it.waits(person))) {
                 return waiting();
             }
-            if (isAnswered) {
-                return waitsForOther || differs(it -> it.answer(person, request))
+            if (hasResult) {
+                return waitsForOther || differs(it -> it.storedResult(person, request))
                         ? "KEY_REUSED"
                         : "SAME";
             }
-            if (any(it -> it.hasEnough(person, wanted.get(it.position)))) {
+            if (any(it -> it.hasEnough(person, requested.get(it.position)))) {
                 return "ALREADY";
             }
             if (state.equals("PAUSED")) {
                 return "PAUSED";
             }
             return lines.stream()
-                    .filter(it -> wanted.get(it.position) > it.perPerson)
+                    .filter(it -> requested.get(it.position) > it.perPerson)
                     .findFirst()
                     .map(it -> "TOO_MANY " + it.perPerson)
                     .orElseGet(this::place);
         }
 
         private String place() {
-            var fitting = lines.stream().filter(it -> it.fits(asked(it))).toList();
+            var fitting = lines.stream().filter(it -> it.fits(requestedUnits(it))).toList();
             if (!acceptsFewer && lines.size() > 1 && !fitting.equals(lines)) {
                 return "SOLD_OUT";
             }
             long least =
                     Math.min(minimum, items.stream().mapToLong(it -> it.possibleFor(person)).sum());
             long units =
-                    lines.stream().mapToLong(it -> it.freeFor(person, asked(it).units())).sum();
+                    lines.stream().mapToLong(it -> it.freeFor(person, requestedUnits(it).units())).sum();
             if (!fitting.isEmpty() && units < least) {
                 return "BELOW_MINIMUM " + least;
             }
             List<String> places = new ArrayList<>();
-            fitting.forEach(it -> places.add(it.enter(person, request, asked(it))));
+            fitting.forEach(it -> places.add(it.enter(person, request, requestedUnits(it))));
             for (var it : lines) {
-                if (!fitting.contains(it) && !it.waits(person) && it.letsWait(asked(it))) {
-                    places.add(it.enter(person, request, asked(it)));
+                if (!fitting.contains(it) && !it.waits(person) && it.letsWait(requestedUnits(it))) {
+                    places.add(it.enter(person, request, requestedUnits(it)));
                 }
             }
             if (!places.isEmpty()) {
@@ -104,11 +104,11 @@ final class ModelPool {
         }
 
         /// A person who accepts fewer may have requested items of which the pool kept no record.
-        private boolean differs(Function<ModelItem, @Nullable Asked> before) {
+        private boolean differs(Function<ModelItem, @Nullable RequestedUnits> before) {
             return any(it ->
                     before.apply(it) == null
                             ? !acceptsFewer && lines.contains(it)
-                            : !asked(it).equals(before.apply(it)));
+                            : !requestedUnits(it).equals(before.apply(it)));
         }
 
         private String waiting() {
@@ -119,8 +119,8 @@ final class ModelPool {
             return "WAITLISTED " + positions;
         }
 
-        private Asked asked(ModelItem item) {
-            return new Asked(wanted.get(item.position), acceptsFewer);
+        private RequestedUnits requestedUnits(ModelItem item) {
+            return new RequestedUnits(requested.get(item.position), acceptsFewer);
         }
 
         private boolean any(Predicate<ModelItem> condition) {

@@ -39,7 +39,7 @@ import org.springframework.test.context.DynamicPropertySource;
 class RedisRestartIT {
 
     @TempDir private static Path directory;
-    private static final int PORT = FreePorts.one();
+    private static final int PORT = FreePorts.next();
     private static RedisServer server;
 
     private final AdmissionService service;
@@ -68,30 +68,30 @@ class RedisRestartIT {
     }
 
     @Test
-    void admissions_survive_a_kill_of_redis_during_a_rush() {
+    void admissions_survive_a_kill_of_redis_during_a_spike() {
         var pool = terms(300).poolId();
         pools.open(new PoolTerms(pool, 300, 1, true, 0, TestClock.now().minusSeconds(1), null));
-        var told = new AtomicInteger();
+        var decided = new AtomicInteger();
 
-        var answers =
-                TestPools.crowd(
+        var results =
+                TestPools.concurrently(
                         people(1_000),
                         person -> {
-                            var answer = persistently(pool, person);
-                            if (told.incrementAndGet() == 200) {
+                            var result = persistently(pool, person);
+                            if (decided.incrementAndGet() == 200) {
                                 killRedis();
                                 startRedis();
                             }
-                            return answer;
+                            return result;
                         });
 
-        Set<UUID> toldAdmitted = new HashSet<>();
-        for (var answer : answers) {
-            switch (answer) {
-                case AdmissionResult.Admitted in -> toldAdmitted.add(in.admission().person());
+        Set<UUID> confirmed = new HashSet<>();
+        for (var result : results) {
+            switch (result) {
+                case AdmissionResult.Admitted in -> confirmed.add(in.admission().person());
                 // Admitted by a request whose response was lost.
-                case AdmissionResult.AlreadyIn in -> toldAdmitted.add(in.admission().person());
-                default -> assertThat(answer).isInstanceOf(AdmissionResult.Waitlisted.class);
+                case AdmissionResult.AlreadyIn in -> confirmed.add(in.admission().person());
+                default -> assertThat(result).isInstanceOf(AdmissionResult.Waitlisted.class);
             }
         }
         // The kill takes the admissions that were not confirmed yet. If the waitlist has begun by
@@ -105,7 +105,7 @@ class RedisRestartIT {
                                                 .list())
                                 .hasSize(300)
                                 .doesNotHaveDuplicates()
-                                .containsAll(toldAdmitted));
+                                .containsAll(confirmed));
         await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(DataAccessException.class)
                 .untilAsserted(() -> {
@@ -154,9 +154,9 @@ class RedisRestartIT {
                 .ignoreExceptionsInstanceOf(DataAccessException.class)
                 .until(
                         () -> decide(service, pool, arrival(person)),
-                        answer ->
-                                !(answer instanceof AdmissionResult.NotReady
-                                        || answer instanceof AdmissionResult.Refused));
+                        result ->
+                                !(result instanceof AdmissionResult.NotReady
+                                        || result instanceof AdmissionResult.Rejected));
     }
 
     private static void startRedis() {

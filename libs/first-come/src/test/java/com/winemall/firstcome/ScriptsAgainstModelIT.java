@@ -116,7 +116,7 @@ class ScriptsAgainstModelIT {
 
         games.parallelStream().forEach(Game::play);
 
-        assertThat(games).anyMatch(it -> it.refusedInBulk > 0);
+        assertThat(games).anyMatch(it -> it.rejectedInBulk > 0);
     }
 
     private static final class Game {
@@ -135,7 +135,7 @@ class ScriptsAgainstModelIT {
         /// The units by which the pool has shrunk, which admissions may have had already.
         private long overbooked;
 
-        private int refusedInBulk;
+        private int rejectedInBulk;
 
         private Game(int seed) {
             this.name = "seed " + seed;
@@ -164,7 +164,7 @@ class ScriptsAgainstModelIT {
             if (dice < 35) {
                 enter();
             } else if (dice < 45) {
-                refuseBacklog();
+                rejectBacklog();
             } else if (dice < 60) {
                 acknowledge();
             } else if (dice < 80) {
@@ -188,7 +188,7 @@ class ScriptsAgainstModelIT {
             var replies =
                     scripts.enter(poolId, batch, null, UUID::toString, () -> "seed").replies();
 
-            assertThat(replies.stream().map(this::told))
+            assertThat(replies.stream().map(this::reported))
                     .as(this::story)
                     .containsExactlyElementsOf(batch.stream().map(this::enterModel).toList());
         }
@@ -196,15 +196,15 @@ class ScriptsAgainstModelIT {
         /// A bulk rejection must be what the model would have returned to each of these people alone,
         /// whatever other gateways have sent and whichever units have come back since the gateway's
         /// last batch.
-        private void refuseBacklog() {
+        private void rejectBacklog() {
             var backlog = people.stream().map(it -> new BacklogEntry(0, it, anyRequest())).toList();
             var oneOfEach = model.items.stream().map(_ -> 1).toList();
             note("refuse the backlog");
 
-            scripts.refuse(poolId, backlog).stream()
+            scripts.reject(poolId, backlog).stream()
                     .mapToObj(backlog::get)
                     .forEach(it -> {
-                        refusedInBulk++;
+                        rejectedInBulk++;
                         assertThat(model.enter(it.person(), it.request(), oneOfEach, true))
                                 .as(this::story)
                                 .isEqualTo("SOLD_OUT");
@@ -227,7 +227,7 @@ class ScriptsAgainstModelIT {
             var person = anybody();
             var request = anyRequest();
             int surely = random.nextInt(model.items.size());
-            var wanted =
+            var requested =
                     model.items.stream()
                             .map(it ->
                                     it.position == surely
@@ -239,7 +239,7 @@ class ScriptsAgainstModelIT {
                     "enter "
                             + people.indexOf(person)
                             + (acceptsFewer ? " up to " : " ")
-                            + wanted
+                            + requested
                             + " "
                             + request);
 
@@ -249,7 +249,7 @@ class ScriptsAgainstModelIT {
                     request.isEmpty() ? null : request,
                     model.items.stream()
                             .map(it ->
-                                    new Arrival.Line(it.position, wanted.get(it.position), 1, null))
+                                    new Arrival.Line(it.position, requested.get(it.position), 1, null))
                             .toList(),
                     model.minimum,
                     acceptsFewer,
@@ -258,7 +258,7 @@ class ScriptsAgainstModelIT {
                     Lottery.WINDOW_MIN);
         }
 
-        private String told(ScriptReply reply) {
+        private String reported(ScriptReply reply) {
             return switch (reply.text(0)) {
                 case "ADMITTED", "JOINED" -> {
                     var entry = reply.entry(1);
@@ -285,11 +285,11 @@ class ScriptsAgainstModelIT {
             }
             var tickets = admitted.keySet().stream().sorted().toList();
             var admission = admitted.get(tickets.get(random.nextInt(tickets.size())));
-            var what =
+            var newState =
                     List.of(AdmissionState.ADMITTED, AdmissionState.SOLD, AdmissionState.RELEASED)
                             .get(random.nextInt(3));
-            int back = random.nextBoolean() ? 0 : random.nextInt(admission.quantity() + 1);
-            note(what + " " + admission.ticket() + " less " + back);
+            int released = random.nextBoolean() ? 0 : random.nextInt(admission.quantity() + 1);
+            note(newState + " " + admission.ticket() + " less " + released);
 
             var reply =
                     scripts.end(
@@ -299,8 +299,8 @@ class ScriptsAgainstModelIT {
                                     admission.ticket(),
                                     admission.person(),
                                     admission.quantity(),
-                                    back,
-                                    what,
+                                    released,
+                                    newState,
                                     "",
                                     1));
 
@@ -312,8 +312,8 @@ class ScriptsAgainstModelIT {
                                     admission.person(),
                                     admission.ticket(),
                                     admission.quantity(),
-                                    back,
-                                    what));
+                                    released,
+                                    newState));
         }
 
         private void leave() {

@@ -74,12 +74,12 @@ final class TestPools {
     /// Repeats an arrival, as a gateway does, until it is decided or has waited two seconds for its
     /// turn.
     static AdmissionResult decide(AdmissionService service, UUID pool, Arrival arrival) {
-        long patienceMillis = 2_000;
+        long timeoutMillis = 2_000;
         var attempt = service.attemptAsync(pool, List.of(arrival)).getFirst().join();
-        while (attempt instanceof AdmissionAttempt.Again(var after, var waitsFor)
-                && patienceMillis > 0) {
+        while (attempt instanceof AdmissionAttempt.Retry(var after, var waitsFor)
+                && timeoutMillis > 0) {
             LockSupport.parkNanos(after.toNanos());
-            patienceMillis -= waitsFor == AdmissionAttempt.Wait.TURN ? after.toMillis() : 0;
+            timeoutMillis -= waitsFor == AdmissionAttempt.Wait.TURN ? after.toMillis() : 0;
             attempt =
                     service.attemptAsync(pool, List.of(arrival.withReference(UUID.randomUUID())))
                             .getFirst()
@@ -107,17 +107,17 @@ final class TestPools {
     }
 
     /// The results of simultaneous requests.
-    static <T> List<T> crowd(List<UUID> people, Function<UUID, T> entering) {
+    static <T> List<T> concurrently(List<UUID> people, Function<UUID, T> entering) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<T>> answers = new ArrayList<>();
+            List<Future<T>> futures = new ArrayList<>();
             for (var person : people) {
-                answers.add(threads.submit(() -> entering.apply(person)));
+                futures.add(threads.submit(() -> entering.apply(person)));
             }
-            List<T> told = new ArrayList<>();
-            for (var answer : answers) {
-                told.add(answer.get());
+            List<T> results = new ArrayList<>();
+            for (var future : futures) {
+                results.add(future.get());
             }
-            return told;
+            return results;
         } catch (InterruptedException | ExecutionException e) {
             throw new IllegalStateException(e);
         }

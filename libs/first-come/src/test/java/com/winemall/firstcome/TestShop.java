@@ -62,14 +62,14 @@ class TestShop {
 
         @Override
         public Map<Admission, String> admitted(List<Admission> lines) {
-            Map<Admission, String> refused = new HashMap<>();
+            Map<Admission, String> rejected = new HashMap<>();
             lines.stream()
                     .filter(admission -> unwelcome.contains(admission.person()))
-                    .forEach(admission -> refused.put(admission, "UNWELCOME"));
+                    .forEach(admission -> rejected.put(admission, "UNWELCOME"));
             var welcome =
                     Admission.byReference(lines).stream()
                             .map(List::getFirst)
-                            .filter(admission -> !refused.containsKey(admission))
+                            .filter(admission -> !rejected.containsKey(admission))
                             .toList();
             // Fails if an admission is passed twice.
             jdbc.sql(
@@ -81,7 +81,7 @@ class TestShop {
                     .param("pools", SqlArrays.texts(welcome, Admission::poolId))
                     .param("people", SqlArrays.texts(welcome, Admission::person))
                     .update();
-            return refused;
+            return rejected;
         }
 
         @Override

@@ -76,13 +76,13 @@ class ValkeyFailoverIT {
         @Test
         @Order(2)
         void nothing_confirmed_is_lost_when_the_same_process_is_promoted_again(
-                @Autowired JdbcPoolRepository rows, @Autowired TransactionOperations transaction) {
+                @Autowired JdbcPoolRepository poolRepository, @Autowired TransactionOperations transaction) {
             failOver(
                     "ONE_ADDRESS, there and back",
                     valkey,
                     () ->
                             transaction.executeWithoutResult(_ -> {
-                                rows.lock(List.of(pool));
+                                poolRepository.lock(List.of(pool));
                                 valkey.swapRoles();
                                 valkey.detachReplica(key);
                                 valkey.swapRoles();
@@ -194,7 +194,7 @@ class ValkeyFailoverIT {
             holdDrawFor(Duration.ZERO);
             await().atMost(TIMEOUT)
                     .until(() -> pools.taken(pool) >= admitted.size() + withLots.size());
-            TestPools.crowd(TestPools.people(UNITS), it -> enter(it, null, TestClock.now()));
+            TestPools.concurrently(TestPools.people(UNITS), it -> enter(it, null, TestClock.now()));
 
             var stored = admissions.admitted(pool, 0, Integer.MAX_VALUE);
             withLots.sort(Comparator.comparing(person -> lotteries.lotOf(pool, person)));
@@ -239,7 +239,7 @@ class ValkeyFailoverIT {
                             request,
                             it ->
                                     !(it instanceof AdmissionResult.NotReady
-                                            || it instanceof AdmissionResult.Refused));
+                                            || it instanceof AdmissionResult.Rejected));
         }
 
         private void holdDrawFor(Duration lease) {

@@ -165,10 +165,10 @@ public class FailoverRedisClient implements SmartLifecycle {
     /// A working or slow connection is replaced only by another working one, because the sentinels
     /// may be down while the primary is not. A failed connection is replaced even by one that fails
     /// its probe, because the other shards of a cluster may still respond.
-    private void reconnect(boolean oldOneIsUsable) {
+    private void reconnect(boolean isCurrentUsable) {
         try {
             var fresh = RedisConnection.open(factory.getRequiredNativeClient(), commandTimeout);
-            if (!oldOneIsUsable) {
+            if (!isCurrentUsable) {
                 use(fresh);
                 report(fresh.probe());
             } else if (fresh.probe().isEmpty()) {
@@ -179,7 +179,7 @@ public class FailoverRedisClient implements SmartLifecycle {
             }
         } catch (RuntimeException e) {
             // No failure may end the watchdog, because nothing else would reconnect.
-            if (oldOneIsUsable) {
+            if (isCurrentUsable) {
                 log.atDebug().setCause(e).log("Redis connection not renewed; keeping the old one");
             } else {
                 use(null);

@@ -38,17 +38,17 @@ class FailoverRedisClientIT {
     @BeforeEach
     void start(@TempDir Path directory) {
         var log = directory.resolve("log");
-        first = RedisServer.start(directory, directory.resolve("first"), FreePorts.one(), log);
-        second = RedisServer.start(directory, directory.resolve("second"), FreePorts.one(), log);
+        first = RedisServer.start(directory, directory.resolve("first"), FreePorts.next(), log);
+        second = RedisServer.start(directory, directory.resolve("second"), FreePorts.next(), log);
         address = TcpProxy.to(first.port());
     }
 
     @Test
-    void a_silent_server_is_reported_and_left_and_its_unanswered_script_is_not_repeated() {
+    void a_silent_server_is_reported_and_left_and_its_pending_script_is_not_retried() {
         connected(
                 Duration.ofSeconds(1),
                 redis -> {
-                    address.silence();
+                    address.blackhole();
 
                     assertUnavailable(redis);
                     assertFollows(redis);
@@ -72,7 +72,7 @@ class FailoverRedisClientIT {
     @Test
     void a_new_primary_is_followed_while_a_command_still_waits_for_the_silent_one() {
         connected(redis -> {
-            address.silence();
+            address.blackhole();
             var inFlight = redis.<Long>send(it -> it.incr("count"));
             await().until(() -> !redis.isUp());
 
@@ -84,7 +84,7 @@ class FailoverRedisClientIT {
     @Test
     void a_server_that_has_become_a_replica_is_an_outage_and_is_left() {
         connected(redis -> {
-            redis.call(it -> it.replicaof("127.0.0.1", FreePorts.one()));
+            redis.call(it -> it.replicaof("127.0.0.1", FreePorts.next()));
 
             assertUnavailable(redis);
             assertFollows(redis);

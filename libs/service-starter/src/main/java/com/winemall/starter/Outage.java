@@ -38,7 +38,7 @@ public final class Outage {
 
     public static boolean isCauseOf(Throwable failure) {
         return switch (failure) {
-            case Classified known -> known.isOutage();
+            case Classified classified -> classified.isOutage();
             case DataAccessResourceFailureException _ -> true;
             case TransientDataAccessResourceException _ -> true;
             case RecoverableDataAccessException _ -> true;

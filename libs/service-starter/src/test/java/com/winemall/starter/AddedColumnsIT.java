@@ -31,14 +31,14 @@ class AddedColumnsIT {
 
     @Test
     void no_request_fails_while_columns_are_added() {
-        var repeated = admin.with("Idempotency-Key", UUID.randomUUID().toString());
-        var created = repeated.post("/effects", "{\"note\":\"once\",\"quantity\":1}");
+        var retried = admin.with("Idempotency-Key", UUID.randomUUID().toString());
+        var created = retried.post("/effects", "{\"note\":\"once\",\"quantity\":1}");
         var discard = "/dead-letters/" + deadLetter() + "/discard";
 
         AddedColumns.assertHarmless(
                 database,
                 () -> {
-                    var again = repeated.post("/effects", "{\"note\":\"once\",\"quantity\":1}");
+                    var again = retried.post("/effects", "{\"note\":\"once\",\"quantity\":1}");
                     assertThat(again.status()).isIn(201, 409);
                     var discarded = admin.post(discard, "{\"reason\":\"a test\"}");
                     assertThat(discarded.status()).as(discarded.body()).isEqualTo(200);

@@ -16,7 +16,7 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.embedded.FreePorts;
 import com.winemall.starter.CrashPoint.When;
-import com.winemall.starter.Http.Answer;
+import com.winemall.starter.Http.Response;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestTokens;
@@ -98,7 +98,7 @@ class CrashIT {
     }
 
     @Test
-    void crash_between_commit_and_answer() {
+    void crash_between_commit_and_reply() {
         var command = redeem();
 
         service.crashes(When.BEFORE_SEND, TOPICS.replies(), command.orderId());
@@ -114,7 +114,7 @@ class CrashIT {
 
     @Test
     @Tag("nightly")
-    void crash_between_answer_and_offset_commit() {
+    void crash_between_reply_and_offset_commit() {
         var command = redeem();
 
         service.crashes(When.AFTER_CONFIRMATION, TOPICS.replies(), command.orderId());
@@ -162,7 +162,7 @@ class CrashIT {
 
     @Test
     @Tag("nightly")
-    void crash_between_redrive_and_answer() {
+    void crash_between_redrive_and_reply() {
         var command = redeem();
         jdbc.sql("alter table tally rename to tally_of_another_version").update();
         commands.send(command.commandId().value(), command);
@@ -186,14 +186,14 @@ class CrashIT {
 
     @Test
     @Tag("nightly")
-    void kill_under_load_loses_and_repeats_nothing() {
-        var rush = Stream.generate(CrashIT::redeem).limit(2000).toList();
+    void kill_under_load_loses_and_duplicates_nothing() {
+        var burst = Stream.generate(CrashIT::redeem).limit(2000).toList();
         var announced = Stream.generate(CrashIT::redeem).limit(200).toList();
         int before = effects().size();
 
-        Map<RedeemCoupon, CompletableFuture<Answer>> announcements = new HashMap<>();
+        Map<RedeemCoupon, CompletableFuture<Response>> announcements = new HashMap<>();
         try (var senders = Executors.newVirtualThreadPerTaskExecutor()) {
-            rush.forEach(command ->
+            burst.forEach(command ->
                     senders.execute(() -> commands.send(command.commandId().value(), command)));
             announced.forEach(command -> announcements.put(command, service.announce(command)));
             await().atMost(TIMEOUT)
@@ -201,10 +201,10 @@ class CrashIT {
                     .until(() -> effects().size() > before + 200);
             service.kill();
         }
-        assertThat(effects()).as("in the middle of it").hasSizeLessThan(before + rush.size());
-        List<RedeemCoupon> promised = new ArrayList<>(rush);
-        announcements.forEach((command, answer) -> {
-            if (isDone(answer)) {
+        assertThat(effects()).as("in the middle of it").hasSizeLessThan(before + burst.size());
+        List<RedeemCoupon> promised = new ArrayList<>(burst);
+        announcements.forEach((command, response) -> {
+            if (isDone(response)) {
                 promised.add(command);
             }
         });
@@ -217,11 +217,11 @@ class CrashIT {
     private void assertAllIsAsIfNothingHappened(List<RedeemCoupon> promised) {
         await().atMost(TIMEOUT).until(() -> outboxRows() == 0);
         var keys = promised.stream().map(Message::key).toList();
-        var answers =
+        var replies =
                 await().atMost(TIMEOUT)
                         .pollInSameThread()
-                        .until(this::answers, all -> all.keySet().containsAll(keys));
-        assertThat(answers.values())
+                        .until(this::replies, all -> all.keySet().containsAll(keys));
+        assertThat(replies.values())
                 .extracting(sameOrder -> Set.copyOf(contentsOf(sameOrder)))
                 .allSatisfy(different -> assertThat(different).hasSize(1));
         assertThat(effects())
@@ -231,7 +231,7 @@ class CrashIT {
                 .isEqualTo(effects().size());
     }
 
-    private Map<String, List<ConsumerRecord<String, byte[]>>> answers() {
+    private Map<String, List<ConsumerRecord<String, byte[]>>> replies() {
         return replies.records().stream().collect(groupingBy(ConsumerRecord::key));
     }
 
@@ -258,8 +258,8 @@ class CrashIT {
                 .toList();
     }
 
-    private static boolean isDone(CompletableFuture<Answer> announcement) {
-        return announcement.handle((answer, _) -> answer != null && answer.status() == 200).join();
+    private static boolean isDone(CompletableFuture<Response> announcement) {
+        return announcement.handle((response, _) -> response != null && response.status() == 200).join();
     }
 
     private static Set<UUID> effects() {
@@ -285,7 +285,7 @@ class CrashIT {
 
         private final Path marker;
         private final List<String> command;
-        private final int port = FreePorts.one();
+        private final int port = FreePorts.next();
         private Process process;
 
         private Service(String database, Path marker) {
@@ -376,7 +376,7 @@ class CrashIT {
                     .asString();
         }
 
-        private CompletableFuture<Answer> redrive(String letter) {
+        private CompletableFuture<Response> redrive(String letter) {
             return admin().postAsync("/dead-letters/" + letter + "/redrive", "");
         }
 
@@ -384,7 +384,7 @@ class CrashIT {
             return Http.at(port).withToken(TestTokens.admin(new CustomerId(UUID.randomUUID())));
         }
 
-        private CompletableFuture<Answer> announce(RedeemCoupon command) {
+        private CompletableFuture<Response> announce(RedeemCoupon command) {
             return Http.at(port).postAsync("/open/announcements", JSON.writeValueAsString(command));
         }
     }

@@ -12,7 +12,7 @@ import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.starter.Http.Answer;
+import com.winemall.starter.Http.Response;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -190,7 +190,7 @@ class DeadLetterIT {
     }
 
     @Test
-    void a_redrive_succeeds_once_the_fault_is_repaired() {
+    void a_redrive_succeeds_once_the_bug_is_fixed() {
         var command = redeem();
         broken(command, "it is broken");
         commands.send("the-id", command);
@@ -207,20 +207,20 @@ class DeadLetterIT {
         assertThat(effectsOf(command)).isZero();
 
         notes.troubles.clear();
-        var mended = redrive(letter);
+        var redriven = redrive(letter);
         var again = redrive(letter);
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
-        assertThat(mended.status()).isEqualTo(200);
-        assertThat(mended.json().get("status").asString()).isEqualTo("REDRIVEN");
-        assertThat(again.body()).isEqualTo(mended.body());
+        assertThat(redriven.status()).isEqualTo(200);
+        assertThat(redriven.json().get("status").asString()).isEqualTo("REDRIVEN");
+        assertThat(again.body()).isEqualTo(redriven.body());
         assertThat(effectsOf(command)).isEqualTo(1);
-        var answer = recordsOf(command).getFirst();
-        assertThat(TestTopic.header(answer, "ce_id")).isEqualTo("the-id/returned");
+        var reply = recordsOf(command).getFirst();
+        assertThat(TestTopic.header(reply, "ce_id")).isEqualTo("the-id/returned");
         assertThat(commands.recordsToEnd().stream().filter(it -> command.key().equals(it.key())))
                 .as("no other consumer gets it again")
                 .hasSize(1);
-        var actions = mended.json().get("actions");
+        var actions = redriven.json().get("actions");
         assertThat(actions).hasSize(2);
         assertThat(actions).extracting(it -> it.get("kind").asString()).containsOnly("REDRIVE");
         assertThat(actions)
@@ -242,7 +242,7 @@ class DeadLetterIT {
         var letter = awaitLetters(1, "q=" + command.key()).getFirst();
         notes.troubles.clear();
 
-        var answers =
+        var responses =
                 Stream.generate(() -> admin.postAsync(path(letter, "redrive"), ""))
                         .limit(8)
                         .toList()
@@ -250,9 +250,9 @@ class DeadLetterIT {
                         .map(CompletableFuture::join)
                         .toList();
 
-        assertThat(answers).extracting(Answer::status).containsOnly(200);
-        assertThat(answers.stream().map(Answer::body).distinct()).hasSize(1);
-        assertThat(answers.getFirst().json().get("actions")).hasSize(1);
+        assertThat(responses).extracting(Response::status).containsOnly(200);
+        assertThat(responses.stream().map(Response::body).distinct()).hasSize(1);
+        assertThat(responses.getFirst().json().get("actions")).hasSize(1);
         replies.await(reply -> reply.orderId().equals(command.orderId()));
         var next = redeem();
         commands.send(next);
@@ -317,12 +317,12 @@ class DeadLetterIT {
         long waiting =
                 admin.get("/dead-letters?status=WAITING").json().at("/page/totalElements").asLong();
 
-        var told = stranger.asService().get("/actuator/deadletters").json().get("waiting");
-        assertThat(told).hasSize(1);
-        assertThat(told.get(0).get("topic").asString()).isEqualTo("coupon.commands");
-        assertThat(told.get(0).get("consumer").asString()).isEqualTo("notes");
-        assertThat(told.get(0).get("waiting").asLong()).isEqualTo(waiting);
-        assertThat(Instant.parse(told.get(0).get("oldestAt").asString())).isBefore(TestClock.now());
+        var reported = stranger.asService().get("/actuator/deadletters").json().get("waiting");
+        assertThat(reported).hasSize(1);
+        assertThat(reported.get(0).get("topic").asString()).isEqualTo("coupon.commands");
+        assertThat(reported.get(0).get("consumer").asString()).isEqualTo("notes");
+        assertThat(reported.get(0).get("waiting").asLong()).isEqualTo(waiting);
+        assertThat(Instant.parse(reported.get(0).get("oldestAt").asString())).isBefore(TestClock.now());
         awaitGauge(waiting);
 
         for (var letter : find("status=WAITING&size=100")) {
@@ -346,11 +346,11 @@ class DeadLetterIT {
                                                         && line.endsWith(" " + waiting + ".0")));
     }
 
-    private void broken(RedeemCoupon command, String why) {
+    private void broken(RedeemCoupon command, String reason) {
         notes.troubles.put(
                 command.orderId(),
                 () -> {
-                    throw new IllegalStateException(why);
+                    throw new IllegalStateException(reason);
                 });
     }
 
@@ -364,11 +364,11 @@ class DeadLetterIT {
         return admin.get("/dead-letters?" + query).json().get("content").valueStream().toList();
     }
 
-    private Answer redrive(JsonNode letter) {
+    private Response redrive(JsonNode letter) {
         return admin.post(path(letter, "redrive"), "");
     }
 
-    private Answer discard(JsonNode letter, String reason) {
+    private Response discard(JsonNode letter, String reason) {
         return admin.post(path(letter, "discard"), "{\"reason\":\"" + reason + "\"}");
     }
 
@@ -376,9 +376,9 @@ class DeadLetterIT {
         return "/dead-letters/" + letter.get("id").asString() + "/" + decision;
     }
 
-    private static void assertWrongStatus(Answer answer) {
-        assertThat(answer.status()).isEqualTo(409);
-        assertThat(answer.json().get("code").asString()).isEqualTo("WRONG_STATUS");
+    private static void assertWrongStatus(Response response) {
+        assertThat(response.status()).isEqualTo(409);
+        assertThat(response.json().get("code").asString()).isEqualTo("WRONG_STATUS");
     }
 
     private List<ConsumerRecord<String, byte[]>> recordsOf(RedeemCoupon command) {

@@ -62,7 +62,7 @@ class DrainIT {
         assertThat(stranger.get(PAGE).header("Connection")).isEmpty();
 
         CompletableFuture<Void> end;
-        CompletableFuture<Http.Answer> slow;
+        CompletableFuture<Http.Response> slow;
         long began = System.nanoTime();
         var lock = new LockedEffect(service);
         try {
@@ -129,7 +129,7 @@ class DrainIT {
             released.join();
         }
 
-        CompletableFuture<Http.Answer> awaitedBy(Http stranger) {
+        CompletableFuture<Http.Response> awaitedBy(Http stranger) {
             var customer =
                     stranger.withToken(TestTokens.customer(new CustomerId(UUID.randomUUID())));
             return customer.postAsync(

@@ -58,18 +58,18 @@ public final class Http {
         return with("Authorization", "Bearer " + token);
     }
 
-    public Answer get(String path) {
+    public Response get(String path) {
         return send("GET", path, BodyPublishers.noBody());
     }
 
     /// Sends JSON with `Content-Length`.
-    public Answer post(String path, String json) {
+    public Response post(String path, String json) {
         return with("Content-Type", "application/json")
                 .send("POST", path, BodyPublishers.ofString(json));
     }
 
     /// Sends JSON in chunks, without `Content-Length`.
-    public Answer postInChunks(String path, String json) {
+    public Response postInChunks(String path, String json) {
         var bytes = json.getBytes(StandardCharsets.UTF_8);
         return with("Content-Type", "application/json")
                 .send(
@@ -78,17 +78,17 @@ public final class Http {
                         BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(bytes)));
     }
 
-    public CompletableFuture<Answer> postAsync(String path, String json) {
+    public CompletableFuture<Response> postAsync(String path, String json) {
         return CLIENT.sendAsync(
                         with("Content-Type", "application/json")
                                 .request("POST", path, BodyPublishers.ofString(json)),
                         BodyHandlers.ofString())
-                .thenApply(Answer::of);
+                .thenApply(Response::of);
     }
 
-    public Answer send(String method, String path, BodyPublisher body) {
+    public Response send(String method, String path, BodyPublisher body) {
         try {
-            return Answer.of(CLIENT.send(request(method, path, body), BodyHandlers.ofString()));
+            return Response.of(CLIENT.send(request(method, path, body), BodyHandlers.ofString()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -108,10 +108,10 @@ public final class Http {
         return request.build();
     }
 
-    public record Answer(int status, HttpHeaders headers, String body) {
+    public record Response(int status, HttpHeaders headers, String body) {
 
-        private static Answer of(HttpResponse<String> response) {
-            return new Answer(response.statusCode(), response.headers(), response.body());
+        private static Response of(HttpResponse<String> response) {
+            return new Response(response.statusCode(), response.headers(), response.body());
         }
 
         public JsonNode json() {

@@ -111,7 +111,7 @@ class KafkaClusterIT {
             service.getBean(TransactionOperations.class)
                     .executeWithoutResult(_ -> service.getBean(Outbox.class).add(command()));
             awaitOutage(service, SaslAuthenticationException.class);
-            soon().until(() -> isLoginRefused(service));
+            soon().until(() -> isLoginRejected(service));
             assertThat(liveness(service)).isEqualTo(200);
             TestClock.RUNNING.advance(Duration.ofMinutes(3));
             assertThat(liveness(service)).isEqualTo(200);
@@ -235,7 +235,7 @@ class KafkaClusterIT {
     }
 
     /// Looks at a listener, because the liveness probe ignores the consumer of the settings.
-    private static boolean isLoginRefused(ApplicationContext service) {
+    private static boolean isLoginRejected(ApplicationContext service) {
         return service
                 .getBean(MeterRegistry.class)
                 .find("kafka.consumer.failed.authentication.total")

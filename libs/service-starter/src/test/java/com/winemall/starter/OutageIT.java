@@ -9,7 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.embedded.TcpProxy;
-import com.winemall.starter.Http.Answer;
+import com.winemall.starter.Http.Response;
 import com.winemall.test.BackendsInitializer;
 import com.winemall.test.LockWaits;
 import com.winemall.test.NeedsBackends;
@@ -77,7 +77,7 @@ class OutageIT {
         besidesTheGate = new DriverManagerDataSource(jdbcUrl, "postgres", "postgres");
         database = TcpProxy.to(databaseUri);
         keys = TcpProxy.to(keysUri);
-        keys.shut();
+        keys.stopListening();
         TestPropertyValues.of(
                         "spring.datasource.url=jdbc:" + database.through(databaseUri),
                         "winemall.tokens.keys=" + keys.through(keysUri))
@@ -98,14 +98,14 @@ class OutageIT {
         assertUnavailable(customer.get("/admin/secrets"));
         assertThat(stranger.get("/open/effects").status()).as("what is open").isEqualTo(200);
 
-        keys.open();
+        keys.resumeListening();
         assertThat(customer.get("/admin/secrets").status()).isEqualTo(403);
 
-        keys.shut();
+        keys.stopListening();
         assertThat(customer.get("/admin/secrets").status()).isEqualTo(403);
         var berts = stranger.withToken(TestTokens.admin(new CustomerId(UUID.randomUUID())));
         assertThat(berts.get("/admin/secrets").status()).isEqualTo(200);
-        keys.open();
+        keys.resumeListening();
     }
 
     @Test
@@ -113,14 +113,14 @@ class OutageIT {
     void during_a_database_outage_requests_get_503_and_afterwards_they_work_again() {
         var once = customer.with("Idempotency-Key", UUID.randomUUID().toString());
         var note = UUID.randomUUID().toString();
-        database.shut();
+        database.stopListening();
 
         assertUnavailable(once.post("/effects", effect(note)));
         assertUnavailable(stranger.get("/open/effects/" + UUID.randomUUID()));
         assertThat(stranger.get("/actuator/health/readiness").status()).isEqualTo(503);
         assertThat(stranger.get("/actuator/health/liveness").status()).isEqualTo(200);
 
-        database.open();
+        database.resumeListening();
         await().atMost(TIMEOUT).until(() -> once.post("/effects", effect(note)).status() == 201);
         assertThat(once.post("/effects", effect(note)).status()).isEqualTo(201);
         assertThat(created(note)).isEqualTo(1);
@@ -135,7 +135,7 @@ class OutageIT {
         jdbc.sql("insert into effect values (:id, 'locked')").param("id", locked).update();
         var body = "{\"note\":\"%s\",\"quantity\":1,\"after\":\"%s\"}".formatted(note, locked);
 
-        var answer =
+        var response =
                 new TransactionTemplate(new JdbcTransactionManager(besidesTheGate))
                         .execute(_ -> {
                             jdbc.sql("select 1 from effect where order_id = :id for update")
@@ -144,12 +144,12 @@ class OutageIT {
                                     .single();
                             var running = customer.postAsync("/effects", body);
                             await().atMost(TIMEOUT).until(() -> LockWaits.exist(jdbc));
-                            database.shut();
+                            database.stopListening();
                             return running.join();
                         });
-        database.open();
+        database.resumeListening();
 
-        assertUnavailable(answer);
+        assertUnavailable(response);
         await().atMost(TIMEOUT)
                 .until(() -> customer.post("/effects", effect("after " + note)).status() == 201);
         assertThat(created(note)).isZero();
@@ -171,12 +171,12 @@ class OutageIT {
             jdbc.sql("delete from effect where order_id = :id").param("id", order.value()).update();
             var polls = service.getBean(MeterRegistry.class).get("winemall.poll.records").summary();
             long before = polls.count();
-            database.shut();
+            database.stopListening();
 
             commands.send(command);
             await("a second try").atMost(TIMEOUT).until(() -> polls.count() >= before + 2);
             assertThat(replies.messages()).hasSize(1);
-            database.open();
+            database.resumeListening();
 
             replies.await(2, reply -> reply.orderId().equals(order));
             assertThat(deadLetters.recordsToEnd()).isEmpty();
@@ -189,14 +189,14 @@ class OutageIT {
         }
     }
 
-    private static void assertUnavailable(Answer answer) {
-        assertThat(answer.status()).as(answer.body()).isEqualTo(503);
-        assertThat(answer.header("Content-Type")).startsWith("application/problem+json");
-        assertThat(answer.header("Retry-After")).matches("[1-9]\\d*");
-        assertThat(answer.json().propertyNames())
+    private static void assertUnavailable(Response response) {
+        assertThat(response.status()).as(response.body()).isEqualTo(503);
+        assertThat(response.header("Content-Type")).startsWith("application/problem+json");
+        assertThat(response.header("Retry-After")).matches("[1-9]\\d*");
+        assertThat(response.json().propertyNames())
                 .contains("type", "title", "status", "detail", "instance", "code");
-        assertThat(answer.json().get("code").asString()).isEqualTo("SERVICE_UNAVAILABLE");
-        assertThat(answer.body()).doesNotContain("postgres", "Exception", "127.0.0.1");
+        assertThat(response.json().get("code").asString()).isEqualTo("SERVICE_UNAVAILABLE");
+        assertThat(response.body()).doesNotContain("postgres", "Exception", "127.0.0.1");
     }
 
     private static String effect(String note) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// The installed `pgbouncer` in front of one database.
 final class PgBouncer implements AutoCloseable {
 
-    private final int port = FreePorts.one();
+    private final int port = FreePorts.next();
     private final Process process;
 
     /// Skips the test if the program is missing.
@@ -49,7 +49,7 @@ final class PgBouncer implements AutoCloseable {
                                         server.getPath().substring(1),
                                         port,
                                         settings));
-        var command = new ProcessBuilder(program(), file.toString());
+        var command = new ProcessBuilder(executable(), file.toString());
         if (System.getProperty("user.name").equals("root")) {
             // PgBouncer refuses to run as root.
             command.command().add(1, "--user=nobody");
@@ -67,7 +67,7 @@ final class PgBouncer implements AutoCloseable {
     static boolean translatesNames() throws IOException {
         try (var output =
                 new Scanner(
-                        new ProcessBuilder(program(), "--version").start().getInputStream(),
+                        new ProcessBuilder(executable(), "--version").start().getInputStream(),
                         UTF_8)) {
             output.findInLine("(\\d+)\\.(\\d+)");
             return Integer.parseInt(output.match().group(1)) > 1
@@ -75,7 +75,7 @@ final class PgBouncer implements AutoCloseable {
         }
     }
 
-    private static String program() {
+    private static String executable() {
         return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, "pgbouncer"))
                 .filter(Files::isExecutable)

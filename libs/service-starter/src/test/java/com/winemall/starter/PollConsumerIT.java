@@ -60,7 +60,7 @@ class PollConsumerIT {
     }
 
     @Test
-    void a_command_is_answered_with_its_traceparent() {
+    void a_command_gets_a_reply_with_its_traceparent() {
         var command = redeem(anOrder());
         var traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-00";
 
@@ -83,22 +83,22 @@ class PollConsumerIT {
                         traceparent));
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
-        var answer =
+        var reply =
                 replies.records().stream()
                         .filter(record -> record.key().equals(command.key()))
                         .findFirst()
                         .orElseThrow();
-        assertThat(TestTopic.header(answer, "ce_specversion")).isEqualTo("1.0");
-        assertThat(TestTopic.header(answer, "ce_type")).isEqualTo("CouponReturned");
-        assertThat(TestTopic.header(answer, "ce_source")).isEqualTo("/test-service");
-        assertThat(TestTopic.header(answer, "ce_subject")).isEqualTo(command.key());
-        assertThat(TestTopic.header(answer, "ce_id")).isEqualTo(command.commandId() + "/returned");
-        assertThat(TestTopic.header(answer, "traceparent")).isEqualTo(traceparent);
+        assertThat(TestTopic.header(reply, "ce_specversion")).isEqualTo("1.0");
+        assertThat(TestTopic.header(reply, "ce_type")).isEqualTo("CouponReturned");
+        assertThat(TestTopic.header(reply, "ce_source")).isEqualTo("/test-service");
+        assertThat(TestTopic.header(reply, "ce_subject")).isEqualTo(command.key());
+        assertThat(TestTopic.header(reply, "ce_id")).isEqualTo(command.commandId() + "/returned");
+        assertThat(TestTopic.header(reply, "traceparent")).isEqualTo(traceparent);
         assertThat(effectsOf(command.orderId())).isEqualTo(1);
     }
 
     @Test
-    void a_sampled_trace_continues_in_the_answer() {
+    void a_sampled_trace_continues_in_the_reply() {
         var command = redeem(anOrder());
         var trace = "4bf92f3577b34da6a3ce929d0e0e4736";
         var span = "00f067aa0ba902b7";
@@ -117,25 +117,25 @@ class PollConsumerIT {
                         "00-" + trace + "-" + span + "-01"));
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
-        var answer =
+        var reply =
                 replies.records().stream()
                         .filter(record -> record.key().equals(command.key()))
                         .findFirst()
                         .orElseThrow();
-        assertThat(TestTopic.header(answer, "traceparent"))
+        assertThat(TestTopic.header(reply, "traceparent"))
                 .matches("00-" + trace + "-[0-9a-f]{16}-01")
                 .doesNotContain(span);
     }
 
     @Test
-    void a_command_delivered_twice_has_one_effect_and_two_answers() {
+    void a_command_delivered_twice_has_one_effect_and_two_replies() {
         var command = redeem(anOrder());
 
         commands.send(command.commandId().value(), command);
         commands.send(command.commandId().value(), command);
 
-        var answers = replies.await(2, reply -> reply.orderId().equals(command.orderId()));
-        assertThat(answers)
+        var received = replies.await(2, reply -> reply.orderId().equals(command.orderId()));
+        assertThat(received)
                 .containsOnly(new CouponReturned(command.commandId(), command.orderId()));
         assertThat(effectsOf(command.orderId())).isEqualTo(1);
     }

@@ -83,8 +83,8 @@ class PoolerIT {
             var confirmed =
                     requests.stream()
                             .map(CompletableFuture::join)
-                            .filter(answer -> answer.status() == 201)
-                            .map(answer -> answer.json().get("id").asString())
+                            .filter(response -> response.status() == 201)
+                            .map(response -> response.json().get("id").asString())
                             .toList();
             assertThat(direct.sql("select order_id::text from effect").query(String.class).list())
                     .isNotEmpty()

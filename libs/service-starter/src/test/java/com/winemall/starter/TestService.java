@@ -124,7 +124,7 @@ class TestService {
             pollSizes.add(poll.size());
             int noted = poll.stream().mapToInt(this::note).sum();
             jdbc.sql("update tally set noted = noted + :noted").param("noted", noted).update();
-            return poll.stream().map(this::answer).toList();
+            return poll.stream().map(this::reply).toList();
         }
 
         private int note(Received<CouponCommand> received) {
@@ -139,7 +139,7 @@ class TestService {
                     .update();
         }
 
-        private Outgoing answer(Received<CouponCommand> received) {
+        private Outgoing reply(Received<CouponCommand> received) {
             var command = received.message();
             return Outgoing.to(
                             names.replies(),
@@ -279,7 +279,7 @@ class TestService {
         /// The response is larger than the buffers of a connection.
         @PermitAll
         @GetMapping("/open/long-answer")
-        List<String> longAnswer() {
+        List<String> longResponse() {
             return Collections.nCopies(10_000_000, "bottle");
         }
 
@@ -290,7 +290,7 @@ class TestService {
         @PermitAll
         @ProblemCodes("404 NOT_FOUND")
         @GetMapping("/api/problems/{status}/{code}")
-        void refuse(@PathVariable int status, @PathVariable String code) {
+        void reject(@PathVariable int status, @PathVariable String code) {
             throw new ProblemException(new Problem(code, status, "Refused"), "As requested");
         }
 

@@ -15,7 +15,7 @@ class WorkerTest {
 
     private static final String NAME = "at-work";
 
-    private final List<String> told = new CopyOnWriteArrayList<>();
+    private final List<String> recorded = new CopyOnWriteArrayList<>();
     private final CountDownLatch done = new CountDownLatch(1);
 
     @Test
@@ -25,12 +25,12 @@ class WorkerTest {
         for (int i = 1; i <= 2; i++) {
             int begun = i;
             worker.start();
-            await().until(() -> told.size() == 2 * begun - 1);
+            await().until(() -> recorded.size() == 2 * begun - 1);
             assertThat(worker.isRunning()).isTrue();
             worker.stop();
         }
 
-        assertThat(told).containsExactly(NAME, "ended", NAME, "ended");
+        assertThat(recorded).containsExactly(NAME, "ended", NAME, "ended");
         assertThat(worker.isRunning()).isFalse();
     }
 
@@ -38,11 +38,11 @@ class WorkerTest {
     void work_is_interrupted_after_the_timeout() {
         var worker = new Hanging();
         worker.start();
-        await().until(() -> told.size() == 1);
+        await().until(() -> recorded.size() == 1);
 
         assertThat(worker.stopWithin(Duration.ofMillis(20))).isFalse();
 
-        await().until(() -> told.contains("interrupted"));
+        await().until(() -> recorded.contains("interrupted"));
         assertThat(worker.isRunning()).isFalse();
     }
 
@@ -50,12 +50,12 @@ class WorkerTest {
     void work_that_ends_in_time_is_not_interrupted() {
         var worker = new Hanging();
         worker.start();
-        await().until(() -> told.size() == 1);
+        await().until(() -> recorded.size() == 1);
         done.countDown();
 
         assertThat(worker.stopWithin(Duration.ofSeconds(20))).isTrue();
 
-        assertThat(told).containsExactly(NAME, "ended");
+        assertThat(recorded).containsExactly(NAME, "ended");
     }
 
     @Test
@@ -67,7 +67,7 @@ class WorkerTest {
                     @Override
                     protected void work() {
                         for (var item = take(queue); item != null; item = take(queue)) {
-                            told.add(Thread.currentThread().isInterrupted() ? "interrupted" : item);
+                            recorded.add(Thread.currentThread().isInterrupted() ? "interrupted" : item);
                         }
                     }
                 };
@@ -82,7 +82,7 @@ class WorkerTest {
             worker.stop();
         }
 
-        assertThat(told).hasSize(400).containsOnly("item");
+        assertThat(recorded).hasSize(400).containsOnly("item");
     }
 
     private final class Busy extends Worker {
@@ -93,11 +93,11 @@ class WorkerTest {
 
         @Override
         protected void work() {
-            told.add(Thread.currentThread().getName());
+            recorded.add(Thread.currentThread().getName());
             while (isRunning()) {
                 Thread.onSpinWait();
             }
-            told.add("ended");
+            recorded.add("ended");
         }
     }
 
@@ -109,12 +109,12 @@ class WorkerTest {
 
         @Override
         protected void work() throws InterruptedException {
-            told.add(Thread.currentThread().getName());
+            recorded.add(Thread.currentThread().getName());
             try {
                 done.await();
-                told.add("ended");
+                recorded.add("ended");
             } catch (InterruptedException e) {
-                told.add("interrupted");
+                recorded.add("interrupted");
                 throw e;
             }
         }

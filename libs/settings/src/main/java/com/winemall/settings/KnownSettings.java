@@ -38,7 +38,7 @@ public final class KnownSettings {
     }
 
     /// Returns whether a service or one of our scripts reads this environment variable.
-    public boolean knows(String variable) {
+    public boolean isKnown(String variable) {
         return scriptVariables.contains(variable)
                 || patterns.stream().anyMatch(pattern -> pattern.matcher(variable).matches());
     }
@@ -51,7 +51,7 @@ public final class KnownSettings {
         var unknown =
                 variables.stream()
                         .filter(name -> name.startsWith(PREFIX))
-                        .filter(name -> !knows(name) && !isFromKubernetes(name, variables))
+                        .filter(name -> !isKnown(name) && !isFromKubernetes(name, variables))
                         .sorted()
                         .map(name ->
                                 name + " is not a setting. Did you mean " + nearest(name) + "?")
@@ -81,7 +81,7 @@ public final class KnownSettings {
         var pairs = letterPairs(name);
         return Stream.concat(
                         settings.stream().map(KnownSetting::variable), scriptVariables.stream())
-                .max(Comparator.comparingDouble(known -> similarity(pairs, letterPairs(known))))
+                .max(Comparator.comparingDouble(candidate -> similarity(pairs, letterPairs(candidate))))
                 .orElseThrow();
     }
 

@@ -78,8 +78,8 @@ public final class PostalCodeFormat {
 
     /// Returns the code as its country writes it, such as `SW1A 1AA` for `sw1a1aa`, or empty if it
     /// does not match the country's format. The code need not be in use.
-    public Optional<String> normalize(String typed) {
-        var text = clean(typed);
+    public Optional<String> normalize(String input) {
+        var text = clean(input);
         return Stream.concat(spellings(plain(text)), withCountry(plain(withoutPrefix(text))))
                 .filter(pattern.asMatchPredicate())
                 .findFirst();
@@ -90,8 +90,8 @@ public final class PostalCodeFormat {
     /// @return empty if no code of the country can begin so, if the ends of a range differ in their
     ///   length or descend, or if a hyphen can mean either a range or a part of a code, as in the
     ///   Japanese `900-907`
-    public Optional<PostalCodeRange> range(String typed) {
-        var text = clean(typed);
+    public Optional<PostalCodeRange> range(String input) {
+        var text = clean(input);
         var ends = RANGE_SIGN.split(text, -1);
         if (ends.length > 1) {
             return between(ends);
@@ -139,9 +139,9 @@ public final class PostalCodeFormat {
         return Optional.of(parts.group(4) == null ? key : "%-5s%s".formatted(key, parts.group(4)));
     }
 
-    private Optional<PostalCodeRange> between(String... typed) {
-        var ends = Stream.of(typed).map(this::beginning).flatMap(Optional::stream).toList();
-        if (typed.length != 2 || ends.size() != 2) {
+    private Optional<PostalCodeRange> between(String... input) {
+        var ends = Stream.of(input).map(this::beginning).flatMap(Optional::stream).toList();
+        if (input.length != 2 || ends.size() != 2) {
             return Optional.empty();
         }
         var first = key(ends.getFirst());
@@ -153,8 +153,8 @@ public final class PostalCodeFormat {
 
     /// A space or a hyphen has to stand where the country writes it, so that two prefixes without a
     /// comma are not taken for one.
-    private Optional<String> beginning(String typed) {
-        var text = withoutPrefix(typed.strip().replaceFirst("\\*$", ""));
+    private Optional<String> beginning(String input) {
+        var text = withoutPrefix(input.strip().replaceFirst("\\*$", ""));
         if (text.isEmpty()
                 || (beginsWithDigit && !Character.isDigit(text.charAt(0)))
                 || withCountry(text).noneMatch(this::beginsACode)) {
@@ -199,8 +199,8 @@ public final class PostalCodeFormat {
     }
 
     /// Returns the text in capitals, with Latin digits, plain hyphens and single spaces.
-    private static String clean(String typed) {
-        var text = Normalizer.normalize(typed, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
+    private static String clean(String input) {
+        var text = Normalizer.normalize(input, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
         text =
                 DIGIT.matcher(text)
                         .replaceAll(it ->

@@ -18,18 +18,18 @@ public final class SecretRules {
     /// @throws InvalidSettingException if it is missing, too short, or the local mall's in another
     ///   shop
     public static byte[] require(
-            String property, @Nullable String given, String localValue, Environment environment) {
-        if (given == null || given.isBlank()) {
+            String property, @Nullable String value, String localValue, Environment environment) {
+        if (value == null || value.isBlank()) {
             throw new InvalidSettingException(property, "is not set", ACTION);
         }
-        if (given.length() < LENGTH_MIN) {
+        if (value.length() < LENGTH_MIN) {
             throw new InvalidSettingException(
                     property, "has fewer than " + LENGTH_MIN + " characters", ACTION);
         }
-        if (given.equals(localValue) && !LocalMall.isOn(environment)) {
+        if (value.equals(localValue) && !LocalMall.isOn(environment)) {
             throw new InvalidSettingException(
                     property, "is the published secret of the local mall", ACTION);
         }
-        return given.getBytes(StandardCharsets.UTF_8);
+        return value.getBytes(StandardCharsets.UTF_8);
     }
 }

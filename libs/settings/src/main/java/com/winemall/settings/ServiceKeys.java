@@ -21,8 +21,8 @@ public final class ServiceKeys {
 
     /// @throws InvalidSettingException if there is no key, or if one is unusable
     public ServiceKeys(Environment environment) {
-        var given = environment.getProperty(PROPERTY, LocalMall.isOn(environment) ? LOCAL_KEY : "");
-        var keys = Stream.of(given.split(",", -1)).map(String::strip).toList();
+        var setting = environment.getProperty(PROPERTY, LocalMall.isOn(environment) ? LOCAL_KEY : "");
+        var keys = Stream.of(setting.split(",", -1)).map(String::strip).toList();
         this.accepted = keys.stream().map(key -> checked(key, environment)).toList();
         this.sent = keys.getFirst();
     }
@@ -49,7 +49,7 @@ public final class ServiceKeys {
 
     /// Compares in constant time to prevent timing attacks.
     public boolean accepts(String key) {
-        var given = key.getBytes(StandardCharsets.UTF_8);
-        return accepted.stream().anyMatch(it -> MessageDigest.isEqual(given, it));
+        var presented = key.getBytes(StandardCharsets.UTF_8);
+        return accepted.stream().anyMatch(it -> MessageDigest.isEqual(presented, it));
     }
 }

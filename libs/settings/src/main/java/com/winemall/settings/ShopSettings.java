@@ -77,8 +77,8 @@ public record ShopSettings(
     }
 
     /// Returns the reader's language if the shop offers it, and otherwise the main language.
-    public Language languageFor(Language wanted) {
-        return offeredLanguages().contains(wanted) ? wanted : language();
+    public Language languageFor(Language preferred) {
+        return offeredLanguages().contains(preferred) ? preferred : language();
     }
 
     /// Returns the payment methods that a member of these groups can use. A sale narrows the shop's

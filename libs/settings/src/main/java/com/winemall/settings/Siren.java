@@ -43,8 +43,8 @@ public final class Siren {
                         .isEmpty();
     }
 
-    private static Optional<String> inVatNumber(String typed) {
-        return find(IN_VAT_NUMBER, Alphanumerics.of(typed).toUpperCase(Locale.ROOT));
+    private static Optional<String> inVatNumber(String input) {
+        return find(IN_VAT_NUMBER, Alphanumerics.of(input).toUpperCase(Locale.ROOT));
     }
 
     private static Optional<String> find(Pattern pattern, String text) {

@@ -63,13 +63,13 @@ public final class Tariff {
 
     /// Validates the postal code of an address, and returns it as its country writes it.
     ///
-    /// @param typed the postal code; empty if there is none
+    /// @param input the postal code; empty if there is none
     /// @return empty if the code is invalid, or is missing but [required][#requiresPostalCode]
-    public Optional<String> validPostalCode(String country, String typed) {
+    public Optional<String> validPostalCode(String country, String input) {
         return !PostalCodeFormat.existsIn(country)
-                        || (typed.isBlank() && !requiresPostalCode(country))
-                ? Optional.of(typed.strip())
-                : PostalCodeFormat.of(country).normalize(typed);
+                        || (input.isBlank() && !requiresPostalCode(country))
+                ? Optional.of(input.strip())
+                : PostalCodeFormat.of(country).normalize(input);
     }
 
     /// Returns the rate of [#zoneAt].
@@ -79,19 +79,19 @@ public final class Tariff {
 
     /// Returns another zone that shares places with this one, where neither of them is narrower.
     public Optional<DeliveryZone> inConflictWith(DeliveryZone zone) {
-        var own = ZonePart.allOf(zone).toList();
+        var zoneParts = ZonePart.allOf(zone).toList();
         return parts.stream()
                 .filter(other -> !other.zone().equals(zone))
-                .filter(other -> own.stream().anyMatch(other::conflictsWith))
+                .filter(other -> zoneParts.stream().anyMatch(other::conflictsWith))
                 .findFirst()
                 .map(ZonePart::zone);
     }
 
     /// Returns the rate that is assumed until a customer has given an address.
     ///
-    /// @param home the shop's country
-    public DeliveryRate homeRate(String home) {
-        return rateAt(home, "").orElseGet(() -> zones.getFirst().rate());
+    /// @param shopCountry the shop's country
+    public DeliveryRate domesticRate(String shopCountry) {
+        return rateAt(shopCountry, "").orElseGet(() -> zones.getFirst().rate());
     }
 
     /// Returns the countries in which the shop delivers to at least some places.

@@ -31,9 +31,9 @@ class PostalCodeFormatTest {
         "CA, k1a0b1, K1A 0B1",
         "HK, 999077,"
     })
-    void a_customers_code_is_written_as_its_country_does_or_refused(
-            String country, String typed, String written) {
-        assertThat(PostalCodeFormat.of(country).normalize(typed).orElse(null)).isEqualTo(written);
+    void a_customers_code_is_written_as_its_country_does_or_rejected(
+            String country, String input, String written) {
+        assertThat(PostalCodeFormat.of(country).normalize(input).orElse(null)).isEqualTo(written);
     }
 
     @ParameterizedTest
@@ -55,10 +55,10 @@ class PostalCodeFormatTest {
         "GB, ph1 5, PH1 5, SECTOR"
     })
     void a_merchants_entry_is_understood(
-            String country, String typed, String entry, PostalCodeFormat.Level level) {
+            String country, String input, String entry, PostalCodeFormat.Level level) {
         var format = PostalCodeFormat.of(country);
 
-        var range = format.range(typed).orElseThrow();
+        var range = format.range(input).orElseThrow();
 
         assertThat(range.entry()).isEqualTo(entry);
         assertThat(format.levelOf(range)).isEqualTo(level);
@@ -81,8 +81,8 @@ class PostalCodeFormatTest {
         "GB, QQ1",
         "HK, 1"
     })
-    void an_entry_that_is_impossible_or_ambiguous_is_refused(String country, String typed) {
-        assertThat(PostalCodeFormat.of(country).range(typed)).isEmpty();
+    void an_entry_that_is_impossible_or_ambiguous_is_rejected(String country, String input) {
+        assertThat(PostalCodeFormat.of(country).range(input)).isEmpty();
     }
 
     @Test

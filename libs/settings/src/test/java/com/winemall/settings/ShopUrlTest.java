@@ -31,7 +31,7 @@ class ShopUrlTest {
                 "https://kim@shop.example",
                 "https://shop..example"
             })
-    void anything_but_an_origin_is_refused(String given) {
+    void anything_but_an_origin_is_rejected(String given) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ShopUrl(given))
                 .withMessageStartingWith("winemall.shop.url");

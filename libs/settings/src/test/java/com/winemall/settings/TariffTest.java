@@ -134,9 +134,9 @@ class TariffTest {
 
     @Test
     void the_shops_own_country_is_assumed_until_there_is_an_address() {
-        assertThat(new Tariff(List.of(ISLANDS, WORLD, KOREA)).homeRate("KR"))
+        assertThat(new Tariff(List.of(ISLANDS, WORLD, KOREA)).domesticRate("KR"))
                 .isEqualTo(KOREA.rate());
-        assertThat(new Tariff(List.of(ISLANDS)).homeRate("KR")).isEqualTo(ISLANDS.rate());
+        assertThat(new Tariff(List.of(ISLANDS)).domesticRate("KR")).isEqualTo(ISLANDS.rate());
     }
 
     private static DeliveryZone zone(String name, String countries, String postalCodes) {

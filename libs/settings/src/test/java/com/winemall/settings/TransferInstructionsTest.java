@@ -23,9 +23,9 @@ class TransferInstructionsTest {
 
     @Test
     void the_qr_code_has_the_lines_of_the_standard_however_the_iban_was_typed() {
-        var typed = "IBAN fr14 2004 1010 0505 0001 3m02 606";
+        var input = "IBAN fr14 2004 1010 0505 0001 3m02 606";
 
-        assertThat(instructions("EUR", typed, "Cave Léon").epcText(123_405))
+        assertThat(instructions("EUR", input, "Cave Léon").epcText(123_405))
                 .contains(
                         "BCD\n002\n1\nSCT\n\nCave Léon\n%s\nEUR1234.05\n\nRF177F50D1A6"
                                 .formatted(IBAN));

@@ -53,7 +53,7 @@ final class CellCollector {
         }
         cells.set(column, shared(text));
         if (heapBytes > HEAP_BYTES_MAX || rows.size() > SpreadsheetReader.ROWS_MAX) {
-            throw SpreadsheetFault.TOO_LARGE.problem();
+            throw SpreadsheetError.TOO_LARGE.problem();
         }
     }
 
@@ -70,9 +70,9 @@ final class CellCollector {
     }
 
     private String shared(String text) {
-        var known = sharedTexts.get(text);
-        if (known != null) {
-            return known;
+        var cached = sharedTexts.get(text);
+        if (cached != null) {
+            return cached;
         }
         if (sharedTexts.size() < SHARED_TEXTS_MAX) {
             sharedTexts.put(text, text);

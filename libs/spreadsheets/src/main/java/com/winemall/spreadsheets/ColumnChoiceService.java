@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 ///
 /// An import has two endpoints, which both take the file as their body and a [ColumnChoice] as
 /// their query. The first returns [#preview], which the console's `FileImport` shows. The second
-/// calls [#read], stores the rows, and calls [#remember].
+/// calls [#read], stores the rows, and calls [#save].
 ///
 /// ```java
 /// static final ImportLayout LAYOUT = ImportLayout.of("customers",
@@ -52,7 +52,7 @@ public class ColumnChoiceService {
 
     /// Saves the merchant's choice for later files with the same titles. It does nothing if the
     /// columns were not chosen, or the file has no titles.
-    public void remember(MappedFile file) {
+    public void save(MappedFile file) {
         if (file.origin() != MappedFile.Origin.CHOSEN || !file.sheet().hasTitles()) {
             return;
         }
@@ -72,7 +72,7 @@ public class ColumnChoiceService {
 
     private MappedFile map(
             ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
-        Map<String, String> remembered = new HashMap<>();
+        Map<String, String> savedMappings = new HashMap<>();
         jdbc.sql(
                         "select titles_hash, columns from column_choice where layout = :layout and titles_hash = any(:titles)")
                 .param("layout", layout.name())
@@ -82,8 +82,8 @@ public class ColumnChoiceService {
                                 .map(TitledSheet::fingerprint)
                                 .toArray(String[]::new))
                 .query(row -> {
-                    remembered.put(row.getString("titles_hash"), row.getString("columns"));
+                    savedMappings.put(row.getString("titles_hash"), row.getString("columns"));
                 });
-        return ColumnMapping.map(layout, rows, choice, remembered);
+        return ColumnMapping.map(layout, rows, choice, savedMappings);
     }
 }

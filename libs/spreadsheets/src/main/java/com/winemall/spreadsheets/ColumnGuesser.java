@@ -48,11 +48,11 @@ final class ColumnGuesser {
         var best = TitledSheet.NO_TITLES;
         long most = 0;
         for (var row : top) {
-            long known = knownFields(row);
+            long fieldCount = knownFields(row);
             // One known word may as well be a value, or a heading above the table.
-            if (known > most && (known > 1 || (hasOnlyWords(row) && spansTable(row, top)))) {
+            if (fieldCount > most && (fieldCount > 1 || (hasOnlyWords(row) && spansTable(row, top)))) {
                 best = row;
-                most = known;
+                most = fieldCount;
             }
         }
         if (most > 1) {
@@ -129,9 +129,9 @@ final class ColumnGuesser {
         var exact = titles.stream().map(ColumnGuesser::key).toList();
         var loose = titles.stream().map(ColumnGuesser::looseKey).toList();
         List<Match> matches = new ArrayList<>();
-        keys.forEach((field, known) -> {
-            for (int rank = 0; rank < known.size(); rank++) {
-                var title = known.get(rank);
+        keys.forEach((field, titleKeys) -> {
+            for (int rank = 0; rank < titleKeys.size(); rank++) {
+                var title = titleKeys.get(rank);
                 boolean isLoose = !exact.contains(title);
                 int column = (isLoose ? loose : exact).indexOf(title);
                 if (column >= 0 && (!isLoose || column == loose.lastIndexOf(title))) {
@@ -151,9 +151,9 @@ final class ColumnGuesser {
 
     /// Returns every column, from 0, that has one of the field's titles.
     List<Integer> titledAs(String field, TitledSheet sheet) {
-        var known = keys.getOrDefault(field, List.of());
+        var titleKeys = keys.getOrDefault(field, List.of());
         return IntStream.range(0, sheet.width())
-                .filter(it -> known.contains(key(sheet.titles().cell(it))))
+                .filter(it -> titleKeys.contains(key(sheet.titles().cell(it))))
                 .boxed()
                 .toList();
     }

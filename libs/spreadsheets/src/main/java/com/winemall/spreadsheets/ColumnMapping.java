@@ -17,20 +17,20 @@ public final class ColumnMapping {
         return map(layout, rows, choice, Map.of()).checked();
     }
 
-    /// @param remembered the saved column mappings, by header fingerprint
+    /// @param savedMappings the saved column mappings, by header fingerprint
     static MappedFile map(
             ImportLayout layout,
             List<SpreadsheetReader.Row> rows,
             ColumnChoice choice,
-            Map<String, String> remembered) {
-        var guesses = new ColumnGuesser(layout);
+            Map<String, String> savedMappings) {
+        var guesser = new ColumnGuesser(layout);
         var titles =
                 choice.titleRow() != null
                         ? row(rows, choice.titleRow())
                         : top(rows).stream()
-                                .filter(it -> remembered.containsKey(TitledSheet.fingerprint(it)))
+                                .filter(it -> savedMappings.containsKey(TitledSheet.fingerprint(it)))
                                 .findFirst()
-                                .orElseGet(() -> guesses.titles(top(rows)));
+                                .orElseGet(() -> guesser.titles(top(rows)));
         var sheet = TitledSheet.of(rows, titles);
         if (choice.columns() != null) {
             return new MappedFile(
@@ -39,15 +39,15 @@ public final class ColumnMapping {
                     chosen(layout, sheet, choice.columns()),
                     MappedFile.Origin.CHOSEN);
         }
-        var earlier = remembered.get(TitledSheet.fingerprint(titles));
+        var earlier = savedMappings.get(TitledSheet.fingerprint(titles));
         if (earlier == null) {
-            return new MappedFile(layout, sheet, guesses.columns(sheet), MappedFile.Origin.GUESSED);
+            return new MappedFile(layout, sheet, guesser.columns(sheet), MappedFile.Origin.GUESSED);
         }
         var columns = ColumnChoice.parse(earlier);
         // The choice may be from another version of the import, or name a column without a title.
         columns.entrySet()
                 .removeIf(it -> !layout.has(it.getKey()) || it.getValue() >= sheet.width());
-        return new MappedFile(layout, sheet, columns, MappedFile.Origin.REMEMBERED);
+        return new MappedFile(layout, sheet, columns, MappedFile.Origin.SAVED);
     }
 
     static List<SpreadsheetReader.Row> top(List<SpreadsheetReader.Row> rows) {
@@ -68,9 +68,9 @@ public final class ColumnMapping {
         var columns = ColumnChoice.parse(text);
         columns.forEach((field, column) -> {
             if (!layout.has(field)) {
-                var known = layout.fields().stream().map(ImportField::name).toList();
+                var fieldNames = layout.fields().stream().map(ImportField::name).toList();
                 throw ProblemException.invalid(
-                        "columns", "must name only the fields " + String.join(", ", known));
+                        "columns", "must name only the fields " + String.join(", ", fieldNames));
             }
             if (column >= sheet.width()) {
                 throw ProblemException.invalid(

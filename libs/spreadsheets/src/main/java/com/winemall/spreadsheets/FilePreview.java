@@ -28,7 +28,7 @@ public record FilePreview(
         return new FilePreview(
                 sheet.titles().number(),
                 sheet.body().size(),
-                file.origin() == MappedFile.Origin.REMEMBERED,
+                file.origin() == MappedFile.Origin.SAVED,
                 file.layout().fields().stream()
                         .map(it -> field(it, file.columns().get(it.name())))
                         .toList(),

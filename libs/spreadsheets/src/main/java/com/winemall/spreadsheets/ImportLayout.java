@@ -6,9 +6,9 @@ import java.util.List;
 ///
 /// @param name the key under which column mappings are saved, such as `shipments`
 /// @param fields the fields, in display order
-/// @param refusesLostLetters whether a file is rejected if a chosen cell has the replacement
+/// @param rejectsLostLetters whether a file is rejected if a chosen cell has the replacement
 ///   character U+FFFD
-public record ImportLayout(String name, List<ImportField> fields, boolean refusesLostLetters) {
+public record ImportLayout(String name, List<ImportField> fields, boolean rejectsLostLetters) {
 
     public static ImportLayout of(String name, ImportField... fields) {
         return new ImportLayout(name, List.of(fields), true);

@@ -119,10 +119,10 @@ public final class MappedFile {
         if (!missing.isEmpty()) {
             throw ProblemException.invalid(missing);
         }
-        if (layout.refusesLostLetters()) {
+        if (layout.rejectsLostLetters()) {
             for (var row : rows()) {
                 if (!row.fieldsWithLostLetters().isEmpty()) {
-                    throw SpreadsheetFault.DAMAGED_TEXT.problemInRow(row.number());
+                    throw SpreadsheetError.DAMAGED_TEXT.problemInRow(row.number());
                 }
             }
         }
@@ -148,7 +148,7 @@ public final class MappedFile {
     /// Where the columns come from.
     enum Origin {
         CHOSEN,
-        REMEMBERED,
+        SAVED,
         GUESSED
     }
 

@@ -27,7 +27,7 @@ public final class SpreadsheetReader {
 
     /// Returns the rows that have any text. Cells are stripped of white space.
     ///
-    /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if the file cannot be read
+    /// @throws ProblemException `INVALID_REQUEST` with a [FileError] if the file cannot be read
     public static List<Row> read(byte[] file) {
         try {
             var content = unpacked(file);
@@ -39,17 +39,17 @@ public final class SpreadsheetReader {
         } catch (ProblemException e) {
             throw e;
         } catch (EncryptedDocumentException _) {
-            throw SpreadsheetFault.PASSWORD.problem();
+            throw SpreadsheetError.PASSWORD.problem();
         } catch (IOException | RuntimeException _) {
             // POI reports a damaged file with many kinds of exception.
-            throw SpreadsheetFault.UNREADABLE.problem();
+            throw SpreadsheetError.UNREADABLE.problem();
         }
     }
 
     /// Returns the content of a file that the console has compressed, and any other file as it is.
     /// This is for an import that also takes a format which is not a spreadsheet.
     ///
-    /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if it cannot be unpacked
+    /// @throws ProblemException `INVALID_REQUEST` with a [FileError] if it cannot be unpacked
     public static byte[] unpacked(byte[] file) {
         return isCompressed(file) ? decompressed(file) : file;
     }
@@ -62,11 +62,11 @@ public final class SpreadsheetReader {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(file))) {
             var content = in.readNBytes(BodyLimitFilter.FILE_BYTES_MAX);
             if (in.read() >= 0) {
-                throw SpreadsheetFault.TOO_LARGE.problem();
+                throw SpreadsheetError.TOO_LARGE.problem();
             }
             return content;
         } catch (IOException _) {
-            throw SpreadsheetFault.UNREADABLE.problem();
+            throw SpreadsheetError.UNREADABLE.problem();
         }
     }
 

@@ -41,11 +41,11 @@ final class TextFile {
         var start = new String(file, 0, Math.min(file.length, SAMPLE_BYTES), encoding);
         var sample = start.replace("\uFEFF", "");
         if (MARKUP.matcher(sample).lookingAt()) {
-            throw SpreadsheetFault.WEB_PAGE.problem();
+            throw SpreadsheetError.WEB_PAGE.problem();
         }
         if (sample.startsWith("%PDF")
                 || sample.chars().filter(it -> it < '\t').count() * 100 > sample.length()) {
-            throw SpreadsheetFault.UNREADABLE.problem();
+            throw SpreadsheetError.UNREADABLE.problem();
         }
         try (var text =
                 new BufferedReader(
@@ -77,7 +77,7 @@ final class TextFile {
                 }
             }
         } catch (JacksonException _) {
-            throw SpreadsheetFault.OPEN_QUOTE.problemInRow(row + 1);
+            throw SpreadsheetError.OPEN_QUOTE.problemInRow(row + 1);
         }
         return cells.rows();
     }

@@ -44,12 +44,12 @@ final class XlsFile implements HSSFListener {
 
     static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
         if (file.length > BYTES_MAX) {
-            throw SpreadsheetFault.TOO_LARGE.problem();
+            throw SpreadsheetError.TOO_LARGE.problem();
         }
         try (var container = new POIFSFileSystem(new ByteArrayInputStream(file))) {
             // An .xlsx file with a password is wrapped in the container of the old format.
             if (container.getRoot().hasEntryCaseInsensitive(Decryptor.DEFAULT_POIFS_ENTRY)) {
-                throw SpreadsheetFault.PASSWORD.problem();
+                throw SpreadsheetError.PASSWORD.problem();
             }
             var workbook = new XlsFile();
             var request = new HSSFRequest();

@@ -100,7 +100,7 @@ final class XlsxFile {
         @Override
         public InputStream getInputStream(ZipArchiveEntry entry) throws IOException {
             if (entry.getSize() > bytesMax) {
-                throw SpreadsheetFault.TOO_LARGE.problem();
+                throw SpreadsheetError.TOO_LARGE.problem();
             }
             return BoundedInputStream.builder()
                     .setInputStream(super.getInputStream(entry))
@@ -123,7 +123,7 @@ final class XlsxFile {
         public void characters(char[] text, int start, int length) throws SAXException {
             characters += length;
             if (characters > TEXT_BYTES_MAX) {
-                throw SpreadsheetFault.TOO_LARGE.problem();
+                throw SpreadsheetError.TOO_LARGE.problem();
             }
             super.characters(text, start, length);
         }

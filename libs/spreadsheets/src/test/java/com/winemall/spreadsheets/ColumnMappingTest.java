@@ -57,12 +57,12 @@ class ColumnMappingTest {
         var rows =
                 SpreadsheetReader.read(
                         "Spring list\nemail,Qty,A,B\nkim@example.com,1,2,3".getBytes(UTF_8));
-        var remembered =
+        var savedMappings =
                 Map.of(TitledSheet.fingerprint(rows.get(1)), "email:1,bottles:3,removedField:2");
 
         var chosen =
-                ColumnMapping.map(LIST, rows, new ColumnChoice(2, "email:1,bottles:4"), remembered);
-        var again = ColumnMapping.map(LIST, rows, ColumnChoice.NONE, remembered);
+                ColumnMapping.map(LIST, rows, new ColumnChoice(2, "email:1,bottles:4"), savedMappings);
+        var again = ColumnMapping.map(LIST, rows, ColumnChoice.NONE, savedMappings);
 
         assertThat(chosen.rows().getFirst().get("bottles")).isEqualTo("3");
         assertThat(again.rows().getFirst().get("bottles")).isEqualTo("2");
@@ -80,7 +80,7 @@ class ColumnMappingTest {
                 "1|email",
                 "7|email:1"
             })
-    void a_choice_that_does_not_fit_is_refused(int titleRow, String columns) {
+    void a_choice_that_does_not_fit_is_rejected(int titleRow, String columns) {
         assertThatThrownBy(
                         () -> read("a,b\nkim@example.com,1", new ColumnChoice(titleRow, columns)))
                 .isInstanceOf(ProblemException.class);

@@ -169,25 +169,25 @@ class SpreadsheetReaderTest {
     }
 
     @Test
-    void a_file_that_cannot_be_read_is_refused_with_the_reason() throws IOException {
+    void a_file_that_cannot_be_read_is_rejected_with_the_reason() throws IOException {
         var withPassword = new ByteArrayOutputStream();
         try (var container = new POIFSFileSystem()) {
             container.createDocument(new ByteArrayInputStream(new byte[8]), "EncryptedPackage");
             container.writeFilesystem(withPassword);
         }
 
-        assertRefused(withPassword.toByteArray(), "PASSWORD");
-        assertRefused("PK\3\4 cut off".getBytes(UTF_8), "UNREADABLE");
-        assertRefused("<html><table>".getBytes(UTF_8), "WEB_PAGE");
-        assertRefused("a,b\n\"c,d".getBytes(UTF_8), "OPEN_QUOTE");
-        assertRefused("a\n".repeat(SpreadsheetReader.ROWS_MAX + 1).getBytes(UTF_8), "TOO_LARGE");
+        assertRejected(withPassword.toByteArray(), "PASSWORD");
+        assertRejected("PK\3\4 cut off".getBytes(UTF_8), "UNREADABLE");
+        assertRejected("<html><table>".getBytes(UTF_8), "WEB_PAGE");
+        assertRejected("a,b\n\"c,d".getBytes(UTF_8), "OPEN_QUOTE");
+        assertRejected("a\n".repeat(SpreadsheetReader.ROWS_MAX + 1).getBytes(UTF_8), "TOO_LARGE");
     }
 
-    private static void assertRefused(byte[] file, String fault) {
+    private static void assertRejected(byte[] file, String error) {
         assertThatThrownBy(() -> SpreadsheetReader.read(file))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
-                        it -> assertThat(it.members()).containsEntry("fileFault", fault));
+                        it -> assertThat(it.members()).containsEntry("fileFault", error));
     }
 
     private static List<List<String>> cells(byte[] file) {

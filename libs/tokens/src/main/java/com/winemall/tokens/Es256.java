@@ -64,12 +64,12 @@ public final class Es256 {
         @Override
         @SuppressWarnings("ReferenceEquality") // `equals` would call the native library
         public JWSVerifier createJWSVerifier(JWSHeader header, Key key) throws JOSEException {
-            var known = last;
-            if (known == null || known.key() != key) {
-                known = new ForKey(key, super.createJWSVerifier(header, key));
-                last = known;
+            var cached = last;
+            if (cached == null || cached.key() != key) {
+                cached = new ForKey(key, super.createJWSVerifier(header, key));
+                last = cached;
             }
-            return known.verifier();
+            return cached.verifier();
         }
 
         private record ForKey(Key key, JWSVerifier verifier) {}

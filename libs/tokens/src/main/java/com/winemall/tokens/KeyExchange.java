@@ -33,7 +33,7 @@ public final class KeyExchange {
     }
 
     /// @param accessToken the JWT; null if the key is unknown, revoked or expired
-    public record Answer(@Nullable String accessToken) {
+    public record Response(@Nullable String accessToken) {
 
         @Override
         public String toString() {

@@ -29,7 +29,7 @@ final class TokenCache {
     private static final long HEAP_BYTES_PER_TOKEN = 8 * 1024;
 
     /// A full cache evicts one in this many tokens.
-    private static final int DROPPED_ONE_IN = 100;
+    private static final int EVICTED_ONE_IN = 100;
 
     private final Interner<Shared> shared = Interner.newWeakInterner();
     private final Cache<Digest, Verified> tokens;
@@ -60,16 +60,16 @@ final class TokenCache {
 
     /// Returns null if the token is unknown or has expired.
     @Nullable Jwt get(String token) {
-        var known = tokens.getIfPresent(Digest.of(token));
-        return known != null && clock.instant().isBefore(known.expiresAt())
-                ? known.toJwt(token)
+        var cached = tokens.getIfPresent(Digest.of(token));
+        return cached != null && clock.instant().isBefore(cached.expiresAt())
+                ? cached.toJwt(token)
                 : null;
     }
 
     /// @param token a verified JWT with an expiry
     void put(Jwt token) {
         if (size() >= capacity) {
-            dropOldest();
+            evictOldest();
         }
         var claims = token.getClaims();
         tokens.put(
@@ -86,8 +86,8 @@ final class TokenCache {
     }
 
     /// Caffeine's `maximumSize` prefers the entries that were used more often. It would keep the tokens of visitors who have left, and evict those of the visitors who are waiting.
-    private void dropOldest() {
-        int count = Math.toIntExact(Math.ceilDiv(capacity, DROPPED_ONE_IN));
+    private void evictOldest() {
+        int count = Math.toIntExact(Math.ceilDiv(capacity, EVICTED_ONE_IN));
         tokens.invalidateAll(tokens.policy().expireVariably().orElseThrow().oldest(count).keySet());
     }
 

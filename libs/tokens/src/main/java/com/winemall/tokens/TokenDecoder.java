@@ -68,7 +68,7 @@ public final class TokenDecoder implements JwtDecoder {
             Caffeine.newBuilder().expireAfterWrite(RECENT_KEY_TIME).executor(Runnable::run).build();
     private final JwtDecoder verifier;
     private final JwtDecoder verifierWithRecentKeys;
-    private final TokenCache verified;
+    private final TokenCache tokenCache;
 
     /// Creates a decoder that fetches keys lazily.
     ///
@@ -84,12 +84,12 @@ public final class TokenDecoder implements JwtDecoder {
                         (header, context) -> {
                             var recent = recentKeysFor(header);
                             return recent.isEmpty()
-                                    ? remember(header, selector.selectJWSKeys(header, context))
+                                    ? cacheKeys(header, selector.selectJWSKeys(header, context))
                                     : recent;
                         },
                         clock);
         this.verifierWithRecentKeys = verifier((header, _) -> recentKeysFor(header), clock);
-        this.verified = new TokenCache(clock);
+        this.tokenCache = new TokenCache(clock);
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class TokenDecoder implements JwtDecoder {
     /// Verifies a token without fetching keys, so an event loop may call it.
     ///
     /// @return null if the token is invalid or its key is not cached; [#decode] distinguishes the two
-    public @Nullable Jwt decodeAtOnce(String token) {
+    public @Nullable Jwt decodeWithCachedKeys(String token) {
         try {
             return decodeWith(verifierWithRecentKeys, token);
         } catch (JwtException _) {
@@ -109,7 +109,7 @@ public final class TokenDecoder implements JwtDecoder {
     }
 
     private Jwt decodeWith(JwtDecoder decoder, String token) {
-        var cached = verified.get(token);
+        var cached = tokenCache.get(token);
         if (cached != null) {
             return cached;
         }
@@ -117,11 +117,11 @@ public final class TokenDecoder implements JwtDecoder {
             throw new BadJwtException("the token is too long, or is not in base64url");
         }
         var jwt = decoder.decode(token);
-        verified.put(jwt);
+        tokenCache.put(jwt);
         return jwt;
     }
 
-    private List<Key> remember(JWSHeader header, List<Key> published) {
+    private List<Key> cacheKeys(JWSHeader header, List<Key> published) {
         var keys = published.stream().map(Es256::prepared).toList();
         if (!keys.isEmpty()) {
             recentKeys.put(nameOfKey(header), keys);

@@ -16,17 +16,17 @@ class TokenCacheTest {
     private final TestClock clock = new TestClock(Instant.now());
 
     @Test
-    void each_token_of_a_large_crowd_is_remembered_with_its_own_claims() {
+    void each_token_of_many_visitors_is_cached_with_its_own_claims() {
         var cache = new TokenCache(clock);
 
-        var crowd = add(cache, "customer", 45_000, Duration.ofMinutes(15));
+        var visitors = add(cache, "customer", 45_000, Duration.ofMinutes(15));
 
-        assertThat(crowd).allMatch(token -> cache.get(token).getSubject().equals(token));
+        assertThat(visitors).allMatch(token -> cache.get(token).getSubject().equals(token));
         assertThat(cache.get("stranger")).isNull();
     }
 
     @Test
-    void a_full_cache_keeps_the_new_crowd_however_often_the_earlier_one_was_seen() {
+    void a_full_cache_keeps_new_tokens_however_often_earlier_ones_were_seen() {
         var cache = new TokenCache(1_000, clock);
         var earlier = add(cache, "earlier", 1_000, Duration.ofMinutes(10));
         IntStream.range(0, 5).forEach(_ -> earlier.forEach(cache::get));

@@ -84,29 +84,29 @@ class TokenDecoderTest {
         var publicKey = KEY.toECPublicKey().getEncoded();
         var good = token("anna");
 
-        refuses(signed(FOREIGN_KEY_OF_THE_SAME_NAME, claims("anna").build()));
-        refuses(signed(KEY, claims("anna").issuer("other").build()));
-        refuses(signed(KEY, claims("anna").issuer(null).build()));
-        refuses(signed(KEY, claims("anna").expirationTime(null).build()));
-        refuses(new PlainJWT(claims("anna").build()).serialize());
-        refuses(signed(JWSAlgorithm.HS256, new MACSigner(publicKey)));
-        refuses(
+        rejects(signed(FOREIGN_KEY_OF_THE_SAME_NAME, claims("anna").build()));
+        rejects(signed(KEY, claims("anna").issuer("other").build()));
+        rejects(signed(KEY, claims("anna").issuer(null).build()));
+        rejects(signed(KEY, claims("anna").expirationTime(null).build()));
+        rejects(new PlainJWT(claims("anna").build()).serialize());
+        rejects(signed(JWSAlgorithm.HS256, new MACSigner(publicKey)));
+        rejects(
                 signed(
                         JWSAlgorithm.ES512,
                         new ECDSASigner(new ECKeyGenerator(Curve.P_521).generate())));
-        refuses(signed(new JWSHeader.Builder(JWSAlgorithm.ES256).type(JOSEObjectType.JOSE)));
-        refuses(signed(new JWSHeader.Builder(JWSAlgorithm.ES256).criticalParams(Set.of("new"))));
-        refuses(
+        rejects(signed(new JWSHeader.Builder(JWSAlgorithm.ES256).type(JOSEObjectType.JOSE)));
+        rejects(signed(new JWSHeader.Builder(JWSAlgorithm.ES256).criticalParams(Set.of("new"))));
+        rejects(
                 signed(
                         KEY,
                         claims("anna")
                                 .notBeforeTime(Date.from(clock.instant().plusSeconds(60)))
                                 .build()));
-        refuses(withPayload(good, "{\"iss\":\"winemall\",\"sub\":\"anna\",\"exp\":9999999999}"));
-        refuses(good.substring(0, good.lastIndexOf('.') + 1));
-        refuses("garbage");
-        refuses("a.b.c");
-        refuses("");
+        rejects(withPayload(good, "{\"iss\":\"winemall\",\"sub\":\"anna\",\"exp\":9999999999}"));
+        rejects(good.substring(0, good.lastIndexOf('.') + 1));
+        rejects("garbage");
+        rejects("a.b.c");
+        rejects("");
     }
 
     @Test
@@ -139,25 +139,25 @@ class TokenDecoderTest {
         assertThat(decoder.decode(token).getSubject()).isEqualTo("anna");
 
         clock.advance(Duration.ofSeconds(2));
-        refuses(token);
+        rejects(token);
     }
 
     @Test
     void a_verified_token_is_cached_until_it_expires() {
         var token = token("anna");
-        assertThat(decoder.decodeAtOnce(token)).isNull();
+        assertThat(decoder.decodeWithCachedKeys(token)).isNull();
 
         var first = decoder.decode(token);
 
-        for (var again : List.of(decoder.decode(token), decoder.decodeAtOnce(token))) {
+        for (var again : List.of(decoder.decode(token), decoder.decodeWithCachedKeys(token))) {
             assertThat(again).isEqualTo(first);
             assertThat(again.getClaims()).isEqualTo(first.getClaims());
             // A second verification would have read the claim into a new list.
             assertThat(again.getClaims().get("roles")).isSameAs(first.getClaims().get("roles"));
         }
         clock.advance(LIFETIME.plusMinutes(1));
-        assertThat(decoder.decodeAtOnce(token)).isNull();
-        refuses(token);
+        assertThat(decoder.decodeWithCachedKeys(token)).isNull();
+        rejects(token);
     }
 
     @Test
@@ -165,8 +165,8 @@ class TokenDecoderTest {
         decoder.decode(token("anna"));
         keys.publish(KEY, NEXT_KEY);
 
-        assertThat(decoder.decodeAtOnce(token("bert")).getSubject()).isEqualTo("bert");
-        assertThat(decoder.decodeAtOnce(signed(NEXT_KEY, claims("carl").build()))).isNull();
+        assertThat(decoder.decodeWithCachedKeys(token("bert")).getSubject()).isEqualTo("bert");
+        assertThat(decoder.decodeWithCachedKeys(signed(NEXT_KEY, claims("carl").build()))).isNull();
         assertThat(keys.fetched).hasValue(1);
     }
 
@@ -177,8 +177,8 @@ class TokenDecoderTest {
 
         assertThat(decoder.decode(token("bert")).getSubject()).isEqualTo("bert");
         assertThat(decoder.decode(token("carl")).getSubject()).isEqualTo("carl");
-        refuses(signed(FOREIGN_KEY_OF_THE_SAME_NAME, claims("anna").build()));
-        refuses(signed(UNKNOWN_KEY, claims("anna").build()));
+        rejects(signed(FOREIGN_KEY_OF_THE_SAME_NAME, claims("anna").build()));
+        rejects(signed(UNKNOWN_KEY, claims("anna").build()));
         assertThat(keys.fetched).hasValue(1);
     }
 
@@ -198,7 +198,7 @@ class TokenDecoderTest {
         decoder.decode(token("anna"));
 
         for (int i = 0; i < 20; i++) {
-            refuses(signed(UNKNOWN_KEY, claims("mallory " + i).build()));
+            rejects(signed(UNKNOWN_KEY, claims("mallory " + i).build()));
         }
 
         assertThat(decoder.decode(token("bert")).getSubject()).isEqualTo("bert");
@@ -216,9 +216,9 @@ class TokenDecoderTest {
         }
     }
 
-    private void refuses(String token) {
+    private void rejects(String token) {
         assertThatThrownBy(() -> decoder.decode(token)).isInstanceOf(BadJwtException.class);
-        assertThat(decoder.decodeAtOnce(token)).isNull();
+        assertThat(decoder.decodeWithCachedKeys(token)).isNull();
     }
 
     private String token(String subject) {
@@ -273,7 +273,7 @@ class TokenDecoderTest {
 
     /// Address of a stopped instance of user-service.
     private static URI goneUri() {
-        return URI.create("http://127.0.0.1:" + FreePorts.one() + "/keys");
+        return URI.create("http://127.0.0.1:" + FreePorts.next() + "/keys");
     }
 
     private static ECKey newKey(String id) {

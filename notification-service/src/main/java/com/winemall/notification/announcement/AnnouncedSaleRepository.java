@@ -25,7 +25,7 @@ class AnnouncedSaleRepository {
     }
 
     /// Records that emails with this content are being sent.
-    void follow(SaleId sale, NoticeEmail.Announcement content) {
+    void track(SaleId sale, NoticeEmail.Announcement content) {
         jdbc.sql(
                         """
                         insert into announced_sale (id, content, checked)
@@ -37,41 +37,41 @@ class AnnouncedSaleRepository {
                 .update();
     }
 
-    List<Listed> all() {
+    List<SaleRevision> all() {
         return jdbc.sql("select id, moves from announced_sale")
-                .query(RecordMapper.of(Listed.class))
+                .query(RecordMapper.of(SaleRevision.class))
                 .list();
     }
 
-    Optional<Followed> lock(SaleId sale) {
+    Optional<TrackedSale> lock(SaleId sale) {
         return jdbc.sql(
                         "select content, moves, checked from announced_sale where id = :id for update")
                 .param("id", sale.value())
-                .query(RecordMapper.of(Followed.class))
+                .query(RecordMapper.of(TrackedSale.class))
                 .optional();
     }
 
-    void store(Followed followed) {
+    void store(TrackedSale tracked) {
         jdbc.sql(
                         """
                         update announced_sale
                         set content = :content::json, moves = :moves, checked = :checked
                         where id = :id
                         """)
-                .param("id", followed.sale().id().value())
-                .param("content", JSON.writeValueAsString(followed.content()))
-                .param("moves", followed.moves())
-                .param("checked", followed.checked())
+                .param("id", tracked.sale().id().value())
+                .param("content", JSON.writeValueAsString(tracked.content()))
+                .param("moves", tracked.moves())
+                .param("checked", tracked.checked())
                 .update();
     }
 
-    void forget(SaleId sale) {
+    void delete(SaleId sale) {
         jdbc.sql("delete from announced_sale where id = :id").param("id", sale.value()).update();
     }
 
     /// Returns what the last announcement or correction that may have reached each customer says
     /// about the sale.
-    List<Told> told(Followed followed) {
+    List<NotifiedCustomer> notifiedCustomers(TrackedSale tracked) {
         return jdbc.sql(
                         """
                         select distinct on (customer_id) customer_id as customer, facts -> 'sale' as sale
@@ -85,19 +85,19 @@ class AnnouncedSaleRepository {
                           and facts ->> 'sale' is not null
                         order by customer_id, coalesce(sent_at, handed_at) desc nulls first
                         """)
-                .param("id", followed.sale().id().toString())
-                .param("moves", followed.moves())
-                .query(RecordMapper.of(Told.class))
+                .param("id", tracked.sale().id().toString())
+                .param("moves", tracked.moves())
+                .query(RecordMapper.of(NotifiedCustomer.class))
                 .list();
     }
 
     /// @param moves how often the times of the sale had changed when it was listed
-    record Listed(SaleId id, int moves) {}
+    record SaleRevision(SaleId id, int moves) {}
 
     /// @param content the email content, with the sale as last seen
     /// @param moves how often the times of the sale have changed
     /// @param checked false if emails may have been sent since the last comparison with the sale
-    record Followed(NoticeEmail.Announcement content, int moves, boolean checked) {
+    record TrackedSale(NoticeEmail.Announcement content, int moves, boolean checked) {
 
         AnnouncedSale sale() {
             return Objects.requireNonNull(content.sale());
@@ -109,5 +109,5 @@ class AnnouncedSaleRepository {
         }
     }
 
-    record Told(CustomerId customer, AnnouncedSale sale) {}
+    record NotifiedCustomer(CustomerId customer, AnnouncedSale sale) {}
 }

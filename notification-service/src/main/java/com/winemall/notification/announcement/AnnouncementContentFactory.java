@@ -32,14 +32,14 @@ class AnnouncementContentFactory {
         if (draft.saleId() != null) {
             return lookups.sale(new SaleId(draft.saleId()))
                     .filter(sale -> !sale.over() && !sale.soldOut())
-                    .map(sale -> content(draft, SaleContentFactory.shown(sale, lookups), sale))
+                    .map(sale -> content(draft, SaleContentFactory.featured(sale, lookups), sale))
                     .filter(it -> !it.wines().isEmpty());
         }
         var wines =
                 draft.wines().stream()
                         .flatMap(id -> lookups.wine(id).stream())
                         .filter(wine -> wine.forSale() && wine.available() > 0)
-                        .map(wine -> SaleContentFactory.shownAt(wine, wine.price()))
+                        .map(wine -> SaleContentFactory.featuredAt(wine, wine.price()))
                         .toList();
         return wines.isEmpty() ? Optional.empty() : Optional.of(content(draft, wines, null));
     }
@@ -69,7 +69,7 @@ class AnnouncementContentFactory {
     }
 
     private static NoticeEmail.Announcement content(
-            AnnouncementDraft draft, List<NoticeEmail.ShownWine> wines, @Nullable SaleLookup sale) {
+            AnnouncementDraft draft, List<NoticeEmail.FeaturedWine> wines, @Nullable SaleLookup sale) {
         return new NoticeEmail.Announcement(
                 draft.subjectText(),
                 draft.messageText(),

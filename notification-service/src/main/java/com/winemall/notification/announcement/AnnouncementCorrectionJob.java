@@ -1,8 +1,8 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.notification.announcement.AnnouncedSaleRepository.Followed;
-import com.winemall.notification.announcement.AnnouncedSaleRepository.Listed;
-import com.winemall.notification.announcement.AnnouncedSaleRepository.Told;
+import com.winemall.notification.announcement.AnnouncedSaleRepository.TrackedSale;
+import com.winemall.notification.announcement.AnnouncedSaleRepository.SaleRevision;
+import com.winemall.notification.announcement.AnnouncedSaleRepository.NotifiedCustomer;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.email.Addressee;
@@ -74,7 +74,7 @@ public class AnnouncementCorrectionJob {
 
     /// If another instance has recorded a move since the sale was listed, this lookup may be older
     /// than that one. It is then dropped, and the next run checks again.
-    private void check(Listed sale) {
+    private void check(SaleRevision sale) {
         var correction = lookups.sale(sale.id()).filter(it -> !it.over()).flatMap(this::correction);
         transaction.executeWithoutResult(_ -> {
             locks.lock(EmailLockRepository.Group.ANNOUNCEMENTS);
@@ -88,7 +88,7 @@ public class AnnouncementCorrectionJob {
     }
 
     private Optional<NoticeEmail.Announcement> correction(SaleLookup sale) {
-        var wines = SaleContentFactory.shown(sale, lookups);
+        var wines = SaleContentFactory.featured(sale, lookups);
         if (wines.isEmpty()) {
             return Optional.empty();
         }
@@ -103,7 +103,7 @@ public class AnnouncementCorrectionJob {
                         false));
     }
 
-    private void correct(Followed before, NoticeEmail.Announcement correction) {
+    private void correct(TrackedSale before, NoticeEmail.Announcement correction) {
         var sale = Objects.requireNonNull(correction.sale());
         boolean moved = !sale.hasTimesOf(before.sale());
         if (moved) {
@@ -111,15 +111,15 @@ public class AnnouncementCorrectionJob {
         } else if (before.checked()) {
             return;
         }
-        var after = new Followed(correction, before.moves() + (moved ? 1 : 0), true);
+        var after = new TrackedSale(correction, before.moves() + (moved ? 1 : 0), true);
         announced.store(after);
         write(
                 after.cause(),
                 correction,
-                announced.told(after).stream().filter(it -> !it.sale().hasTimesOf(sale)));
+                announced.notifiedCustomers(after).stream().filter(it -> !it.sale().hasTimesOf(sale)));
     }
 
-    private void end(Followed last) {
+    private void end(TrackedSale last) {
         var sale = last.sale();
         unsentEmails.withdrawAll(last.cause());
         if (clock.instant()
@@ -129,12 +129,12 @@ public class AnnouncementCorrectionJob {
                     NoticeEmail.Announcement.textOnly(
                             TEXTS.inAllLanguages("cancelled.subject", wine),
                             TEXTS.inAllLanguages("cancelled.message", wine));
-            write(sale.id() + "/correction/end", cancellation, announced.told(last).stream());
+            write(sale.id() + "/correction/end", cancellation, announced.notifiedCustomers(last).stream());
         }
-        announced.forget(sale.id());
+        announced.delete(sale.id());
     }
 
-    private void write(String cause, EmailContent content, Stream<Told> customers) {
+    private void write(String cause, EmailContent content, Stream<NotifiedCustomer> customers) {
         emails.write(
                 customers
                         .map(it -> new Addressee.Customer(it.customer()))

@@ -42,7 +42,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
     private static final Duration LEASE = Duration.ofSeconds(30);
 
     /// The time between two steps once all emails are written.
-    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final JdbcClient jdbc;
     private final AnnouncementRepository announcements;
@@ -119,15 +119,15 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
         announcements.findOneById(id.value()).ifPresent(this::step);
     }
 
-    private void step(Announcement seen) {
+    private void step(Announcement unlocked) {
         var content =
-                seen.status() == Status.STOPPED ? null : contents.of(seen.draft()).orElse(null);
+                unlocked.status() == Status.STOPPED ? null : contents.of(unlocked.draft()).orElse(null);
         // Staff may have changed the announcement while its content was looked up.
         transaction.executeWithoutResult(_ -> {
             locks.lock(EmailLockRepository.Group.ANNOUNCEMENTS);
             announcements
-                    .findLockedById(seen.getId())
-                    .filter(it -> it.needsStep(clock.instant()) && it.draft().equals(seen.draft()))
+                    .findLockedById(unlocked.getId())
+                    .filter(it -> it.needsStep(clock.instant()) && it.draft().equals(unlocked.draft()))
                     .ifPresent(locked -> advance(locked, content));
         });
     }
@@ -154,7 +154,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
         var before = announcement.progress();
         var cause = announcement.id().cause();
         if (content.sale() != null) {
-            announced.follow(content.sale().id(), content);
+            announced.track(content.sale().id(), content);
         }
         if (before.content() != null && !before.content().equals(content)) {
             // The release was moved, or a price was changed.
@@ -181,7 +181,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
         var last = customers.isEmpty() ? before.writtenUntil() : customers.getLast().value();
         announcement.advance(
                 new Progress(content, last, allWritten, queries.delivery(cause)),
-                clock.instant().plus(allWritten ? WATCH_INTERVAL : Duration.ZERO));
+                clock.instant().plus(allWritten ? POLL_INTERVAL : Duration.ZERO));
     }
 
     /// An email that is with the provider cannot be withdrawn. If the provider postpones it, the
@@ -194,6 +194,6 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
             announcement.stop(StopReason.NOTHING_TO_ANNOUNCE, now);
         }
         announcement.advance(
-                announcement.progress().with(queries.delivery(cause)), now.plus(WATCH_INTERVAL));
+                announcement.progress().with(queries.delivery(cause)), now.plus(POLL_INTERVAL));
     }
 }

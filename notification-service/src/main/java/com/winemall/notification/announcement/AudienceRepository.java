@@ -17,7 +17,7 @@ class AudienceRepository {
     private static final String IN_GROUP =
             "not has_left and (:group::uuid is null or :group::uuid = any(groups))";
 
-    private static final String MAY_GET_IT =
+    private static final String IS_ELIGIBLE =
             """
             marketing_consent_at is not null
             and not exists (select from email_suppression
@@ -42,7 +42,7 @@ class AudienceRepository {
                         order by id
                         limit :max
                         """
-                                .formatted(IN_GROUP, MAY_GET_IT))
+                                .formatted(IN_GROUP, IS_ELIGIBLE))
                 .param("group", group)
                 .param("after", after)
                 .param("max", max)
@@ -57,7 +57,7 @@ class AudienceRepository {
                                count(*) filter (where not gets_it) as left_out
                         from (select %s as gets_it from customer where %s) as members
                         """
-                                .formatted(MAY_GET_IT, IN_GROUP))
+                                .formatted(IS_ELIGIBLE, IN_GROUP))
                 .param("group", group)
                 .query(Size.class)
                 .single();

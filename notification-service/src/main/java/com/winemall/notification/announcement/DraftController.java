@@ -57,7 +57,7 @@ class DraftController {
 
     private final AnnouncementRepository announcements;
     private final AnnouncementContentFactory contents;
-    private final EmailPreviewRenderer texts;
+    private final EmailPreviewRenderer emailPreviewRenderer;
     private final EmailRepository emails;
     private final IdempotencyService idempotency;
     private final TransactionOperations transaction;
@@ -67,7 +67,7 @@ class DraftController {
     DraftController(
             AnnouncementRepository announcements,
             AnnouncementContentFactory contents,
-            EmailPreviewRenderer texts,
+            EmailPreviewRenderer emailPreviewRenderer,
             EmailRepository emails,
             IdempotencyService idempotency,
             TransactionOperations transaction,
@@ -75,7 +75,7 @@ class DraftController {
             ShopUrl url) {
         this.announcements = announcements;
         this.contents = contents;
-        this.texts = texts;
+        this.emailPreviewRenderer = emailPreviewRenderer;
         this.emails = emails;
         this.idempotency = idempotency;
         this.transaction = transaction;
@@ -106,7 +106,7 @@ class DraftController {
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}")
     AnnouncementView one(@PathVariable UUID id) {
-        return found(id).view();
+        return require(id).view();
     }
 
     @Operation(
@@ -191,7 +191,7 @@ class DraftController {
     EmailPreviewRenderer.EmailPreview preview(
             @PathVariable UUID id,
             @RequestParam @Schema(allowableValues = {"KO", "EN"}) String language) {
-        return texts.preview(content(id), RequestedLanguage.of(language));
+        return emailPreviewRenderer.preview(content(id), RequestedLanguage.of(language));
     }
 
     /// The console shows this document in a frame, because its own Content-Security-Policy forbids
@@ -221,7 +221,7 @@ class DraftController {
                         "Content-Security-Policy",
                         "sandbox allow-same-origin; default-src 'none'; style-src 'unsafe-inline'; img-src %s; frame-ancestors 'self'"
                                 .formatted(url.base()))
-                .body(texts.preview(content(id), RequestedLanguage.of(language)).html());
+                .body(emailPreviewRenderer.preview(content(id), RequestedLanguage.of(language)).html());
     }
 
     /// @param id the announcement ID
@@ -252,12 +252,12 @@ class DraftController {
     }
 
     private NoticeEmail.Announcement content(UUID id) {
-        var announcement = found(id);
+        var announcement = require(id);
         return Objects.requireNonNullElseGet(
                 announcement.progress().content(), () -> contents.require(announcement.draft()));
     }
 
-    private Announcement found(UUID id) {
+    private Announcement require(UUID id) {
         return announcements.findOneById(id).orElseThrow(() -> notFound(id));
     }
 

@@ -38,12 +38,12 @@ import org.springframework.web.bind.annotation.RestController;
 class SendingController {
 
     private static final Logger log = LoggerFactory.getLogger(SendingController.class);
-    private static final Duration AHEAD_MAX = Duration.ofDays(366);
+    private static final Duration LEAD_TIME_MAX = Duration.ofDays(366);
 
     private final AnnouncementRepository announcements;
     private final AnnouncementContentFactory contents;
     private final SendTimeEstimator estimates;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final TransactionOperations transaction;
     private final Clock clock;
 
@@ -51,13 +51,13 @@ class SendingController {
             AnnouncementRepository announcements,
             AnnouncementContentFactory contents,
             SendTimeEstimator estimates,
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             TransactionOperations transaction,
             Clock clock) {
         this.announcements = announcements;
         this.contents = contents;
         this.estimates = estimates;
-        this.shop = shop;
+        this.currentSettings = currentSettings;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -77,9 +77,9 @@ class SendingController {
     @GetMapping("/estimate")
     SendTimeEstimator.AnnouncementEstimate estimate(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable Instant sendAt) {
-        var announcement = found(id);
+        var announcement = require(id);
         return estimates.of(
-                announcement, contents.require(announcement.draft()), beginning(sendAt));
+                announcement, contents.require(announcement.draft()), startTime(sendAt));
     }
 
     /// A request that is retried after the sending has begun changes nothing.
@@ -103,10 +103,10 @@ class SendingController {
     @PutMapping("/sending")
     AnnouncementView send(
             @PathVariable UUID id, Caller caller, @Valid @RequestBody AnnouncementSending body) {
-        var at = beginning(body.sendAt());
-        var seen = found(id);
-        if (!seen.hasBegun()) {
-            requireSendable(seen.draft(), at);
+        var at = startTime(body.sendAt());
+        var announcement = require(id);
+        if (!announcement.hasBegun()) {
+            requireSendable(announcement.draft(), at);
         }
         return change(
                 id,
@@ -150,7 +150,7 @@ class SendingController {
 
     /// Advertising has to name its sender and how to reach the sender (Network Act, article 50(4)).
     private void requireSendable(AnnouncementDraft draft, Instant at) {
-        var settings = shop.get();
+        var settings = currentSettings.get();
         var missing = settings.merchant().missing(settings.law());
         if (!missing.isEmpty()) {
             throw new ProblemException(
@@ -164,12 +164,12 @@ class SendingController {
     }
 
     /// A time that is absent or has passed means now.
-    private Instant beginning(@Nullable Instant wanted) {
+    private Instant startTime(@Nullable Instant requested) {
         var now = clock.instant();
-        if (wanted != null && wanted.isAfter(now.plus(AHEAD_MAX))) {
+        if (requested != null && requested.isAfter(now.plus(LEAD_TIME_MAX))) {
             throw ProblemException.invalid("sendAt", "must be within a year");
         }
-        return wanted == null || wanted.isBefore(now) ? now : wanted.truncatedTo(ChronoUnit.MICROS);
+        return requested == null || requested.isBefore(now) ? now : requested.truncatedTo(ChronoUnit.MICROS);
     }
 
     private AnnouncementView change(UUID id, Caller caller, Consumer<Announcement> rule) {
@@ -187,7 +187,7 @@ class SendingController {
         return changed.view();
     }
 
-    private Announcement found(UUID id) {
+    private Announcement require(UUID id) {
         return announcements.findOneById(id).orElseThrow(() -> notFound(id));
     }
 

@@ -156,13 +156,13 @@ public enum EmailKind {
 
     /// File name of its template without the extension: `payment-request`.
     public String templateName() {
-        var shown =
+        var template =
                 switch (this) {
                     // A test has to look exactly like the announcement.
                     case ANNOUNCEMENT_TEST -> ANNOUNCEMENT;
                     case ACCOUNT_INVITATION -> ACCOUNT_CLAIM;
                     default -> this;
                 };
-        return shown.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return template.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

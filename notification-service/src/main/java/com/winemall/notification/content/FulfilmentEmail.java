@@ -73,14 +73,14 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
     /// Confirms the receipt of a withdrawal with its content, date and time. Article 11a of
     /// Directive 2011/83/EU demands this of a shop that takes withdrawals on its pages.
     ///
-    /// @param fault the reported defect, or null for a change of mind
+    /// @param defect the reported defect, or null for a change of mind
     record WithdrawalConfirmed(
-            OrderId orderId, Line line, Instant requestedAt, @Nullable WithdrawalReason fault)
+            OrderId orderId, Line line, Instant requestedAt, @Nullable WithdrawalReason defect)
             implements FulfilmentEmail {}
 
-    /// @param refused true if staff have rejected it, and false if the customer keeps the wine
+    /// @param rejected true if staff have rejected it, and false if the customer keeps the wine
     /// @param message the reason that staff wrote for the customer
     record WithdrawalEnded(
-            OrderId orderId, Line line, boolean refused, @Personal @Nullable String message)
+            OrderId orderId, Line line, boolean rejected, @Personal @Nullable String message)
             implements FulfilmentEmail {}
 }

@@ -30,14 +30,14 @@ public sealed interface NoticeEmail extends EmailContent {
     /// @param entriesUntil the entry deadline; absent unless it is a ballot
     record ReleaseReminder(
             SaleId releaseId,
-            ShownWine wine,
+            FeaturedWine wine,
             Instant opensAt,
             @Nullable Instant lotteryFrom,
             @Nullable AccountLimits limits,
             boolean open,
             boolean moved,
             boolean requested,
-            List<ShownWine> otherWines,
+            List<FeaturedWine> otherWines,
             @Nullable String offerName,
             @Nullable Instant entriesUntil)
             implements NoticeEmail {
@@ -59,7 +59,7 @@ public sealed interface NoticeEmail extends EmailContent {
     record Announcement(
             LocalizedText subject,
             LocalizedText message,
-            List<ShownWine> wines,
+            List<FeaturedWine> wines,
             @Nullable AnnouncedSale sale,
             @Nullable SaleStory story,
             boolean test)
@@ -100,7 +100,7 @@ public sealed interface NoticeEmail extends EmailContent {
                 @Nullable String offerName,
                 @Nullable Instant entriesUntil) {
 
-            public LocalizedText titleWith(List<ShownWine> wines) {
+            public LocalizedText titleWith(List<FeaturedWine> wines) {
                 return offerName == null ? wines.getFirst().title() : LocalizedText.of(offerName);
             }
 
@@ -119,7 +119,7 @@ public sealed interface NoticeEmail extends EmailContent {
     ///
     /// @param packSize the bottles in one unit; absent for single bottles
     /// @param supply the supply on offer; absent unless the wine is in a release or a ballot
-    record ShownWine(
+    record FeaturedWine(
             ProductId productId,
             LocalizedText title,
             Amount price,

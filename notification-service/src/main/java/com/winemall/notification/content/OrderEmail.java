@@ -209,7 +209,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
     /// @param movedTo the new order that the money pays for, if it came too late for this one
     record MoneyRecorded(
             OrderId orderId,
-            boolean givenBack,
+            boolean refunded,
             boolean corrected,
             Amount amount,
             @Nullable Amount missing,
@@ -218,7 +218,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             implements OrderEmail {
 
         public boolean isReceived() {
-            return !givenBack && !corrected;
+            return !refunded && !corrected;
         }
     }
 

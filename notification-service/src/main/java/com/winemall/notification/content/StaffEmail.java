@@ -62,13 +62,13 @@ public sealed interface StaffEmail extends EmailContent {
     record AdResumption(ProductId productId, LocalizedText title, Instant backAt)
             implements StaffEmail {}
 
-    /// @param unasked the services that did not respond
-    record DeadLetters(int total, List<Waiting> waiting, List<String> unasked)
+    /// @param unreachable the services that did not respond
+    record DeadLetters(int total, List<Waiting> waiting, List<String> unreachable)
             implements StaffEmail {
 
         public DeadLetters {
             waiting = List.copyOf(waiting);
-            unasked = List.copyOf(unasked);
+            unreachable = List.copyOf(unreachable);
         }
 
         /// The dead letters of one consumer.
@@ -101,7 +101,7 @@ public sealed interface StaffEmail extends EmailContent {
     /// @param turnedOff whether the endpoint has responded with 410; otherwise the shop keeps retrying
     /// @param since the time of the first of the consecutive failed requests
     record WebhookFailing(
-            UUID webhookId, String program, String host, boolean turnedOff, Instant since)
+            UUID webhookId, String integration, String host, boolean turnedOff, Instant since)
             implements StaffEmail {}
 
     /// Shows an administrator that emails arrive, and how they look.

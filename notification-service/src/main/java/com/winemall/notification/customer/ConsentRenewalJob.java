@@ -45,9 +45,9 @@ public class ConsentRenewalJob {
     /// Returns the first renewal after `now`. Earlier ones are not made up for, because importing
     /// an old consent must send nothing.
     static Instant next(Instant consentAt, Instant now) {
-        var given = consentAt.atOffset(ZoneOffset.UTC);
+        var consentTime = consentAt.atOffset(ZoneOffset.UTC);
         for (int years = YEARS; ; years += YEARS) {
-            var renewal = given.plusYears(years).minusDays(DAYS_EARLY).toInstant();
+            var renewal = consentTime.plusYears(years).minusDays(DAYS_EARLY).toInstant();
             if (renewal.isAfter(now)) {
                 return renewal;
             }
@@ -67,7 +67,7 @@ public class ConsentRenewalJob {
                                 """)
                         .param("now", utc(now))
                         .param("max", EMAILS_PER_RUN)
-                        .query(RecordMapper.of(Due.class))
+                        .query(RecordMapper.of(DueRenewal.class))
                         .list();
         if (due.isEmpty()) {
             return;
@@ -79,12 +79,12 @@ public class ConsentRenewalJob {
                         from unnest(:ids::uuid[], :nexts::timestamptz[]) as renewed (id, next)
                         where customer.id = renewed.id
                         """)
-                .param("ids", texts(due, Due::id))
+                .param("ids", texts(due, DueRenewal::id))
                 .param("nexts", texts(due, it -> next(it.marketingConsentAt(), now)))
                 .update();
     }
 
-    private Email email(Due due) {
+    private Email email(DueRenewal due) {
         return new Email(
                 emails.newId(),
                 due.id() + "/consent/" + due.consentRenewalAt(),
@@ -93,5 +93,5 @@ public class ConsentRenewalJob {
                 new AccountEmail.ConsentRenewal(due.marketingConsentAt()));
     }
 
-    record Due(UUID id, Instant marketingConsentAt, Instant consentRenewalAt) {}
+    record DueRenewal(UUID id, Instant marketingConsentAt, Instant consentRenewalAt) {}
 }

@@ -69,12 +69,12 @@ class CustomerEventListener extends BatchListener<UserEvent> {
 
     @Override
     protected void handle(List<UserEvent> events) {
-        var left = only(UserEvent.CustomerLeft.class, events);
-        if (left.isEmpty()) {
+        var deletions = only(UserEvent.CustomerDeleted.class, events);
+        if (deletions.isEmpty()) {
             locks.lock(EmailLockRepository.Group.CUSTOMERS);
         } else {
             locks.lockAll();
-            webhooks.store(left);
+            webhooks.store(deletions);
         }
         Map<CustomerId, StoredCustomer> newest = new HashMap<>();
         events.stream()
@@ -82,24 +82,24 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                 .sorted(comparingLong(StoredCustomer::version))
                 .forEach(customer -> newest.put(customer.id(), customer));
         if (!newest.isEmpty()) {
-            retention.forgetAddresses(
+            retention.eraseAddresses(
                     newest.values().stream()
-                            .filter(StoredCustomer::hasLeft)
+                            .filter(StoredCustomer::isDeleted)
                             .map(StoredCustomer::id)
                             .toList());
             var changed = customers.store(newest.values());
-            subscriptions.delete(changed.left());
-            reminders.delete(changed.left());
+            subscriptions.delete(changed.deleted());
+            reminders.delete(changed.deleted());
             recipients.release(changed.reachable());
-            recipients.drop(changed.left());
-            eraser.erase(changed.left());
+            recipients.drop(changed.deleted());
+            eraser.erase(changed.deleted());
         }
         emails.write(events.stream().flatMap(this::emails).toList());
     }
 
     private Stream<Email> emails(UserEvent event) {
         return switch (event) {
-            case UserEvent.CustomerBecameVip it when !retention.keepsEmailsOf(it.at()) ->
+            case UserEvent.CustomerBecameVip it when !retention.retainsEmailsOf(it.at()) ->
                     Stream.empty();
             // The cause is the customer's id, so each customer gets this email once, whichever
             // order made them a VIP.
@@ -116,27 +116,27 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                     confirmation(it.customerId(), it.accountState(), it.at());
             case UserEvent.CustomerChanged it ->
                     confirmation(it.customerId(), it.accountState(), it.at());
-            case UserEvent.CustomerLeft it -> erasureConfirmation(it);
+            case UserEvent.CustomerDeleted it -> erasureConfirmation(it);
         };
     }
 
     /// The cause does not begin with the customer ID. Otherwise a redelivered event would
-    /// [delete][EmailRetention#forgetAddresses] this email and send it again.
-    private Stream<Email> erasureConfirmation(UserEvent.CustomerLeft left) {
-        var contact = left.contact();
+    /// [delete][EmailRetention#eraseAddresses] this email and send it again.
+    private Stream<Email> erasureConfirmation(UserEvent.CustomerDeleted deletion) {
+        var contact = deletion.contact();
         if (contact == null
-                || !Boolean.TRUE.equals(left.sendConfirmation())
-                || !retention.keepsEmailsOf(left.at())) {
+                || !Boolean.TRUE.equals(deletion.sendConfirmation())
+                || !retention.retainsEmailsOf(deletion.at())) {
             return Stream.empty();
         }
         return Stream.of(
                 new Email(
                         emails.newId(),
-                        "erasure/" + left.customerId(),
+                        "erasure/" + deletion.customerId(),
                         null,
                         new Addressee.Address(
                                 contact.email(), Languages.closestTo(contact.locale())),
-                        new AccountEmail.AccountDeleted(left.at())));
+                        new AccountEmail.AccountDeleted(deletion.at())));
     }
 
     /// Every later event about the customer repeats their decision. The cause makes sure that it is
@@ -145,7 +145,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         var decision = accountState.marketing();
         if (decision == null
                 || decision.imported()
-                || !retention.keepsEmailsOf(decision.at())
+                || !retention.retainsEmailsOf(decision.at())
                 || decision.at().plus(CONFIRMED_WITHIN).isBefore(eventAt)) {
             return Stream.empty();
         }

@@ -36,7 +36,7 @@ class CustomerRepository {
     /// @param customers each at most once
     Changed store(Collection<StoredCustomer> customers) {
         Set<CustomerId> reachable = new HashSet<>();
-        Set<CustomerId> left = new HashSet<>();
+        Set<CustomerId> deleted = new HashSet<>();
         var now = clock.instant();
         // The date of a renewal stays as long as the consent is the same.
         jdbc.sql(
@@ -80,7 +80,7 @@ class CustomerRepository {
                 .param("emails", texts(customers, StoredCustomer::email))
                 .param("names", texts(customers, StoredCustomer::name))
                 .param("locales", texts(customers, StoredCustomer::locale))
-                .param("lefts", booleans(customers, StoredCustomer::hasLeft))
+                .param("lefts", booleans(customers, StoredCustomer::isDeleted))
                 .param("groups", texts(customers, CustomerRepository::groupsAsArray))
                 .param(
                         "unclaimed",
@@ -89,7 +89,7 @@ class CustomerRepository {
                         "unconfirmed",
                         booleans(customers, customer -> customer.accountState().unconfirmed()))
                 .param("consents", ofConsent(customers, MarketingDecision::at))
-                .param("refusals", booleans(customers, StoredCustomer::refusesMarketing))
+                .param("refusals", booleans(customers, StoredCustomer::hasOptedOut))
                 .param("minors", booleans(customers, StoredCustomer::isMinor))
                 .param("tokens", ofConsent(customers, MarketingDecision::unsubscribeToken))
                 .param(
@@ -97,9 +97,9 @@ class CustomerRepository {
                         ofConsent(customers, consent -> ConsentRenewalJob.next(consent.at(), now)))
                 .query(row -> {
                     var id = new CustomerId(row.getObject("id", UUID.class));
-                    (row.getBoolean("has_left") ? left : reachable).add(id);
+                    (row.getBoolean("has_left") ? deleted : reachable).add(id);
                 });
-        return new Changed(reachable, left);
+        return new Changed(reachable, deleted);
     }
 
     private static String groupsAsArray(StoredCustomer customer) {
@@ -116,7 +116,7 @@ class CustomerRepository {
     }
 
     /// Returns those of the customers who have deleted their accounts.
-    Set<CustomerId> whoLeft(Collection<CustomerId> customers) {
+    Set<CustomerId> findDeleted(Collection<CustomerId> customers) {
         return jdbc.sql("select id from customer where id = any(:ids::uuid[]) and has_left")
                 .param("ids", texts(customers, id -> id))
                 .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
@@ -124,5 +124,5 @@ class CustomerRepository {
     }
 
     /// The customers whose versions were newer.
-    record Changed(Set<CustomerId> reachable, Set<CustomerId> left) {}
+    record Changed(Set<CustomerId> reachable, Set<CustomerId> deleted) {}
 }

@@ -41,8 +41,8 @@ class LinkListener extends EmailListener<LinkRequest> {
     /// A former customer gets no link, because its email would store the address again.
     @Override
     protected void handle(List<LinkRequest> requests) {
-        only(LinkRequest.SecurityChangeMade.class, requests).forEach(this::tellAdministrators);
-        var former = customers.whoLeft(requests.stream().map(LinkRequest::customerId).toList());
+        only(LinkRequest.SecurityChangeMade.class, requests).forEach(this::notifyAdministrators);
+        var former = customers.findDeleted(requests.stream().map(LinkRequest::customerId).toList());
         emails.write(
                 requests.stream()
                         .filter(it -> !former.contains(it.customerId()))
@@ -50,7 +50,7 @@ class LinkListener extends EmailListener<LinkRequest> {
                         .toList());
     }
 
-    private void tellAdministrators(LinkRequest.SecurityChangeMade it) {
+    private void notifyAdministrators(LinkRequest.SecurityChangeMade it) {
         var roles = it.roles().stream().map(Role::valueOf).toList();
         notices.add(
                 it.customerId(),

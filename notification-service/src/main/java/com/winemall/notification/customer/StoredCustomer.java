@@ -46,13 +46,13 @@ record StoredCustomer(
                             var accountState,
                             _) ->
                     Stream.of(new StoredCustomer(id, version, email, name, locale, accountState));
-            case UserEvent.CustomerLeft(var id, var version, _, _, _) ->
+            case UserEvent.CustomerDeleted(var id, var version, _, _, _) ->
                     Stream.of(tombstone(id, version));
             case UserEvent.CustomerBecameVip _ -> Stream.empty();
         };
     }
 
-    boolean hasLeft() {
+    boolean isDeleted() {
         return email == null;
     }
 
@@ -62,7 +62,7 @@ record StoredCustomer(
         return decision != null && decision.agreed() ? decision : null;
     }
 
-    boolean refusesMarketing() {
+    boolean hasOptedOut() {
         return accountState.marketing() != null && consent() == null;
     }
 

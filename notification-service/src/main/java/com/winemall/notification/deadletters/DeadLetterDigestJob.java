@@ -72,25 +72,25 @@ class DeadLetterDigestJob {
 
     private DeadLetters count() {
         List<DeadLetters.Waiting> waiting = new ArrayList<>();
-        List<String> unasked = new ArrayList<>();
+        List<String> unreachable = new ArrayList<>();
         for (var service : ShopService.values()) {
             try {
-                waiting.addAll(ask(service));
+                waiting.addAll(fetch(service));
             } catch (RestClientException e) {
                 log.atWarn()
                         .addKeyValue("target", service.id())
                         .addKeyValue("reason", e.toString())
                         .log("dead letters could not be counted");
-                unasked.add(service.id());
+                unreachable.add(service.id());
             }
         }
         int total = waiting.stream().mapToInt(DeadLetters.Waiting::letters).sum();
-        return new DeadLetters(total, waiting, unasked);
+        return new DeadLetters(total, waiting, unreachable);
     }
 
-    private List<DeadLetters.Waiting> ask(ShopService service) {
-        var answer = clients.withServiceKey(WaitingLettersApi.class, service).waiting();
-        return answer.waiting().stream()
+    private List<DeadLetters.Waiting> fetch(ShopService service) {
+        var response = clients.withServiceKey(WaitingLettersApi.class, service).waiting();
+        return response.waiting().stream()
                 .map(it ->
                         new DeadLetters.Waiting(
                                 service.id(),

@@ -64,7 +64,7 @@ class EmailAudit {
     /// The length selects the causes that are an order itself, and not `<order id>/…`. If it is
     /// compared with `=`, PostgreSQL expects very few rows, and reads all emails for each page.
     @Bean
-    AuditFacts toldCustomers() {
+    AuditFacts orderEmails() {
         return new AuditFacts(
                 "told-customers",
                 """

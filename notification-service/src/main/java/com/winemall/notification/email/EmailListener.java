@@ -21,6 +21,6 @@ public abstract class EmailListener<M extends Message> extends BatchListener<M> 
     @Override
     public List<Outgoing> onPoll(List<Received<M>> poll) {
         return super.onPoll(
-                poll.stream().filter(it -> retention.keepsEmailsOf(it.time())).toList());
+                poll.stream().filter(it -> retention.retainsEmailsOf(it.time())).toList());
     }
 }

@@ -110,7 +110,7 @@ public class EmailRepository {
                         returning id
                         """
                                 .formatted(
-                                        EmailRetention.IMPERSONAL_FACTS,
+                                        EmailRetention.ANONYMIZED_CONTENT,
                                         OrderReminderRepository.isSettled("wanted", "0")))
                 .param("now", utc(clock.instant()))
                 .param("ids", texts(emails, Email::id))

@@ -30,9 +30,9 @@ public class EmailRetention implements RetentionPolicyProvider {
 
     /// The SQL expression for the `facts` of an email to a former customer: each [PersonalField] of
     /// its `kind` is erased.
-    static final String IMPERSONAL_FACTS =
+    static final String ANONYMIZED_CONTENT =
             WITH_PERSONAL_FIELDS.stream()
-                    .map(it -> "when '%s' then %s::json".formatted(it, erasedFacts(it)))
+                    .map(it -> "when '%s' then %s::json".formatted(it, erasedContent(it)))
                     .collect(Collectors.joining(" ", "case kind ", " else facts end"));
 
     /// An SQL list. With literals, PostgreSQL can use the partial index `email_notice_age`.
@@ -55,7 +55,7 @@ public class EmailRetention implements RetentionPolicyProvider {
     /// Deletes everything that contains the addresses of customers who have deleted their accounts: emails that were
     /// sent to a plain address instead of a user, error texts from the provider, delivery
     /// addresses, the texts of sent emails, and suppressions.
-    public void forgetAddresses(Collection<CustomerId> customers) {
+    public void eraseAddresses(Collection<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;
         }
@@ -96,7 +96,7 @@ public class EmailRetention implements RetentionPolicyProvider {
                         set facts = %s
                         where customer_id = any(:customers::uuid[]) and kind = any(:kinds::text[])
                         """
-                                .formatted(IMPERSONAL_FACTS))
+                                .formatted(ANONYMIZED_CONTENT))
                 .param("customers", texts(customers, id -> id))
                 .param("kinds", texts(WITH_PERSONAL_FIELDS, EmailKind::name))
                 .update();
@@ -106,29 +106,29 @@ public class EmailRetention implements RetentionPolicyProvider {
                 .update();
     }
 
-    private static String erasedFacts(EmailKind kind) {
-        var facts = "facts::jsonb";
+    private static String erasedContent(EmailKind kind) {
+        var content = "facts::jsonb";
         for (var field : PersonalField.of(kind)) {
             var path = "'{" + String.join(",", field.path()) + "}'";
-            facts =
+            content =
                     field.replacement() == null
-                            ? "(%s #- %s)".formatted(facts, path)
-                            : replacedIfPresent(facts, path, field.replacement());
+                            ? "(%s #- %s)".formatted(content, path)
+                            : replacedIfPresent(content, path, field.replacement());
         }
-        return facts;
+        return content;
     }
 
-    private static String replacedIfPresent(String facts, String path, String replacement) {
+    private static String replacedIfPresent(String content, String path, String replacement) {
         return """
         jsonb_set_lax(%1$s, %2$s,
             case when facts::jsonb #>> %2$s is not null then '"%3$s"'::jsonb end,
             false, 'return_target')
         """
-                .formatted(facts, path, replacement);
+                .formatted(content, path, replacement);
     }
 
     /// Returns whether the emails about something that happened at this time are still stored.
-    public boolean keepsEmailsOf(Instant time) {
+    public boolean retainsEmailsOf(Instant time) {
         return time.isAfter(clock.instant().minus(retention.notices()));
     }
 

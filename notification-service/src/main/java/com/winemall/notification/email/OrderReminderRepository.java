@@ -36,7 +36,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     private static final String REQUESTS_TO_PAY = "'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT'";
 
     /// By then no message about a settled cause is still in flight.
-    private static final Duration SETTLED_KEPT_FOR = Duration.ofDays(1);
+    private static final Duration SETTLED_RETENTION = Duration.ofDays(1);
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -209,9 +209,9 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    /// @param fact the name of the deadline in the content of these kinds of emails
+    /// @param field the name of the deadline in the content of these kinds of emails
     private void extend(
-            String fact, List<EmailKind> kinds, Stream<Map.Entry<OrderId, Instant>> deadlines) {
+            String field, List<EmailKind> kinds, Stream<Map.Entry<OrderId, Instant>> deadlines) {
         Map<OrderId, Instant> latest =
                 deadlines.collect(
                         Collectors.toMap(
@@ -243,7 +243,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                             for update of email) as extended
                         where id = locked_id
                         """)
-                .param("fact", fact)
+                .param("fact", field)
                 .param("kinds", texts(kinds, kind -> kind))
                 .param("orders", texts(latest.keySet(), id -> id))
                 .param("dues", texts(latest.values(), due -> due))
@@ -268,7 +268,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.forTable("settled_cause", "settled_at < :before", SETTLED_KEPT_FOR)
+                RetentionPolicy.forTable("settled_cause", "settled_at < :before", SETTLED_RETENTION)
                         .rarely());
     }
 }

@@ -41,21 +41,21 @@ class NotificationController {
 
     private final EmailResendRepository resends;
     private final EmailQueryRepository queries;
-    private final EmailPreviewRenderer texts;
+    private final EmailPreviewRenderer emailPreviewRenderer;
     private final EmailSettings settings;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
 
     NotificationController(
             EmailResendRepository resends,
             EmailQueryRepository queries,
-            EmailPreviewRenderer texts,
+            EmailPreviewRenderer emailPreviewRenderer,
             EmailSettings settings,
-            CurrentSettings shop) {
+            CurrentSettings currentSettings) {
         this.resends = resends;
         this.queries = queries;
-        this.texts = texts;
+        this.emailPreviewRenderer = emailPreviewRenderer;
         this.settings = settings;
-        this.shop = shop;
+        this.currentSettings = currentSettings;
     }
 
     /// The newest first.
@@ -91,7 +91,7 @@ class NotificationController {
             description = "Returns only emails addressed to the current user.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/mine")
-    PageOf<EmailSummary> own(Caller caller, @Valid Paging paging) {
+    PageOf<EmailSummary> listMine(Caller caller, @Valid Paging paging) {
         var filter = EmailQueryRepository.Filter.of(caller.id());
         return PageOf.of(queries.list(filter, paging), paging, () -> queries.count(filter, paging));
     }
@@ -115,9 +115,9 @@ class NotificationController {
         }
         var language =
                 email.language() == null
-                        ? settings.staffLanguageIn(shop.get())
-                        : shop.get().languageFor(Languages.closestTo(email.language()));
-        return new EmailText(texts.read(email.kind(), email.json(), email.name(), language));
+                        ? settings.staffLanguageIn(currentSettings.get())
+                        : currentSettings.get().languageFor(Languages.closestTo(email.language()));
+        return new EmailText(emailPreviewRenderer.read(email.kind(), email.json(), email.name(), language));
     }
 
     /// The only way that a second email is sent for one cause.

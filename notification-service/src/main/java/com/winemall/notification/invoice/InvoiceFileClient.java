@@ -25,12 +25,12 @@ class InvoiceFileClient implements AttachmentClient {
 
     /// Without this limit, an order-service that hangs could occupy all of the sender's threads,
     /// and other emails would wait.
-    static final int CALLS_MAX = 8;
+    static final int REQUESTS_MAX = 8;
 
     private static final long WAIT_MILLIS_MAX = 500;
 
     private final ServiceClientFactory clients;
-    private final Semaphore calls = new Semaphore(CALLS_MAX);
+    private final Semaphore permits = new Semaphore(REQUESTS_MAX);
 
     InvoiceFileClient(ServiceClientFactory clients) {
         this.clients = clients;
@@ -71,13 +71,13 @@ class InvoiceFileClient implements AttachmentClient {
                     "order-service did not respond (%s)"
                             .formatted(e.getMostSpecificCause().getClass().getSimpleName()));
         } finally {
-            calls.release();
+            permits.release();
         }
     }
 
     private void awaitPermit() throws UnavailableException {
         try {
-            if (!calls.tryAcquire(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+            if (!permits.tryAcquire(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
                 throw unavailable("order-service is slow");
             }
         } catch (InterruptedException _) {

@@ -64,14 +64,14 @@ public class LookupClient {
         return clients.withServiceKey(SaleLookupApi.class, ShopService.ORDERS);
     }
 
-    private static <T> Optional<T> find(Object wanted, Supplier<T> call) {
+    private static <T> Optional<T> find(Object resource, Supplier<T> request) {
         try {
-            return Optional.of(call.get());
+            return Optional.of(request.get());
         } catch (HttpClientErrorException.NotFound _) {
             return Optional.empty();
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("resource", wanted)
+                    .addKeyValue("resource", resource)
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("sale or wine lookup failed");
             throw new ProblemException(

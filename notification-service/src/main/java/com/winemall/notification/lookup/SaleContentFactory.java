@@ -24,9 +24,9 @@ public final class SaleContentFactory {
 
     /// Returns the sale's wines at its prices. Do not call this in a transaction, because it calls
     /// product-service.
-    public static List<NoticeEmail.ShownWine> shown(SaleLookup sale, LookupClient lookups) {
+    public static List<NoticeEmail.FeaturedWine> featured(SaleLookup sale, LookupClient lookups) {
         return sale.items().stream()
-                .flatMap(item -> lookups.wine(item.productId()).map(it -> shown(it, item)).stream())
+                .flatMap(item -> lookups.wine(item.productId()).map(it -> featured(it, item)).stream())
                 .toList();
     }
 
@@ -35,15 +35,15 @@ public final class SaleContentFactory {
         return sale.items().size() > 1 ? sale.name() : null;
     }
 
-    public static NoticeEmail.ShownWine shownAt(WineLookup wine, long unitPrice) {
-        return shown(wine, new SaleLookup.Item(wine.id(), unitPrice, null));
+    public static NoticeEmail.FeaturedWine featuredAt(WineLookup wine, long unitPrice) {
+        return featured(wine, new SaleLookup.Item(wine.id(), unitPrice, null));
     }
 
-    private static NoticeEmail.ShownWine shown(WineLookup wine, SaleLookup.Item item) {
+    private static NoticeEmail.FeaturedWine featured(WineLookup wine, SaleLookup.Item item) {
         var price = new Amount(Objects.requireNonNullElse(item.price(), wine.price()));
         var packSize = wine.packSize() > 1 ? wine.packSize() : null;
         var supply = item.supply();
-        return new NoticeEmail.ShownWine(
+        return new NoticeEmail.FeaturedWine(
                 wine.id(),
                 wine.title(),
                 price,

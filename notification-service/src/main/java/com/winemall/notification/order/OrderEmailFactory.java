@@ -102,7 +102,7 @@ final class OrderEmailFactory {
                     new ToCustomer(
                             it.customerId(),
                             new FulfilmentEmail.WithdrawalEnded(
-                                    it.orderId(), line(it.line()), it.refused(), it.message()));
+                                    it.orderId(), line(it.line()), it.rejected(), it.message()));
             case OrderEvent.OrderReady it -> new ToCustomer(it.customerId(), ready(it, false));
             case OrderEvent.OrderCollected it ->
                     new ToCustomer(

@@ -48,7 +48,7 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
     private final WinnerEmailReportJob winners;
     private final EmailQueryRepository queries;
     private final RestockNoticeService notices;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final Clock clock;
     private final EmailLockRepository locks;
 
@@ -59,7 +59,7 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
             WinnerEmailReportJob winners,
             EmailQueryRepository queries,
             RestockNoticeService notices,
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             Clock clock,
             EmailRetention retention,
             EmailLockRepository locks) {
@@ -70,7 +70,7 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
         this.winners = winners;
         this.queries = queries;
         this.notices = notices;
-        this.shop = shop;
+        this.currentSettings = currentSettings;
         this.clock = clock;
         this.locks = locks;
     }
@@ -92,7 +92,7 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
     @Override
     protected void handle(List<OrderOutcome> outcomes) {
         var deadlines = missedDeadlines(outcomes);
-        List<Email> wanted = new ArrayList<>();
+        List<Email> toWrite = new ArrayList<>();
         Map<EmailId, OrderCanceled> outOfStock = new HashMap<>();
         Map<EmailId, OrderId> paymentRequests = new HashMap<>();
         Set<String> settled = new HashSet<>();
@@ -108,10 +108,10 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
                                     ? it.writtenAt(clock.instant())
                                     : content,
                             scheduleOf(outcome));
-            wanted.add(email);
+            toWrite.add(email);
             if (outcome instanceof OrderCompleted completed) {
                 paymentRequests.put(email.id(), completed.orderId());
-                reminder(completed).ifPresent(wanted::add);
+                reminder(completed).ifPresent(toWrite::add);
             } else if (outcome instanceof OrderCanceled canceled
                     && content instanceof OrderEmail.OutOfStock) {
                 // An order that was out of stock never had a reminder, so its cause need not be
@@ -121,8 +121,8 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
                 settled.add(email.cause());
             }
         }
-        var written = emails.write(wanted);
-        winners.watch(wanted.stream().filter(it -> written.contains(it.id())).toList());
+        var written = emails.write(toWrite);
+        winners.track(toWrite.stream().filter(it -> written.contains(it.id())).toList());
         outOfStock.keySet().retainAll(written);
         paymentRequests.keySet().retainAll(written);
         // The order of these calls avoids a deadlock: restocks also lock products before
@@ -146,7 +146,7 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
             return Optional.empty();
         }
         return Email.Schedule.ofPaymentReminder(
-                        order.paymentDueAt(), shop.get().zone(), clock.instant())
+                        order.paymentDueAt(), currentSettings.get().zone(), clock.instant())
                 .map(schedule -> email(order, OutcomeEmailFactory.reminderOf(order), schedule));
     }
 

@@ -44,7 +44,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private final EmailRepository emails;
     private final OrderReminderRepository reminders;
     private final EmailSettings settings;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final NewOrderRecipientRepository recipients;
     private final Clock clock;
     private final EmailLockRepository locks;
@@ -54,7 +54,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
             EmailRepository emails,
             OrderReminderRepository reminders,
             EmailSettings settings,
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             NewOrderRecipientRepository recipients,
             Clock clock,
             EmailRetention retention,
@@ -63,7 +63,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
         this.webhooks = webhooks;
         this.emails = emails;
         this.reminders = reminders;
-        this.shop = shop;
+        this.currentSettings = currentSettings;
         this.settings = settings;
         this.recipients = recipients;
         this.clock = clock;
@@ -149,7 +149,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
 
     private Stream<Email> reminderToPay(OrderEvent.PaymentMethodChosen choice) {
         return Email.Schedule.ofOfflinePaymentReminder(
-                choice.paymentDueAt(), shop.get().zone(), clock.instant())
+                choice.paymentDueAt(), currentSettings.get().zone(), clock.instant())
                 .map(schedule ->
                         paymentReminder(
                                 choice,
@@ -223,7 +223,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private Stream<Email> emails(OrderEvent event) {
         var forMerchant = OrderEmailFactory.forMerchant(event);
         if (forMerchant != null) {
-            var address = shop.get().merchant().email();
+            var address = currentSettings.get().merchant().email();
             // A shop that is being set up has no address of its own yet.
             if (address == null || address.isBlank()) {
                 return Stream.empty();
@@ -273,7 +273,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     }
 
     private boolean awaitsInvoice(OrderEvent.OrderPaid paid) {
-        return shop.get().invoices().enabled() && paid.total() > 0 && paid.again() == null;
+        return currentSettings.get().invoices().enabled() && paid.total() > 0 && paid.again() == null;
     }
 
     private static Optional<Instant> onlineDeadline(OrderEvent.PaymentRequestRevised request) {
@@ -315,7 +315,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
             return Stream.empty();
         }
         var content = new OrderEmail.PaymentReminder(request.orderId(), deadline);
-        return Email.Schedule.ofPaymentReminder(deadline, shop.get().zone(), clock.instant())
+        return Email.Schedule.ofPaymentReminder(deadline, currentSettings.get().zone(), clock.instant())
                 .map(schedule -> paymentReminder(request, request.customerId(), content, schedule))
                 .stream();
     }

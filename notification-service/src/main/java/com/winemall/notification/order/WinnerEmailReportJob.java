@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Email;
@@ -36,7 +36,7 @@ class WinnerEmailReportJob implements PollingJob {
     }
 
     /// Marks those of these new emails that go to winners.
-    void watch(List<Email> written) {
+    void track(List<Email> written) {
         var wins =
                 written.stream()
                         .filter(it ->
@@ -97,7 +97,7 @@ class WinnerEmailReportJob implements PollingJob {
 
     private static Outgoing report(String order, OffsetDateTime at) {
         var id = new CommandId(order + "/told");
-        var told = new WinnerTold(id, new OrderId(UUID.fromString(order)), at.toInstant());
-        return Outgoing.to(Topics.ORDER_REPLIES, id.value(), told);
+        var reply = new WinnerNotified(id, new OrderId(UUID.fromString(order)), at.toInstant());
+        return Outgoing.to(Topics.ORDER_REPLIES, id.value(), reply);
     }
 }

@@ -15,10 +15,10 @@ import java.io.UnsupportedEncodingException;
 public final class FromAddress {
 
     private final String address;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
 
     /// @throws InvalidSettingException if the address is missing or malformed
-    public FromAddress(EmailSettings settings, CurrentSettings shop) {
+    public FromAddress(EmailSettings settings, CurrentSettings currentSettings) {
         try {
             this.address = new InternetAddress(settings.requireFrom(), true).getAddress();
         } catch (AddressException _) {
@@ -27,7 +27,7 @@ public final class FromAddress {
                     "is not an email address",
                     "Write it like shop@example.com");
         }
-        this.shop = shop;
+        this.currentSettings = currentSettings;
     }
 
     public String address() {
@@ -38,7 +38,7 @@ public final class FromAddress {
     /// encoded as needed (RFC 2047).
     public InternetAddress withName() {
         try {
-            return new InternetAddress(address, shop.get().look().name(), UTF_8.name());
+            return new InternetAddress(address, currentSettings.get().look().name(), UTF_8.name());
         } catch (UnsupportedEncodingException e) {
             throw new UncheckedIOException(e);
         }

@@ -83,7 +83,7 @@ class ReminderController {
                     NotificationProblem.RELEASE_NOT_PLANNED,
                     "A reminder can be requested only before the release opens");
         }
-        reminders.watch(release);
+        reminders.track(release);
         reminders.request(releaseId, caller.id(), caller.grade(), now);
     }
 

@@ -2,7 +2,7 @@ package com.winemall.notification.reminder;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.EmailContent;
-import com.winemall.notification.content.NoticeEmail.ShownWine;
+import com.winemall.notification.content.NoticeEmail.FeaturedWine;
 import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
@@ -12,9 +12,9 @@ import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.notification.reminder.ReminderPlan.Wanted;
-import com.winemall.notification.reminder.ReminderPlan.Written;
-import com.winemall.notification.reminder.ReminderRepository.Watched;
+import com.winemall.notification.reminder.ReminderPlan.PlannedReminder;
+import com.winemall.notification.reminder.ReminderPlan.StoredReminder;
+import com.winemall.notification.reminder.ReminderRepository.TrackedRelease;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.WineLookup;
 import com.winemall.starter.web.ProblemException;
@@ -69,14 +69,14 @@ public class ReminderJob {
 
     @Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.SECONDS)
     public void run() {
-        if (!reminders.isAnyWanted()) {
+        if (!reminders.hasSubscribers()) {
             return;
         }
         try {
             var current = lookups.currentReleases().stream().filter(it -> !it.over()).toList();
             current.forEach(this::remind);
             var ids = current.stream().map(SaleLookup::id).collect(Collectors.toSet());
-            reminders.watched().stream().filter(it -> !ids.contains(it.id())).forEach(this::end);
+            reminders.tracked().stream().filter(it -> !ids.contains(it.id())).forEach(this::end);
         } catch (ProblemException _) {
             // LookupClient has logged the cause.
             log.warn("reminders of releases not checked; retrying at the next run");
@@ -84,23 +84,23 @@ public class ReminderJob {
     }
 
     private void remind(SaleLookup release) {
-        long interested = reminders.countInterested(release.id(), release.wines());
-        var plan = new ReminderPlan(release, settings.timeToSend(interested), clock.instant());
-        List<ShownWine> wines =
-                interested > 0 ? SaleContentFactory.shown(release, lookups) : List.of();
+        long subscribers = reminders.countSubscribers(release.id(), release.wines());
+        var plan = new ReminderPlan(release, settings.timeToSend(subscribers), clock.instant());
+        List<FeaturedWine> wines =
+                subscribers > 0 ? SaleContentFactory.featured(release, lookups) : List.of();
         transaction.executeWithoutResult(_ -> {
             locks.lock(EmailLockRepository.Group.RELEASES);
-            reminders.watch(release);
+            reminders.track(release);
             var written = reminders.written(release.id());
-            var wanted = plan.wanted(reminders.interested(release.id(), release.wines()), written);
-            unsentEmails.deleteWaiting(ReminderPlan.toDelete(wanted, written));
+            var planned = plan.planned(reminders.subscribers(release.id(), release.wines()), written);
+            unsentEmails.deleteWaiting(ReminderPlan.toDelete(planned, written));
             if (!wines.isEmpty()) {
-                write(plan, wines, ReminderPlan.toWrite(wanted, written));
+                write(plan, wines, ReminderPlan.toWrite(planned, written));
             }
         });
     }
 
-    private void write(ReminderPlan plan, List<ShownWine> wines, List<Wanted> due) {
+    private void write(ReminderPlan plan, List<FeaturedWine> wines, List<PlannedReminder> due) {
         var written =
                 emails.write(
                         due.stream().map(it -> plan.email(emails.newId(), it, wines)).toList());
@@ -114,21 +114,21 @@ public class ReminderJob {
 
     /// Ends the reminders of a release that is over or was deleted. If it never opened to all
     /// customers, those who are waiting for it are notified.
-    private void end(Watched watched) {
-        var release = lookups.sale(watched.id());
+    private void end(TrackedRelease tracked) {
+        var release = lookups.sale(tracked.id());
         if (release.isPresent() && !release.get().over()) {
             // It was planned after the list of current releases was read.
             return;
         }
-        var lastOpening = release.map(SaleLookup::lastOpening).orElse(watched.lastOpening());
+        var lastOpening = release.map(SaleLookup::lastOpening).orElse(tracked.lastOpening());
         var cancellation =
                 clock.instant().isBefore(lastOpening)
                         ? new OfferEmail.SaleCancelled(
-                                watched.name(),
+                                tracked.name(),
                                 release.map(SaleLookup::cancellationMessage).orElse(null),
-                                watched.wines().size() > 1
+                                tracked.wines().size() > 1
                                         ? null
-                                        : lookups.wine(watched.wines().getFirst())
+                                        : lookups.wine(tracked.wines().getFirst())
                                                 .map(WineLookup::title)
                                                 .orElse(null),
                                 false)
@@ -136,13 +136,13 @@ public class ReminderJob {
         var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
         transaction.executeWithoutResult(_ -> {
             locks.lock(EmailLockRepository.Group.RELEASES);
-            var written = reminders.written(watched.id());
+            var written = reminders.written(tracked.id());
             unsentEmails.deleteWaiting(
-                    written.stream().filter(Written::waiting).map(Written::id).toList());
+                    written.stream().filter(StoredReminder::waiting).map(StoredReminder::id).toList());
             if (cancellation != null) {
-                tell(watched, plan, cancellation, reached(written));
+                notifyCancellation(tracked, plan, cancellation, reached(written));
             }
-            reminders.forget(watched.id());
+            reminders.deleteRelease(tracked.id());
         });
     }
 
@@ -151,13 +151,13 @@ public class ReminderJob {
     /// release gets one email.
     ///
     /// @param plan the reminder plan; empty if the release was deleted
-    private void tell(
-            Watched release,
+    private void notifyCancellation(
+            TrackedRelease release,
             Optional<ReminderPlan> plan,
             EmailContent cancellation,
             Set<CustomerId> reached) {
         emails.write(
-                reminders.interested(release.id(), release.wines()).stream()
+                reminders.subscribers(release.id(), release.wines()).stream()
                         .filter(it -> it.requested() || reached.contains(it.id()))
                         .filter(it -> plan.isEmpty() || plan.get().isCancelledFor(it))
                         .map(it ->
@@ -170,10 +170,10 @@ public class ReminderJob {
                         .toList());
     }
 
-    private static Set<CustomerId> reached(List<Written> written) {
+    private static Set<CustomerId> reached(List<StoredReminder> written) {
         return written.stream()
-                .filter(Written::sent)
-                .map(Written::customer)
+                .filter(StoredReminder::sent)
+                .map(StoredReminder::customer)
                 .collect(Collectors.toSet());
     }
 }

@@ -38,33 +38,33 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     static final Duration GRACE = Duration.ofMinutes(5);
 
     /// How long before the first reminder the shop should scale out. A new node takes minutes.
-    private static final Duration TIME_TO_GROW = Duration.ofMinutes(15);
+    private static final Duration SCALE_OUT_TIME = Duration.ofMinutes(15);
 
     /// With a longer time to pay, the later payments are no longer part of the peak load.
-    private static final Duration PAYING_MAX = Duration.ofHours(1);
+    private static final Duration PAYMENT_WINDOW_MAX = Duration.ofHours(1);
 
     /// After the time to pay, unpaid orders end and their units go to the waitlist.
-    private static final Duration AFTER_PAYING = Duration.ofMinutes(10);
+    private static final Duration AFTER_PAYMENT_WINDOW = Duration.ofMinutes(10);
 
     /// Returns the emails that should be waiting now, whether they are written or not.
     ///
     /// @param written the oldest first
-    List<Wanted> wanted(List<Interested> customers, List<Written> written) {
-        Map<CustomerId, Written> last = new HashMap<>();
+    List<PlannedReminder> planned(List<Subscriber> customers, List<StoredReminder> written) {
+        Map<CustomerId, StoredReminder> last = new HashMap<>();
         written.stream().filter(it -> !it.waiting()).forEach(it -> last.put(it.customer(), it));
         return customers.stream().flatMap(it -> next(it, last.get(it.id())).stream()).toList();
     }
 
     /// A cause has the times that its email names. It also has the id of the email before it, so
     /// that a return to an earlier time is announced, too.
-    private Optional<Wanted> next(Interested customer, @Nullable Written last) {
+    private Optional<PlannedReminder> next(Subscriber customer, @Nullable StoredReminder last) {
         var opening = openingFor(customer);
         var times =
                 "%s%s/%s/".formatted(causePrefix(release.id()), opening.at(), release.lottery());
         var reminder = times + "soon/";
         boolean moved =
                 (last == null || last.at().isBefore(customer.since()))
-                        ? (customer.shown() != null && !customer.shown().equals(opening.at()))
+                        ? (customer.shownOpening() != null && !customer.shownOpening().equals(opening.at()))
                         : !last.cause().startsWith(times);
         boolean reminds = isDue(opening) && (last == null || !last.cause().startsWith(reminder));
         if (!(moved || reminds) || !now.isBefore(opening.at().plus(GRACE))) {
@@ -73,34 +73,34 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         var cause =
                 (isDue(opening) ? reminder : times + "moved/")
                         + (last == null ? "first" : last.id());
-        return Optional.of(new Wanted(customer, cause, moved));
+        return Optional.of(new PlannedReminder(customer, cause, moved));
     }
 
     /// Returns the wanted emails that are not written yet.
-    static List<Wanted> toWrite(List<Wanted> wanted, List<Written> written) {
-        var done = written.stream().map(Written::key).collect(Collectors.toSet());
-        return wanted.stream().filter(it -> !done.contains(it.key())).toList();
+    static List<PlannedReminder> toWrite(List<PlannedReminder> planned, List<StoredReminder> written) {
+        var storedKeys = written.stream().map(StoredReminder::key).collect(Collectors.toSet());
+        return planned.stream().filter(it -> !storedKeys.contains(it.key())).toList();
     }
 
     /// Returns the waiting emails that name a wrong time, or that are no longer wanted.
-    static List<EmailId> toDelete(List<Wanted> wanted, List<Written> written) {
-        var right = wanted.stream().map(Wanted::key).collect(Collectors.toSet());
+    static List<EmailId> toDelete(List<PlannedReminder> planned, List<StoredReminder> written) {
+        var plannedKeys = planned.stream().map(PlannedReminder::key).collect(Collectors.toSet());
         return written.stream()
-                .filter(it -> it.waiting() && !right.contains(it.key()))
-                .map(Written::id)
+                .filter(it -> it.waiting() && !plannedKeys.contains(it.key()))
+                .map(StoredReminder::id)
                 .toList();
     }
 
     /// Returns whether a customer may be notified that the release, which has ended, is cancelled. That
     /// email says that orders are refunded. Closing a release leaves its orders as they are, so it
     /// is not sent to customers who could already enter.
-    boolean isCancelledFor(Interested customer) {
+    boolean isCancelledFor(Subscriber customer) {
         var earliest = release.openingFor(customer.grade(), customer.groups(), Instant.MIN);
         return release.cancellationMessage() != null || now.isBefore(earliest.at());
     }
 
-    Email email(EmailId id, Wanted wanted, List<NoticeEmail.ShownWine> wines) {
-        var customer = wanted.customer();
+    Email email(EmailId id, PlannedReminder planned, List<NoticeEmail.FeaturedWine> wines) {
+        var customer = planned.customer();
         var wine =
                 wines.stream()
                         .filter(it -> it.productId().equals(customer.wine()))
@@ -115,14 +115,14 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                         release.lotteryBefore(opensAt),
                         SaleContentFactory.limits(release),
                         !now.isBefore(opensAt),
-                        wanted.moved(),
+                        planned.moved(),
                         customer.requested(),
                         wines.stream().filter(it -> !it.equals(wine)).toList(),
                         SaleContentFactory.offerName(release),
                         release.entriesUntil());
         return new Email(
                 id,
-                wanted.cause(),
+                planned.cause(),
                 null,
                 new Addressee.Customer(customer.id()),
                 content,
@@ -131,9 +131,9 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
 
     /// Returns when the peak load of the present opening ends, or empty if no opening is near. A blocked
     /// opening counts, because its units can arrive at the last moment.
-    Optional<Instant> rushUntil(Duration paymentWindow) {
-        var before = release.lottery().plus(LEAD).plus(timeToSend).plus(TIME_TO_GROW);
-        var after = Collections.min(List.of(paymentWindow, PAYING_MAX)).plus(AFTER_PAYING);
+    Optional<Instant> peakUntil(Duration paymentWindow) {
+        var before = release.lottery().plus(LEAD).plus(timeToSend).plus(SCALE_OUT_TIME);
+        var after = Collections.min(List.of(paymentWindow, PAYMENT_WINDOW_MAX)).plus(AFTER_PAYMENT_WINDOW);
         return release.openings().stream()
                 .filter(opening -> !now.isBefore(opening.at().minus(before)))
                 .map(opening -> opening.at().plus(after))
@@ -145,7 +145,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         return release + "/reminder/";
     }
 
-    private SaleLookup.Opening openingFor(Interested customer) {
+    private SaleLookup.Opening openingFor(Subscriber customer) {
         return release.openingFor(customer.grade(), customer.groups(), customer.since());
     }
 
@@ -159,19 +159,19 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// @param since when the customer subscribed
     /// @param requested true if the customer requested a reminder, and false if the customer has a
     ///   restock notice for the wine
-    /// @param shown the opening that the customer saw when subscribing; absent for a restock notice
+    /// @param shownOpening the opening that the customer saw when subscribing; absent for a restock notice
     /// @param wine the product of the back-in-stock subscription
-    record Interested(
+    record Subscriber(
             CustomerId id,
             Instant since,
             Grade grade,
             Set<UUID> groups,
             boolean requested,
-            @Nullable Instant shown,
+            @Nullable Instant shownOpening,
             @Nullable ProductId wine) {}
 
     /// @param moved whether the customer knows another time
-    record Wanted(Interested customer, String cause, boolean moved) {
+    record PlannedReminder(Subscriber customer, String cause, boolean moved) {
 
         Map.Entry<CustomerId, String> key() {
             return Map.entry(customer.id(), cause);
@@ -183,7 +183,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// @param waiting true if it has not been claimed for sending
     /// @param sent true if it may have reached the customer
     /// @param at when it was written
-    record Written(
+    record StoredReminder(
             EmailId id,
             CustomerId customer,
             String cause,

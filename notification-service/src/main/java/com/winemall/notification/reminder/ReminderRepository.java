@@ -6,8 +6,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.reminder.ReminderPlan.Interested;
-import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.notification.reminder.ReminderPlan.Subscriber;
+import com.winemall.notification.reminder.ReminderPlan.StoredReminder;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.tokens.Grade;
@@ -27,7 +27,7 @@ public class ReminderRepository {
     /// The customers who want to be notified of a release. A restock notice counts only if the customer
     /// requested it. One that followed from an order that was out of stock would make the reminder
     /// marketing, which needs consent.
-    private static final String INTERESTED =
+    private static final String SUBSCRIBERS =
             """
             (select distinct on (customer_id) customer_id, since, grade, requested, openings, wine
              from (select customer_id, since, grade, true as requested, openings, null::uuid as wine
@@ -51,7 +51,7 @@ public class ReminderRepository {
     }
 
     /// Returns whether any customer may be waiting to be notified of a release.
-    boolean isAnyWanted() {
+    boolean hasSubscribers() {
         return jdbc.sql(
                         """
                         select exists (select from watched_release)
@@ -64,7 +64,7 @@ public class ReminderRepository {
 
     /// Stores the present state of a release, and locks its row against other instances. Customers
     /// can still request reminders meanwhile.
-    void watch(SaleLookup release) {
+    void track(SaleLookup saleLookup) {
         jdbc.sql(
                         """
                         insert into watched_release (id, name, product_ids, last_opening, openings)
@@ -73,22 +73,22 @@ public class ReminderRepository {
                         set name = excluded.name, product_ids = excluded.product_ids,
                             last_opening = excluded.last_opening, openings = excluded.openings
                         """)
-                .param("id", release.id().value())
-                .param("name", release.name())
-                .param("wines", texts(release.wines(), ProductId::value))
-                .param("lastOpening", utc(release.lastOpening()))
-                .param("openings", JSON.writeValueAsString(release.openings()))
+                .param("id", saleLookup.id().value())
+                .param("name", saleLookup.name())
+                .param("wines", texts(saleLookup.wines(), ProductId::value))
+                .param("lastOpening", utc(saleLookup.lastOpening()))
+                .param("openings", JSON.writeValueAsString(saleLookup.openings()))
                 .update();
     }
 
-    List<Watched> watched() {
+    List<TrackedRelease> tracked() {
         return jdbc.sql("select id, name, product_ids as wines, last_opening from watched_release")
-                .query(RecordMapper.of(Watched.class))
+                .query(RecordMapper.of(TrackedRelease.class))
                 .list();
     }
 
     /// Deletes a release together with the requests for its reminder.
-    void forget(SaleId release) {
+    void deleteRelease(SaleId release) {
         jdbc.sql("delete from watched_release where id = :id")
                 .param("id", release.value())
                 .update();
@@ -149,15 +149,15 @@ public class ReminderRepository {
         }
     }
 
-    long countInterested(SaleId release, List<ProductId> wines) {
-        return jdbc.sql("select count(*) from " + INTERESTED)
+    long countSubscribers(SaleId release, List<ProductId> wines) {
+        return jdbc.sql("select count(*) from " + SUBSCRIBERS)
                 .param("release", release.value())
                 .param("wines", texts(wines, ProductId::value))
                 .query(Long.class)
                 .single();
     }
 
-    List<Interested> interested(SaleId release, List<ProductId> wines) {
+    List<Subscriber> subscribers(SaleId release, List<ProductId> wines) {
         return jdbc
                 .sql(
                         """
@@ -165,17 +165,17 @@ public class ReminderRepository {
                                openings, wine
                         from %s left join customer on id = customer_id
                         """
-                                .formatted(INTERESTED))
+                                .formatted(SUBSCRIBERS))
                 .param("release", release.value())
                 .param("wines", texts(wines, ProductId::value))
-                .query(RecordMapper.of(InterestRow.class))
+                .query(RecordMapper.of(SubscriberRow.class))
                 .list()
                 .stream()
-                .map(InterestRow::interested)
+                .map(SubscriberRow::toSubscriber)
                 .toList();
     }
 
-    List<Written> written(SaleId release) {
+    List<StoredReminder> written(SaleId release) {
         return jdbc.sql(
                         """
                         select id, customer_id as customer, cause, created_at as at,
@@ -186,12 +186,12 @@ public class ReminderRepository {
                         order by created_at
                         """)
                 .param("prefix", ReminderPlan.causePrefix(release))
-                .query(RecordMapper.of(Written.class))
+                .query(RecordMapper.of(StoredReminder.class))
                 .list();
     }
 
     /// @param openings the release's openings when the customer requested the reminder
-    private record InterestRow(
+    private record SubscriberRow(
             CustomerId customerId,
             Instant since,
             Grade grade,
@@ -200,15 +200,15 @@ public class ReminderRepository {
             @Nullable List<SaleLookup.Opening> openings,
             @Nullable ProductId wine) {
 
-        Interested interested() {
+        Subscriber toSubscriber() {
             var seen =
                     openings == null
                             ? null
                             : SaleLookup.openingAmong(openings, grade, groups, since).at();
-            return new Interested(customerId, since, grade, groups, requested, seen, wine);
+            return new Subscriber(customerId, since, grade, groups, requested, seen, wine);
         }
     }
 
     /// A release as it was last seen.
-    record Watched(SaleId id, String name, List<ProductId> wines, Instant lastOpening) {}
+    record TrackedRelease(SaleId id, String name, List<ProductId> wines, Instant lastOpening) {}
 }

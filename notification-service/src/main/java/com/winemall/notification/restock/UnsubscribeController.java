@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RestController;
 class UnsubscribeController {
 
     private static final Messages TEXTS = Messages.named("restock-page");
-    private static final String QUESTION = "unsubscribe";
+    private static final String CONFIRMATION = "unsubscribe";
     private static final MediaType HTML = new MediaType("text", "html", StandardCharsets.UTF_8);
     private static final Mustache.Compiler PAGES =
             Mustache.compiler()
@@ -74,8 +74,8 @@ class UnsubscribeController {
                     @Content(
                             mediaType = MediaType.TEXT_HTML_VALUE,
                             schema = @Schema(type = "string")))
-    ResponseEntity<String> ask(@RequestParam(required = false) @Nullable String token) {
-        return page(QUESTION, read(token));
+    ResponseEntity<String> showConfirmation(@RequestParam(required = false) @Nullable String token) {
+        return page(CONFIRMATION, read(token));
     }
 
     /// @param token the token from the emailed link
@@ -129,7 +129,7 @@ class UnsubscribeController {
                                         "text",
                                         TEXTS.get(language, name + ".text"),
                                         "asks",
-                                        name.equals(QUESTION),
+                                        name.equals(CONFIRMATION),
                                         "button",
                                         TEXTS.get(language, "button"),
                                         "toShop",

@@ -47,7 +47,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
     /// The SQL expression for the `facts` of an email to an unconfirmed address.
-    private static final String WITHOUT_CUSTOMERS_WORDS =
+    private static final String WITHOUT_CUSTOMER_INPUT =
             """
             (facts::jsonb - 'deliveryAddress' - 'attachedInvoice'
                           #- '{contract,deliveryAddress}')::json
@@ -163,7 +163,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             from claimed, turn
             where status = 'SENDING'
             """
-                    .formatted(DUE, WITHOUT_CUSTOMERS_WORDS);
+                    .formatted(DUE, WITHOUT_CUSTOMER_INPUT);
 
     /// Waits for the previous claim before [#CLAIM] takes its snapshot, so that concurrent claims
     /// all succeed. Both statements share one round trip and one implicit transaction.
@@ -200,7 +200,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     private final NamedParameterJdbcOperations statements;
     private final JdbcClient jdbc;
     private final EmailSettings settings;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final Duration slotLength;
     private final EmailQuotaLimiter quotas;
     private final Clock clock;
@@ -208,12 +208,12 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     EmailClaimRepository(
             NamedParameterJdbcOperations statements,
             EmailSettings settings,
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             Clock clock) {
         this.statements = statements;
         this.jdbc = JdbcClient.create(statements);
         this.settings = settings;
-        this.shop = shop;
+        this.currentSettings = currentSettings;
         this.slotLength = Duration.ofNanos(Math.round(1e9 / settings.perSecond()));
         this.quotas = new EmailQuotaLimiter(jdbc, settings, clock);
         this.clock = clock;
@@ -399,8 +399,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         row.getString("address"),
                         row.getString("name"),
                         language == null
-                                ? settings.staffLanguageIn(shop.get())
-                                : shop.get().languageFor(Languages.closestTo(language)),
+                                ? settings.staffLanguageIn(currentSettings.get())
+                                : currentSettings.get().languageFor(Languages.closestTo(language)),
                         row.getString("unsubscribe_token"),
                         row.getBoolean("unclaimed")),
                 row.getString("facts"),

@@ -52,6 +52,6 @@ class EmailCommitConfiguration {
                 },
                 BATCH_MAX,
                 LINGER,
-                EmailDeliveryJob.CALLS_MAX);
+                EmailDeliveryJob.REQUESTS_MAX);
     }
 }

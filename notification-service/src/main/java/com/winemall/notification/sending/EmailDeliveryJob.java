@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 @Component
 class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
-    static final int CALLS_MAX = 256;
+    static final int REQUESTS_MAX = 256;
 
     private static final Logger log = LoggerFactory.getLogger(EmailDeliveryJob.class);
 
@@ -63,7 +63,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
             EmailMetrics metrics,
             Clock clock,
             Backoff backoff) {
-        super("emails", CALLS_MAX, settings.lease(), clock);
+        super("emails", REQUESTS_MAX, settings.lease(), clock);
         this.emails = emails;
         this.writer = writer;
         this.files = files;

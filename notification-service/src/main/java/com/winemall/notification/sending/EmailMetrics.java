@@ -24,19 +24,19 @@ class EmailMetrics {
                     EmailStatus.IN_DOUBT, "winemall.email.doubtful");
 
     private final MeterRegistry meters;
-    private final Timer calls;
+    private final Timer requests;
 
     /// Alerts only detect increases, so each counter has to exist before its first email.
     EmailMetrics(MeterRegistry meters) {
         this.meters = meters;
-        this.calls = meters.timer("winemall.email.call");
+        this.requests = meters.timer("winemall.email.call");
         for (var kind : EmailKind.NAMES) {
             COUNTERS.keySet().forEach(status -> counter(status, kind));
         }
     }
 
-    SendResult timed(Supplier<SendResult> call) {
-        return Objects.requireNonNull(calls.record(call));
+    SendResult timed(Supplier<SendResult> request) {
+        return Objects.requireNonNull(requests.record(request));
     }
 
     void count(EmailStatus result, String kind) {

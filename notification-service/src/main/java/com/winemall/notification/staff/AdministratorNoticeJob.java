@@ -115,7 +115,7 @@ public class AdministratorNoticeJob implements PollingJob {
         var waiting =
                 jdbc.sql(
                                 "select cause, kind, facts, former_administrator from administrator_notice")
-                        .query(Waiting.class)
+                        .query(PendingNotice.class)
                         .list();
         if (waiting.isEmpty()) {
             return;
@@ -133,8 +133,8 @@ public class AdministratorNoticeJob implements PollingJob {
         }
     }
 
-    private void write(Waiting waiting, List<CustomerId> administrators) {
-        var notice = JSON.readValue(waiting.facts(), waiting.kind().contentType());
+    private void write(PendingNotice waiting, List<CustomerId> administrators) {
+        var notice = JSON.readValue(waiting.content(), waiting.kind().contentType());
         var former = Optional.ofNullable(waiting.formerAdministrator()).map(CustomerId::new);
         emails.write(
                 Stream.concat(administrators.stream(), former.stream())
@@ -147,6 +147,6 @@ public class AdministratorNoticeJob implements PollingJob {
                 .update();
     }
 
-    private record Waiting(
-            String cause, EmailKind kind, String facts, @Nullable UUID formerAdministrator) {}
+    private record PendingNotice(
+            String cause, EmailKind kind, String content, @Nullable UUID formerAdministrator) {}
 }

@@ -178,7 +178,7 @@ class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
                         .filter(it -> it.kind().display() == PrescribedNotice.Display.TEXT)
                         .map(LegalNotice::content)
                         .toList(),
-                Transfer.askedBy(content, now),
+                Transfer.requestedBy(content, now),
                 now.paymentMethods().offers(PaymentMethod.AT_PICKUP)
                         || now.paymentMethods().offers(PaymentMethod.TRANSFER),
                 now.age().adultCheck() != AdultsOnly.ACCESS,

@@ -67,15 +67,15 @@ final class ValueFormatter implements Mustache.Formatter {
     /// Formats a duration in its largest fitting unit, rounded down. Thirty seconds are added
     /// first, so that the time the message was in flight does not turn 10 minutes into 9.
     private String words(Duration duration) {
-        var about = duration.plusSeconds(30);
-        if (about.toDays() >= 3) {
-            return TEXTS.get(language, "Duration.days", about.toDays());
+        var rounded = duration.plusSeconds(30);
+        if (rounded.toDays() >= 3) {
+            return TEXTS.get(language, "Duration.days", rounded.toDays());
         }
-        if (about.toHours() >= 2) {
-            return TEXTS.get(language, "Duration.hours", about.toHours());
+        if (rounded.toHours() >= 2) {
+            return TEXTS.get(language, "Duration.hours", rounded.toHours());
         }
-        return about.toMinutes() >= 2
-                ? TEXTS.get(language, "Duration.minutes", about.toMinutes())
+        return rounded.toMinutes() >= 2
+                ? TEXTS.get(language, "Duration.minutes", rounded.toMinutes())
                 : TEXTS.get(language, "Duration.minute");
     }
 

@@ -8,25 +8,25 @@ import org.jspecify.annotations.Nullable;
 /// @param httpStatus the response status, or null if there was no response
 record Attempt(Result result, @Nullable Integer httpStatus) {
 
-    static Attempt answered(int status) {
+    static Attempt ofResponse(int status) {
         return new Attempt(
                 switch (status) {
                     case 301, 302, 303, 307, 308 -> Result.REDIRECTED;
                     case 410 -> Result.GONE;
                     case 429, 502, 503, 504 -> Result.BUSY;
-                    default -> status / 100 == 2 ? Result.ACCEPTED : Result.REFUSED;
+                    default -> status / 100 == 2 ? Result.ACCEPTED : Result.REJECTED;
                 },
                 status);
     }
 
-    static Attempt unanswered(Result result) {
+    static Attempt withoutResponse(Result result) {
         return new Attempt(result, null);
     }
 
     enum Result {
         ACCEPTED,
         /// The endpoint has responded with an error, which may concern only this event.
-        REFUSED,
+        REJECTED,
         REDIRECTED,
         /// The endpoint wants no more events.
         GONE,

@@ -2,7 +2,7 @@ package com.winemall.notification.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
@@ -18,16 +18,16 @@ public class CustomerWebhookPublisher {
     }
 
     /// Call it in the transaction of the poll. A message that arrives again adds nothing.
-    public void store(List<CustomerLeft> left) {
-        deliveries.store(left.stream().map(CustomerWebhookPublisher::of).toList());
+    public void store(List<CustomerDeleted> deletions) {
+        deliveries.store(deletions.stream().map(CustomerWebhookPublisher::of).toList());
     }
 
-    private static WebhookEvent of(CustomerLeft left) {
+    private static WebhookEvent of(CustomerDeleted deletion) {
         var type = WebhookType.CUSTOMER_DELETED;
         return new WebhookEvent(
-                UUID.nameUUIDFromBytes((type + "/" + left.customerId()).getBytes(UTF_8)),
+                UUID.nameUUIDFromBytes((type + "/" + deletion.customerId()).getBytes(UTF_8)),
                 type,
-                left.at(),
-                new WebhookEvent.AboutCustomer(left.customerId().value()));
+                deletion.at(),
+                new WebhookEvent.AboutCustomer(deletion.customerId().value()));
     }
 }

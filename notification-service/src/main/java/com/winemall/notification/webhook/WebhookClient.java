@@ -1,7 +1,7 @@
 package com.winemall.notification.webhook;
 
-import com.winemall.starter.outbound.CallResult.Answered;
-import com.winemall.starter.outbound.CallResult.Unanswered;
+import com.winemall.starter.outbound.CallResult.Responded;
+import com.winemall.starter.outbound.CallResult.NoResponse;
 import com.winemall.starter.outbound.GuardedClient;
 import java.net.URI;
 import java.time.Duration;
@@ -13,13 +13,13 @@ import org.springframework.stereotype.Component;
 @Component
 class WebhookClient implements AutoCloseable {
 
-    private static final int ANSWER_BYTES_MAX = 8192;
+    private static final int RESPONSE_BYTES_MAX = 8192;
 
-    private final GuardedClient http;
+    private final GuardedClient guardedClient;
     private final Set<Integer> redirects;
 
     WebhookClient(WebhookSettings settings) {
-        this.http =
+        this.guardedClient =
                 new GuardedClient(
                         "webhook", settings.privateNetworks(), WebhookEndpointRepository.MAX);
         // The other redirects ask for a GET, which would not have the event.
@@ -27,23 +27,23 @@ class WebhookClient implements AutoCloseable {
     }
 
     boolean allows(String url) {
-        return http.allows(url);
+        return guardedClient.allows(url);
     }
 
     /// @param timeout the timeout for the whole request
     Attempt post(URI url, Map<String, String> headers, byte[] body, Duration timeout) {
-        var limits = new GuardedClient.Limits(timeout, ANSWER_BYTES_MAX, redirects);
-        return switch (http.post(url, headers, body, limits)) {
-            case Answered answer -> Attempt.answered(answer.status());
-            case Unanswered.ADDRESS_NOT_ALLOWED ->
-                    Attempt.unanswered(Attempt.Result.ADDRESS_NOT_ALLOWED);
-            case Unanswered.TIMED_OUT -> Attempt.unanswered(Attempt.Result.TIMED_OUT);
-            case Unanswered.UNREACHABLE -> Attempt.unanswered(Attempt.Result.UNREACHABLE);
+        var limits = new GuardedClient.Limits(timeout, RESPONSE_BYTES_MAX, redirects);
+        return switch (guardedClient.post(url, headers, body, limits)) {
+            case Responded response -> Attempt.ofResponse(response.status());
+            case NoResponse.ADDRESS_NOT_ALLOWED ->
+                    Attempt.withoutResponse(Attempt.Result.ADDRESS_NOT_ALLOWED);
+            case NoResponse.TIMED_OUT -> Attempt.withoutResponse(Attempt.Result.TIMED_OUT);
+            case NoResponse.UNREACHABLE -> Attempt.withoutResponse(Attempt.Result.UNREACHABLE);
         };
     }
 
     @Override
     public void close() {
-        http.close();
+        guardedClient.close();
     }
 }

@@ -22,16 +22,16 @@ import org.springframework.transaction.support.TransactionOperations;
 /// a time and never waits for another one. The first failure ends an endpoint's lease, so a dead one
 /// costs the same few requests however many events wait for it.
 @Component
-class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
+class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.LeasedEndpoint> {
 
     private static final Logger log = LoggerFactory.getLogger(WebhookDeliveryJob.class);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /// No request begins later than this after the first one of a lease.
-    private static final Duration TURN = Duration.ofSeconds(10);
+    private static final Duration SEND_WINDOW = Duration.ofSeconds(10);
 
-    private static final Duration LEASE = TURN.plus(TIMEOUT).plusSeconds(5);
+    private static final Duration LEASE = SEND_WINDOW.plus(TIMEOUT).plusSeconds(5);
     private static final int DELIVERIES_PER_READ = 50;
 
     private static final Duration FIRST_DELAY = Duration.ofSeconds(5);
@@ -80,18 +80,18 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
     }
 
     @Override
-    protected List<WebhookEndpointRepository.Leased> lease(Instant now, Instant until, int max) {
+    protected List<WebhookEndpointRepository.LeasedEndpoint> lease(Instant now, Instant until, int max) {
         return endpoints.lease(now, until, max);
     }
 
     @Override
-    protected Object idOf(WebhookEndpointRepository.Leased endpoint) {
+    protected Object idOf(WebhookEndpointRepository.LeasedEndpoint endpoint) {
         return endpoint.id();
     }
 
     @Override
-    protected void call(WebhookEndpointRepository.Leased endpoint) {
-        var end = clock.instant().plus(TURN);
+    protected void call(WebhookEndpointRepository.LeasedEndpoint endpoint) {
+        var end = clock.instant().plus(SEND_WINDOW);
         var due = new ArrayDeque<>(deliveries.due(endpoint.id(), DELIVERIES_PER_READ));
         if (due.isEmpty()) {
             endpoints.release(endpoint);
@@ -115,9 +115,9 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
     /// An endpoint that has rejected one event may take the others, so it waits only for the next
     /// run of the polling job.
     private void backOff(
-            WebhookEndpointRepository.Leased endpoint, Attempt.Result result, int earlierFailures) {
+            WebhookEndpointRepository.LeasedEndpoint endpoint, Attempt.Result result, int earlierFailures) {
         var until =
-                result == Attempt.Result.REFUSED
+                result == Attempt.Result.REJECTED
                         ? Instant.EPOCH
                         : retryAt(earlierFailures, ENDPOINT_DELAY_MAX);
         transaction.executeWithoutResult(_ -> {
@@ -133,10 +133,10 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
     }
 
     private Attempt.Result deliver(
-            WebhookEndpointRepository.Leased endpoint, WebhookDelivery delivery) {
+            WebhookEndpointRepository.LeasedEndpoint endpoint, WebhookDelivery delivery) {
         var attempt =
                 endpoint.secrets().isEmpty()
-                        ? Attempt.unanswered(Attempt.Result.SECRET_UNREADABLE)
+                        ? Attempt.withoutResponse(Attempt.Result.SECRET_UNREADABLE)
                         : send(endpoint, delivery);
         deliveries.record(
                 endpoint.id(),
@@ -146,7 +146,7 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
         return attempt.result();
     }
 
-    private Attempt send(WebhookEndpointRepository.Leased endpoint, WebhookDelivery delivery) {
+    private Attempt send(WebhookEndpointRepository.LeasedEndpoint endpoint, WebhookDelivery delivery) {
         var id = delivery.id().toString();
         var timestamp = Long.toString(clock.instant().getEpochSecond());
         var body = delivery.body().getBytes(UTF_8);

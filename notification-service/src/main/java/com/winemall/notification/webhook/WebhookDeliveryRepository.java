@@ -24,8 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class WebhookDeliveryRepository implements RetentionPolicyProvider {
 
-    static final Duration RETRIED_FOR = Duration.ofDays(5);
-    static final Duration KEPT_FOR = Duration.ofDays(30);
+    static final Duration RETRY_PERIOD = Duration.ofDays(5);
+    static final Duration RETENTION = Duration.ofDays(30);
 
     private static final String SELECT =
             """
@@ -66,7 +66,7 @@ class WebhookDeliveryRepository implements RetentionPolicyProvider {
                         on conflict do nothing
                         """)
                 .param("now", utc(now))
-                .param("oldest", utc(now.minus(KEPT_FOR)))
+                .param("oldest", utc(now.minus(RETENTION)))
                 .param("ids", texts(events, WebhookEvent::id))
                 .param("topics", texts(events, it -> it.type().topic))
                 .param("types", texts(events, it -> it.type().wireName))
@@ -200,12 +200,12 @@ class WebhookDeliveryRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.removedBy((_, before, max) -> giveUp(before, max), RETRIED_FOR),
-                RetentionPolicy.forTable("webhook_delivery", "queued_at < :before", KEPT_FOR)
+                RetentionPolicy.removedBy((_, before, max) -> markFailed(before, max), RETRY_PERIOD),
+                RetentionPolicy.forTable("webhook_delivery", "queued_at < :before", RETENTION)
                         .rarely());
     }
 
-    private int giveUp(Instant before, int max) {
+    private int markFailed(Instant before, int max) {
         return jdbc.sql(
                         """
                         update webhook_delivery

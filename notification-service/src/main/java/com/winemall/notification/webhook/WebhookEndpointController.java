@@ -128,7 +128,7 @@ class WebhookEndpointController {
                                 + WebhookEndpointRepository.MAX
                                 + " webhooks; delete one first");
             }
-            tellAdministrators(SecurityChange.WEBHOOK_ADDED, id, caller);
+            notifyAdministrators(SecurityChange.WEBHOOK_ADDED, id, caller);
         });
         SecurityLog.about(caller.id()).addKeyValue("webhookId", id).log("webhook added");
         return new WebhookSecret(id, secret, null);
@@ -154,7 +154,7 @@ class WebhookEndpointController {
         }
         transaction.executeWithoutResult(_ -> {
             endpoints.change(id, body);
-            tellAdministrators(SecurityChange.WEBHOOK_CHANGED, id, caller);
+            notifyAdministrators(SecurityChange.WEBHOOK_CHANGED, id, caller);
         });
         endpoints.resume(id);
         SecurityLog.about(caller.id()).addKeyValue("webhookId", id).log("webhook changed");
@@ -195,7 +195,7 @@ class WebhookEndpointController {
         var secret = WebhookSigner.newSecret();
         transaction.executeWithoutResult(_ -> {
             endpoints.replaceSecret(id, secret);
-            tellAdministrators(SecurityChange.WEBHOOK_SECRET_REPLACED, id, caller);
+            notifyAdministrators(SecurityChange.WEBHOOK_SECRET_REPLACED, id, caller);
         });
         endpoints.resume(id);
         SecurityLog.about(caller.id())
@@ -231,7 +231,7 @@ class WebhookEndpointController {
             @PathVariable UUID id,
             @RequestParam(required = false) WebhookDelivery.@Nullable Status status,
             @Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return deliveries.page(find(id).id(), status, paging);
     }
 
@@ -269,7 +269,7 @@ class WebhookEndpointController {
     }
 
     /// The notice has only the host of the URL, because its path may be a secret.
-    private void tellAdministrators(SecurityChange change, UUID id, Caller by) {
+    private void notifyAdministrators(SecurityChange change, UUID id, Caller by) {
         var endpoint = find(id);
         var subjects = List.of(endpoint.name(), URI.create(endpoint.url()).getHost());
         notices.add(

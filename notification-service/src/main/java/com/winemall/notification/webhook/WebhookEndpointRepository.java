@@ -42,14 +42,14 @@ class WebhookEndpointRepository {
     /// An endpoint that rejects one event and accepts the others begins to fail again and again.
     private static final Duration BETWEEN_REPORTS = Duration.ofDays(1);
 
-    private static final Duration REMEMBERED = Duration.ofSeconds(1);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(1);
 
     private final JdbcClient jdbc;
     private final SecretCipher secrets;
     private final Clock clock;
 
     private volatile boolean isAnyActive;
-    private volatile Instant knownUntil = Instant.MIN;
+    private volatile Instant cachedUntil = Instant.MIN;
 
     WebhookEndpointRepository(JdbcClient jdbc, ServiceKeys keys, Clock clock) {
         this.jdbc = jdbc;
@@ -61,12 +61,12 @@ class WebhookEndpointRepository {
     /// each.
     boolean isAnyActive() {
         var now = clock.instant();
-        if (!now.isBefore(knownUntil)) {
+        if (!now.isBefore(cachedUntil)) {
             isAnyActive =
                     jdbc.sql("select exists (select from webhook_endpoint where active)")
                             .query(Boolean.class)
                             .single();
-            knownUntil = now.plus(REMEMBERED);
+            cachedUntil = now.plus(CACHE_TTL);
         }
         return isAnyActive;
     }
@@ -149,12 +149,12 @@ class WebhookEndpointRepository {
                             .query((row, _) -> row.getString(1))
                             .list();
             for (var sealed : stored) {
-                var renewed = secrets.withFirstKey(sealed);
-                if (!renewed.equals(sealed)) {
+                var resealed = secrets.withFirstKey(sealed);
+                if (!resealed.equals(sealed)) {
                     jdbc.sql(
                                     "update webhook_endpoint set %1$s = ? where %1$s = ?"
                                             .formatted(column))
-                            .params(renewed, sealed)
+                            .params(resealed, sealed)
                             .update();
                 }
             }
@@ -182,7 +182,7 @@ class WebhookEndpointRepository {
     }
 
     /// Leases endpoints that have due deliveries and do not pause.
-    List<Leased> lease(Instant now, Instant until, int max) {
+    List<LeasedEndpoint> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
                         """
                         update webhook_endpoint
@@ -205,7 +205,7 @@ class WebhookEndpointRepository {
                 .param("until", utc(until))
                 .param("max", max)
                 .query((row, _) ->
-                        new Leased(
+                        new LeasedEndpoint(
                                 row.getObject("id", UUID.class),
                                 URI.create(row.getString("url")),
                                 secretsOf(row),
@@ -223,7 +223,7 @@ class WebhookEndpointRepository {
 
     /// Ends a lease. The result of the last request is dropped if staff have changed the URL
     /// meanwhile.
-    void release(Leased endpoint, Attempt.Result result, int failures, Instant pausedUntil) {
+    void release(LeasedEndpoint endpoint, Attempt.Result result, int failures, Instant pausedUntil) {
         jdbc.sql(
                         """
                         update webhook_endpoint
@@ -245,7 +245,7 @@ class WebhookEndpointRepository {
 
     /// Returns the notice about an endpoint whose request has just failed, if one is due, and records
     /// that it was made. An outage gets one notice, and another one if it turns the endpoint off.
-    Optional<WebhookFailing> report(Leased endpoint) {
+    Optional<WebhookFailing> report(LeasedEndpoint endpoint) {
         var now = clock.instant();
         return jdbc.sql(
                         """
@@ -271,7 +271,7 @@ class WebhookEndpointRepository {
                 .optional();
     }
 
-    void release(Leased endpoint) {
+    void release(LeasedEndpoint endpoint) {
         jdbc.sql(
                         "update webhook_endpoint set leased_until = 'epoch' where id = ? and leased_until = ?")
                 .param(endpoint.id())
@@ -280,5 +280,5 @@ class WebhookEndpointRepository {
     }
 
     /// @param secrets the signing secrets; empty if none can be decrypted
-    record Leased(UUID id, URI url, List<Secret> secrets, int failures, Instant until) {}
+    record LeasedEndpoint(UUID id, URI url, List<Secret> secrets, int failures, Instant until) {}
 }

@@ -1,6 +1,6 @@
 package com.winemall.notification.bounce;
 
-import static com.winemall.notification.Neighbours.SES;
+import static com.winemall.notification.ExternalServices.SES;
 import static com.winemall.notification.bounce.TestSns.bounce;
 import static com.winemall.notification.bounce.TestSns.complaint;
 import static com.winemall.notification.bounce.TestSns.notification;
@@ -114,7 +114,7 @@ class BounceIT {
     }
 
     @Test
-    void an_address_that_an_email_server_refused_gets_no_emails(@Autowired BounceListener bounces) {
+    void an_address_that_an_email_server_rejected_gets_no_emails(@Autowired BounceListener bounces) {
         isKnown();
         var first = write();
         await().until(() -> status(first).equals("SENT"));
@@ -194,17 +194,17 @@ class BounceIT {
         var good = notification(bounce("Permanent", address, UUID.randomUUID()));
         var signature = SNS.signature(good);
 
-        isRefused(401, "BAD_SIGNATURE", with(good, "Message", bounce("Permanent", "b@c.test", 1)));
-        isRefused(401, "BAD_SIGNATURE", with(good, "MessageId", "another"));
-        isRefused(401, "BAD_SIGNATURE", with(good, "Subject", "one more"));
-        isRefused(401, "BAD_SIGNATURE", with(good, "Signature", signature.substring(0, 20)));
-        isRefused(401, "BAD_SIGNATURE", with(good, "Signature", ""));
-        isRefused(401, "BAD_SIGNATURE", with(good, "Signature", "no base64!"));
-        isRefused(401, "BAD_SIGNATURE", with(good, "SignatureVersion", "1"));
-        isRefused(401, "BAD_SIGNATURE", with(good, "SignatureVersion", "3"));
-        isRefused(401, "BAD_SIGNATURE", with(good, "Type", "SubscriptionConfirmation", "x"));
-        isRefused(401, "BAD_SIGNATURE", with(good, "Type", "Greeting", "x"));
-        isRefused(401, "BAD_SIGNATURE", with(good, "Timestamp", "yesterday"));
+        isRejected(401, "BAD_SIGNATURE", with(good, "Message", bounce("Permanent", "b@c.test", 1)));
+        isRejected(401, "BAD_SIGNATURE", with(good, "MessageId", "another"));
+        isRejected(401, "BAD_SIGNATURE", with(good, "Subject", "one more"));
+        isRejected(401, "BAD_SIGNATURE", with(good, "Signature", signature.substring(0, 20)));
+        isRejected(401, "BAD_SIGNATURE", with(good, "Signature", ""));
+        isRejected(401, "BAD_SIGNATURE", with(good, "Signature", "no base64!"));
+        isRejected(401, "BAD_SIGNATURE", with(good, "SignatureVersion", "1"));
+        isRejected(401, "BAD_SIGNATURE", with(good, "SignatureVersion", "3"));
+        isRejected(401, "BAD_SIGNATURE", with(good, "Type", "SubscriptionConfirmation", "x"));
+        isRejected(401, "BAD_SIGNATURE", with(good, "Type", "Greeting", "x"));
+        isRejected(401, "BAD_SIGNATURE", with(good, "Timestamp", "yesterday"));
         for (var url :
                 List.of(
                         "http://sns.ap-northeast-2.amazonaws.com/SimpleNotificationService-1.pem",
@@ -217,7 +217,7 @@ class BounceIT {
                         TestSns.SNS + "/SimpleNotificationService-of-another.pem",
                         TestSns.SNS + "/SimpleNotificationService-of-nothing.pem",
                         TestSns.SNS + "/there-is-none.pem")) {
-            isRefused(401, "BAD_SIGNATURE", with(good, "SigningCertURL", url));
+            isRejected(401, "BAD_SIGNATURE", with(good, "SigningCertURL", url));
         }
         assertThat(suppressions("")).isEmpty();
     }
@@ -247,7 +247,7 @@ class BounceIT {
     }
 
     @Test
-    void a_repeated_message_has_no_effect() {
+    void a_duplicate_message_has_no_effect() {
         var words = SNS.signed(notification(bounce("Permanent", address, UUID.randomUUID())));
         is(204, null, words);
         var id = suppressions("").get(0).get("id").asString();
@@ -321,7 +321,7 @@ class BounceIT {
         var others = question("SubscriptionConfirmation");
         others.put("TopicArn", TestSns.TOPIC + "-of-another");
         is(403, "UNKNOWN_TOPIC", SNS.signed(others));
-        isRefused(
+        isRejected(
                 401,
                 "BAD_SIGNATURE",
                 with(
@@ -424,12 +424,12 @@ class BounceIT {
         expect(say(words), status, code);
     }
 
-    private void isRefused(int status, String code, Map<String, String> fields) {
+    private void isRejected(int status, String code, Map<String, String> fields) {
         is(status, code, JSON.writeValueAsString(fields));
     }
 
-    private static void expect(RestTestClient.ResponseSpec answer, int status, String code) {
-        var result = answer.returnResult(String.class);
+    private static void expect(RestTestClient.ResponseSpec response, int status, String code) {
+        var result = response.returnResult(String.class);
         assertThat(result.getStatus().value()).isEqualTo(status);
         if (code != null) {
             assertThat(JSON.readTree(result.getResponseBody()).get("code").asString())

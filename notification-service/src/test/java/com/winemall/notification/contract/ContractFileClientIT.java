@@ -1,6 +1,6 @@
 package com.winemall.notification.contract;
 
-import static com.winemall.notification.Neighbours.SERVICES;
+import static com.winemall.notification.ExternalServices.SERVICES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

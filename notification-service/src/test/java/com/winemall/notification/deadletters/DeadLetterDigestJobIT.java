@@ -1,7 +1,7 @@
 package com.winemall.notification.deadletters;
 
-import static com.winemall.notification.Neighbours.SERVICES;
-import static com.winemall.notification.Neighbours.SES;
+import static com.winemall.notification.ExternalServices.SERVICES;
+import static com.winemall.notification.ExternalServices.SES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

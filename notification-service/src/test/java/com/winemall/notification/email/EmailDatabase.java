@@ -85,8 +85,8 @@ public final class EmailDatabase {
         return id;
     }
 
-    public void write(List<Email> wanted) {
-        transaction.executeWithoutResult(_ -> emails.write(wanted));
+    public void write(List<Email> toWrite) {
+        transaction.executeWithoutResult(_ -> emails.write(toWrite));
     }
 
     public EmailSummary summary(Email email) {

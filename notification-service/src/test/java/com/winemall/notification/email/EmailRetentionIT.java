@@ -50,7 +50,7 @@ class EmailRetentionIT {
         bounce(customer);
         bounce(other);
 
-        retention.forgetAddresses(List.of(customer));
+        retention.eraseAddresses(List.of(customer));
 
         assertThat(causes()).containsExactlyInAnyOrder(other + "/2026", "order");
         assertThat(
@@ -89,7 +89,7 @@ class EmailRetentionIT {
                                         content))
                         .toList());
 
-        retention.forgetAddresses(List.of(customer.id()));
+        retention.eraseAddresses(List.of(customer.id()));
 
         assertThat(
                         database.jdbc
@@ -101,7 +101,7 @@ class EmailRetentionIT {
     }
 
     @Test
-    void an_email_that_is_written_after_its_customer_has_left_has_no_address() {
+    void an_email_that_is_written_after_its_customer_is_deleted_has_no_address() {
         var customer = new Customer(database.customer("ko"));
         database.jdbc
                 .sql(
@@ -150,7 +150,7 @@ class EmailRetentionIT {
                         .toList());
         assertThat(database.count("facts::text like '%Dear Kim%'")).isEqualTo(3);
 
-        retention.forgetAddresses(List.of(customer.id()));
+        retention.eraseAddresses(List.of(customer.id()));
 
         assertThat(database.count("facts::text like '%Dear Kim%'")).isZero();
         assertThat(database.count("facts ->> 'message' is not null")).isOne();
@@ -162,7 +162,7 @@ class EmailRetentionIT {
         var customer = new Customer(database.customer("ko"));
         database.write(List.of(refund(customer, "Account 110-000-1"), refund(customer, null)));
 
-        retention.forgetAddresses(List.of(customer.id()));
+        retention.eraseAddresses(List.of(customer.id()));
 
         assertThat(database.count("facts::text like '%110-000-1%'")).isZero();
         assertThat(database.count("facts ->> 'settlement' = '…'")).isOne();

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EmailTest {
 
     @Test
-    void only_the_confirmations_of_a_long_waitlist_are_paced() {
+    void only_the_confirmations_of_a_long_waitlist_are_throttled() {
         var joinedAt = at("02T15:00");
 
         assertThat(Email.Schedule.ofWaitlistPosition(joinedAt, 50)).isNull();

@@ -1,10 +1,10 @@
 package com.winemall.notification.invoice;
 
-import static com.winemall.notification.Neighbours.INVOICES;
-import static com.winemall.notification.Neighbours.ORDERS;
-import static com.winemall.notification.Neighbours.SERVICES;
-import static com.winemall.notification.Neighbours.SES;
-import static com.winemall.notification.Neighbours.USERS;
+import static com.winemall.notification.ExternalServices.INVOICES;
+import static com.winemall.notification.ExternalServices.ORDERS;
+import static com.winemall.notification.ExternalServices.SERVICES;
+import static com.winemall.notification.ExternalServices.SES;
+import static com.winemall.notification.ExternalServices.USERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,7 +16,7 @@ import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.OrderEmail;
@@ -50,19 +50,19 @@ class InvoiceEmailsIT {
     private final OrderId order = new OrderId(UuidCreator.getTimeOrderedEpoch());
     private final String address = customer + "@example.com";
     private final EmailSending sending;
-    private final EmailRepository queue;
+    private final EmailRepository emailRepository;
     private final EmailQueryRepository queries;
     private final EmailResendRepository resends;
     private final JdbcClient jdbc;
 
     InvoiceEmailsIT(
             EmailSending sending,
-            EmailRepository queue,
+            EmailRepository emailRepository,
             EmailQueryRepository queries,
             EmailResendRepository resends,
             JdbcClient jdbc) {
         this.sending = sending;
-        this.queue = queue;
+        this.emailRepository = emailRepository;
         this.queries = queries;
         this.resends = resends;
         this.jdbc = jdbc;
@@ -71,7 +71,7 @@ class InvoiceEmailsIT {
     @AfterEach
     void reset_order_service() {
         SERVICES.isDown = false;
-        SERVICES.invoicesAnswer.complete(null);
+        SERVICES.invoiceResponse.complete(null);
     }
 
     @Test
@@ -123,8 +123,8 @@ class InvoiceEmailsIT {
     @Test
     void an_order_service_that_hangs_holds_up_neither_other_emails_nor_many_threads() {
         saveCustomer(1, false);
-        SERVICES.invoicesAnswer = new CompletableFuture<>();
-        int invoices = InvoiceFileClient.CALLS_MAX + 2;
+        SERVICES.invoiceResponse = new CompletableFuture<>();
+        int invoices = InvoiceFileClient.REQUESTS_MAX + 2;
         for (int number = 1; number <= invoices; number++) {
             issue(Integer.toString(number), null);
         }
@@ -136,7 +136,7 @@ class InvoiceEmailsIT {
         ORDERS.send(new OrderCollected(order, 9, customer, TestClock.now()));
 
         assertThat(awaitEmails(1).getFirst().subject()).contains("has been picked up");
-        SERVICES.invoicesAnswer.complete(null);
+        SERVICES.invoiceResponse.complete(null);
         awaitEmails(invoices + 1);
     }
 
@@ -158,9 +158,9 @@ class InvoiceEmailsIT {
     }
 
     @Test
-    void a_customer_who_has_left_gets_no_email() {
+    void a_deleted_customer_gets_no_email() {
         saveCustomer(1, false);
-        USERS.send(new CustomerLeft(customer, 2, TestClock.now()));
+        USERS.send(new CustomerDeleted(customer, 2, TestClock.now()));
         awaitCustomer(2);
 
         issue("8", "7");
@@ -232,7 +232,7 @@ class InvoiceEmailsIT {
         var paid = new OrderEmail.OrderPaid(order, 1, new Amount(90_000), now, contract);
         var to = new Addressee.Customer(customer);
         var tomorrow = new Email.Schedule(now.plus(Duration.ofDays(1)), null);
-        queue.write(List.of(new Email(queue.newId(), order.toString(), null, to, paid, tomorrow)));
+        emailRepository.write(List.of(new Email(emailRepository.newId(), order.toString(), null, to, paid, tomorrow)));
     }
 
     private void awaitStatuses(EmailStatus... statuses) {

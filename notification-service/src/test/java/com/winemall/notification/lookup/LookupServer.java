@@ -40,7 +40,7 @@ public final class LookupServer {
     public final List<String> shopFileRequests = new CopyOnWriteArrayList<>();
 
     /// Each request for a PDF waits until this has completed.
-    public volatile CompletableFuture<Void> invoicesAnswer =
+    public volatile CompletableFuture<Void> invoiceResponse =
             CompletableFuture.completedFuture(null);
 
     /// Each runs once, after its sale has been read and before the response is sent.
@@ -66,22 +66,22 @@ public final class LookupServer {
         server.createContext(
                 "/lookups/releases",
                 it ->
-                        answer(
+                        respond(
                                 it,
                                 sales.values().stream()
                                         .filter(sale -> sale.release() && !sale.over())
                                         .toList()));
-        server.createContext("/others/lookups/administrators", it -> answer(it, administrators));
-        server.createContext("/lookups/invoices/", this::answerInvoice);
-        server.createContext("/shop-texts/", this::answerShopFile);
-        server.createContext("/shop-pictures/", this::answerShopFile);
-        server.createContext("/lookups/sales/", this::answerSale);
+        server.createContext("/others/lookups/administrators", it -> respond(it, administrators));
+        server.createContext("/lookups/invoices/", this::serveInvoice);
+        server.createContext("/shop-texts/", this::serveShopFile);
+        server.createContext("/shop-pictures/", this::serveShopFile);
+        server.createContext("/lookups/sales/", this::serveSale);
         server.createContext(
-                "/others/lookups/wines/", it -> answer(it, wines.get(new ProductId(idIn(it)))));
+                "/others/lookups/wines/", it -> respond(it, wines.get(new ProductId(idIn(it)))));
         server.createContext(
-                "/actuator/deadletters", it -> answerDeadLetters(it, deadLetterTopics));
+                "/actuator/deadletters", it -> serveDeadLetters(it, deadLetterTopics));
         server.createContext(
-                "/others/actuator/deadletters", it -> answerDeadLetters(it, List.of()));
+                "/others/actuator/deadletters", it -> serveDeadLetters(it, List.of()));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }
@@ -94,7 +94,7 @@ public final class LookupServer {
         return orderServiceUrl() + "/others";
     }
 
-    private void answerDeadLetters(HttpExchange exchange, List<String> topics) throws IOException {
+    private void serveDeadLetters(HttpExchange exchange, List<String> topics) throws IOException {
         var waiting =
                 topics.stream()
                         .map(topic ->
@@ -108,7 +108,7 @@ public final class LookupServer {
                                         "oldestAt",
                                         "2026-11-20T10:00:00Z"))
                         .toList();
-        answer(exchange, Map.of("waiting", waiting));
+        respond(exchange, Map.of("waiting", waiting));
     }
 
     private static UUID idIn(HttpExchange exchange) {
@@ -116,26 +116,26 @@ public final class LookupServer {
         return UUID.fromString(path.substring(path.lastIndexOf('/') + 1));
     }
 
-    private void answerSale(HttpExchange exchange) throws IOException {
+    private void serveSale(HttpExchange exchange) throws IOException {
         var id = new SaleId(idIn(exchange));
         var sale = sales.get(id);
         Optional.ofNullable(duringLookup.remove(id)).ifPresent(Runnable::run);
-        answer(exchange, sale);
+        respond(exchange, sale);
     }
 
-    private void answerShopFile(HttpExchange exchange) throws IOException {
+    private void serveShopFile(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
         shopFileRequests.add(path);
-        answer(exchange, shopFiles.get(path));
+        respond(exchange, shopFiles.get(path));
     }
 
-    private void answerInvoice(HttpExchange exchange) throws IOException {
-        invoicesAnswer.join();
+    private void serveInvoice(HttpExchange exchange) throws IOException {
+        invoiceResponse.join();
         var id = exchange.getRequestURI().getPath().split("/", -1)[3];
-        answer(exchange, invoices.get(UUID.fromString(id)));
+        respond(exchange, invoices.get(UUID.fromString(id)));
     }
 
-    private void answer(HttpExchange exchange, @Nullable Object found) throws IOException {
+    private void respond(HttpExchange exchange, @Nullable Object found) throws IOException {
         try (exchange) {
             var key = exchange.getRequestHeaders().getFirst(ServiceKeys.HEADER);
             if (!TestTokens.SERVICE_KEY.equals(key)) {

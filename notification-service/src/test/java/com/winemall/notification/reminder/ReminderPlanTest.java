@@ -9,8 +9,8 @@ import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.email.EmailId;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.notification.reminder.ReminderPlan.Interested;
-import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.notification.reminder.ReminderPlan.Subscriber;
+import com.winemall.notification.reminder.ReminderPlan.StoredReminder;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.SaleLookup.Opening;
 import com.winemall.starter.clients.api.WineLookup;
@@ -37,12 +37,12 @@ class ReminderPlanTest {
                     750,
                     true,
                     5);
-    private static final Interested KIM = customer(1, Grade.STANDARD);
-    private static final Interested VIP = customer(2, Grade.VIP);
-    private static final List<Interested> BOTH = List.of(KIM, VIP);
+    private static final Subscriber KIM = customer(1, Grade.STANDARD);
+    private static final Subscriber VIP = customer(2, Grade.VIP);
+    private static final List<Subscriber> BOTH = List.of(KIM, VIP);
 
     @Test
-    void each_opening_has_a_rush_from_before_its_lottery_until_after_its_payments() {
+    void each_opening_has_a_peak_from_before_its_lottery_until_after_its_payments() {
         var release =
                 release(
                         Duration.ofMinutes(10),
@@ -50,13 +50,13 @@ class ReminderPlanTest {
                         forAll(minutes(240)));
         var toPay = Duration.ofMinutes(5);
 
-        assertThat(at(-41, release).rushUntil(toPay)).isEmpty();
-        assertThat(at(-40, release).rushUntil(toPay)).contains(minutes(15));
-        assertThat(at(14, release).rushUntil(toPay)).contains(minutes(15));
-        assertThat(at(15, release).rushUntil(toPay)).isEmpty();
-        assertThat(at(200, release).rushUntil(toPay)).contains(minutes(255));
-        assertThat(at(0, release).rushUntil(Duration.ofDays(1))).contains(minutes(70));
-        assertThat(new ReminderPlan(release, Duration.ofMinutes(12), minutes(-52)).rushUntil(toPay))
+        assertThat(at(-41, release).peakUntil(toPay)).isEmpty();
+        assertThat(at(-40, release).peakUntil(toPay)).contains(minutes(15));
+        assertThat(at(14, release).peakUntil(toPay)).contains(minutes(15));
+        assertThat(at(15, release).peakUntil(toPay)).isEmpty();
+        assertThat(at(200, release).peakUntil(toPay)).contains(minutes(255));
+        assertThat(at(0, release).peakUntil(Duration.ofDays(1))).contains(minutes(70));
+        assertThat(new ReminderPlan(release, Duration.ofMinutes(12), minutes(-52)).peakUntil(toPay))
                 .contains(minutes(15));
     }
 
@@ -86,13 +86,13 @@ class ReminderPlanTest {
         assertThat(
                         plan.email(
                                         EMAIL,
-                                        plan.wanted(BOTH, List.of()).getFirst(),
-                                        List.of(SaleContentFactory.shownAt(WINE, 70_000)))
+                                        plan.planned(BOTH, List.of()).getFirst(),
+                                        List.of(SaleContentFactory.featuredAt(WINE, 70_000)))
                                 .content())
                 .isEqualTo(
                         new NoticeEmail.ReleaseReminder(
                                 RELEASE,
-                                SaleContentFactory.shownAt(WINE, 70_000),
+                                SaleContentFactory.featuredAt(WINE, 70_000),
                                 NOON,
                                 minutes(-10),
                                 null,
@@ -118,7 +118,7 @@ class ReminderPlanTest {
     void a_tier_of_a_group_reminds_only_its_members() {
         var group = new UUID(5, 1);
         var member =
-                new Interested(
+                new Subscriber(
                         KIM.id(), KIM.since(), Grade.STANDARD, Set.of(group), false, null, null);
         var release = release(new Opening(null, group, NOON, false), forAll(minutes(60)));
 
@@ -128,7 +128,7 @@ class ReminderPlanTest {
 
     @Test
     void a_vip_who_asks_after_the_first_tier_has_opened_is_reminded_of_the_next() {
-        var latecomer = new Interested(VIP.id(), minutes(1), Grade.VIP, Set.of(), true, null, null);
+        var latecomer = new Subscriber(VIP.id(), minutes(1), Grade.VIP, Set.of(), true, null, null);
         var release = release(new Opening(Grade.VIP, null, NOON, false), forAll(minutes(60)));
 
         assertThat(toRemind(at(2, release), List.of(latecomer), List.of())).isEmpty();
@@ -173,8 +173,8 @@ class ReminderPlanTest {
     }
 
     @Test
-    void each_change_of_a_time_is_told_once_and_the_reminder_still_follows() {
-        List<Written> written = new ArrayList<>();
+    void each_change_of_a_time_is_announced_once_and_the_reminder_still_follows() {
+        List<StoredReminder> written = new ArrayList<>();
         var later = release(forAll(minutes(120)));
 
         for (var plan :
@@ -191,8 +191,8 @@ class ReminderPlanTest {
         }
     }
 
-    private static Interested customer(int number, Grade grade) {
-        return new Interested(
+    private static Subscriber customer(int number, Grade grade) {
+        return new Subscriber(
                 new CustomerId(new UUID(3, number)),
                 Instant.EPOCH,
                 grade,
@@ -202,32 +202,32 @@ class ReminderPlanTest {
                 null);
     }
 
-    private static Written waiting(ReminderPlan plan, Interested customer) {
-        return new Written(
+    private static StoredReminder waiting(ReminderPlan plan, Subscriber customer) {
+        return new StoredReminder(
                 EMAIL,
                 customer.id(),
-                plan.wanted(List.of(customer), List.of()).getFirst().cause(),
+                plan.planned(List.of(customer), List.of()).getFirst().cause(),
                 true,
                 false,
                 plan.now());
     }
 
-    private static Written sent(ReminderPlan plan, Interested customer, List<Written> before) {
-        var email = ReminderPlan.toWrite(plan.wanted(List.of(customer), before), before).getFirst();
+    private static StoredReminder sent(ReminderPlan plan, Subscriber customer, List<StoredReminder> before) {
+        var email = ReminderPlan.toWrite(plan.planned(List.of(customer), before), before).getFirst();
         var id = new EmailId(new UUID(4, before.size()));
-        return new Written(id, customer.id(), email.cause(), false, true, plan.now());
+        return new StoredReminder(id, customer.id(), email.cause(), false, true, plan.now());
     }
 
-    private static List<Interested> toRemind(
-            ReminderPlan plan, List<Interested> customers, List<Written> written) {
-        return ReminderPlan.toWrite(plan.wanted(customers, written), written).stream()
-                .map(ReminderPlan.Wanted::customer)
+    private static List<Subscriber> toRemind(
+            ReminderPlan plan, List<Subscriber> customers, List<StoredReminder> written) {
+        return ReminderPlan.toWrite(plan.planned(customers, written), written).stream()
+                .map(ReminderPlan.PlannedReminder::customer)
                 .toList();
     }
 
     private static List<EmailId> toDelete(
-            ReminderPlan plan, List<Interested> customers, List<Written> written) {
-        return ReminderPlan.toDelete(plan.wanted(customers, written), written);
+            ReminderPlan plan, List<Subscriber> customers, List<StoredReminder> written) {
+        return ReminderPlan.toDelete(plan.planned(customers, written), written);
     }
 
     private static ReminderPlan at(int minutes, SaleLookup release) {

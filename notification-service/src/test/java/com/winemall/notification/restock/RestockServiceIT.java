@@ -1,11 +1,11 @@
 package com.winemall.notification.restock;
 
-import static com.winemall.notification.Neighbours.ORDERS;
-import static com.winemall.notification.Neighbours.OUTCOMES;
-import static com.winemall.notification.Neighbours.PRODUCTS;
-import static com.winemall.notification.Neighbours.SES;
-import static com.winemall.notification.Neighbours.SHOP_URL;
-import static com.winemall.notification.Neighbours.USERS;
+import static com.winemall.notification.ExternalServices.ORDERS;
+import static com.winemall.notification.ExternalServices.OUTCOMES;
+import static com.winemall.notification.ExternalServices.PRODUCTS;
+import static com.winemall.notification.ExternalServices.SES;
+import static com.winemall.notification.ExternalServices.SHOP_URL;
+import static com.winemall.notification.ExternalServices.USERS;
 import static com.winemall.test.TestTokens.admin;
 import static com.winemall.test.TestTokens.customer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +42,7 @@ import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.UserEvent;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.email.EmailLockRepository;
@@ -213,10 +213,10 @@ class RestockServiceIT {
     }
 
     @Test
-    void a_customer_who_refuses_marketing_gets_only_a_notice_that_they_ask_for() {
+    void a_customer_who_opted_out_of_marketing_gets_only_a_notice_that_they_ask_for() {
         register(jane, "en");
-        tellOfARestock();
-        var refusal = new MarketingDecision(false, TestClock.now(), false, "token");
+        publishRestock();
+        var optOut = new MarketingDecision(false, TestClock.now(), false, "token");
         USERS.send(
                 new UserEvent.CustomerChanged(
                         jane,
@@ -225,7 +225,7 @@ class RestockServiceIT {
                         "Jane",
                         "en",
                         TestClock.now(),
-                        new AccountState(List.of(), false, false, refusal)));
+                        new AccountState(List.of(), false, false, optOut)));
         awaitEmails(jane, "CONSENT_WITHDRAWN", 1);
         var other = newProduct();
 
@@ -439,12 +439,12 @@ class RestockServiceIT {
     }
 
     @Test
-    void a_customer_who_has_left_has_no_subscriptions() {
+    void a_deleted_customer_has_no_subscriptions() {
         register(jane, "en");
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         await().until(() -> subscriptions() == 1);
 
-        USERS.send(new CustomerLeft(jane, 2, TestClock.now()));
+        USERS.send(new CustomerDeleted(jane, 2, TestClock.now()));
 
         await().until(() -> subscriptions() == 0);
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
@@ -534,7 +534,7 @@ class RestockServiceIT {
     @ValueSource(strings = {"ko", "en"})
     void an_unsubscribe_link_ends_notices_until_the_customer_asks_for_them_again(String locale) {
         register(jane, locale);
-        var link = linkIn(tellOfARestock());
+        var link = linkIn(publishRestock());
         boolean korean = locale.equals("ko");
 
         assertThat(open(link)).contains(korean ? "해지하시겠습니까?" : "Stop emails");
@@ -556,7 +556,7 @@ class RestockServiceIT {
     }
 
     @Test
-    void an_email_program_can_unsubscribe_with_one_click() {
+    void an_email_client_can_unsubscribe_with_one_click() {
         register(jane, "en");
         put(wine).expectStatus().isNoContent();
         var other = newProduct();
@@ -645,10 +645,10 @@ class RestockServiceIT {
     }
 
     @Test
-    void a_customer_who_has_left_can_still_follow_the_link() {
+    void a_deleted_customer_can_still_follow_the_link() {
         register(jane, "en");
-        var link = linkIn(tellOfARestock());
-        USERS.send(new CustomerLeft(jane, 2, TestClock.now()));
+        var link = linkIn(publishRestock());
+        USERS.send(new CustomerDeleted(jane, 2, TestClock.now()));
         await().until(() ->
                 jdbc.sql("select has_left from customer where id = :id")
                         .param("id", jane.value())
@@ -977,7 +977,7 @@ class RestockServiceIT {
         return null;
     }
 
-    private SesServer.Request tellOfARestock() {
+    private SesServer.Request publishRestock() {
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitEmails(jane, "OUT_OF_STOCK", 1);
         PRODUCTS.send(replenished(1, TestClock.now()));
@@ -1086,15 +1086,15 @@ class RestockServiceIT {
     }
 
     private boolean isSubscribed() {
-        var answer =
+        var response =
                 call(HttpMethod.GET, jane, wine)
                         .expectStatus()
                         .isOk()
                         .expectBody(String.class)
                         .returnResult()
                         .getResponseBody();
-        assertThat(answer).matches("\\{\"subscribed\":(true|false)}");
-        return answer.contains("true");
+        assertThat(response).matches("\\{\"subscribed\":(true|false)}");
+        return response.contains("true");
     }
 
     private RestTestClient.ResponseSpec call(

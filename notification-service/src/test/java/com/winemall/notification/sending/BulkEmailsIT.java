@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 class BulkEmailsIT {
 
     private static final LocalizedText TEXT = LocalizedText.of("News", null);
-    private static final NoticeEmail.ShownWine WINE =
-            new NoticeEmail.ShownWine(
+    private static final NoticeEmail.FeaturedWine WINE =
+            new NoticeEmail.FeaturedWine(
                     new ProductId(UUID.randomUUID()),
                     TEXT,
                     new Amount(1),

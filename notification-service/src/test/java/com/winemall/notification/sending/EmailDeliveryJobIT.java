@@ -108,7 +108,7 @@ class EmailDeliveryJobIT {
         // late.
         var gate = new CountDownLatch(1);
         for (var each : List.of(gateway, other)) {
-            each.answer(_ -> {
+            each.respondWith(_ -> {
                 open(gate);
                 return new SendResult.Sent("a");
             });
@@ -151,7 +151,7 @@ class EmailDeliveryJobIT {
         var customer = database.customer("ko");
         var email = emailTo(customer);
         database.write(List.of(email));
-        gateway.answer(_ -> new SendResult.Bounced("550 5.1.1 User unknown"));
+        gateway.respondWith(_ -> new SendResult.Bounced("550 5.1.1 User unknown"));
 
         try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
             await().until(() -> database.summary(email).status() == EmailStatus.FAILED);
@@ -167,7 +167,7 @@ class EmailDeliveryJobIT {
         var settings = settings(Map.of());
         var email = emailTo(database.customer("ko"));
         database.write(List.of(email));
-        gateway.answer(_ -> {
+        gateway.respondWith(_ -> {
             throw new Killed();
         });
 
@@ -192,10 +192,10 @@ class EmailDeliveryJobIT {
     }
 
     @Test
-    void an_email_whose_answer_was_lost_is_sent_again_only_on_request() {
+    void an_email_whose_response_was_lost_is_sent_again_only_on_request() {
         var email = emailTo(database.customer("ko"));
         database.write(List.of(email));
-        gateway.answer(_ -> new SendResult.InDoubt("no answer"));
+        gateway.respondWith(_ -> new SendResult.InDoubt("no answer"));
 
         try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
             await().until(() -> database.summary(email).status() == EmailStatus.IN_DOUBT);
@@ -203,7 +203,7 @@ class EmailDeliveryJobIT {
             await().until(() -> sender.count("doubtful") == 1);
             assertThat(database.summary(email).lastError()).isEqualTo("no answer");
 
-            gateway.answer(_ -> new SendResult.Sent("a"));
+            gateway.respondWith(_ -> new SendResult.Sent("a"));
             assertThat(resend(email)).isTrue();
             await().until(() -> database.summary(email).status() == EmailStatus.SENT);
         }
@@ -383,7 +383,7 @@ class EmailDeliveryJobIT {
         var gate = new CountDownLatch(1);
         var emails = emails(3);
         database.write(emails);
-        gateway.answer(_ -> {
+        gateway.respondWith(_ -> {
             open(gate);
             return new SendResult.Sent("a");
         });
@@ -431,7 +431,7 @@ class EmailDeliveryJobIT {
         var slow = emailTo(database.customer("ko"));
         var emails = emails(20);
         database.write(List.of(slow));
-        gateway.answer(email -> {
+        gateway.respondWith(email -> {
             if (email.id().equals(slow.id())) {
                 open(gate);
             }
@@ -453,7 +453,7 @@ class EmailDeliveryJobIT {
     void no_more_than_256_calls_are_made_at_once() {
         var gate = new CountDownLatch(1);
         database.write(emails(300));
-        gateway.answer(_ -> {
+        gateway.respondWith(_ -> {
             open(gate);
             return new SendResult.Sent("a");
         });
@@ -474,7 +474,7 @@ class EmailDeliveryJobIT {
     void a_postponed_email_is_retried_and_fails_after_the_last_attempt() {
         var email = emailTo(database.customer("ko"));
         database.write(List.of(email));
-        gateway.answer(_ -> new SendResult.Postponed("throttled"));
+        gateway.respondWith(_ -> new SendResult.Postponed("throttled"));
 
         try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
             await().until(() -> database.summary(email).status() == EmailStatus.FAILED);

@@ -155,12 +155,12 @@ class EmailRepositoryIT {
     }
 
     @Test
-    void an_email_to_a_customer_who_has_left_meanwhile_is_not_claimed() {
+    void an_email_to_a_deleted_customer_meanwhile_is_not_claimed() {
         var customer = database.customer("ko");
         var email = emailTo(customer);
         var other = emailTo(database.customer("ko"));
         database.write(List.of(email, other));
-        leave(customer);
+        deleteAccount(customer);
 
         var claimed = claim();
 
@@ -171,9 +171,9 @@ class EmailRepositoryIT {
     }
 
     @Test
-    void an_email_to_a_customer_who_has_left_is_never_due() {
+    void an_email_to_a_deleted_customer_is_never_due() {
         var customer = database.customer("ko");
-        leave(customer);
+        deleteAccount(customer);
         var email = emailTo(customer);
 
         database.write(List.of(email));
@@ -183,13 +183,13 @@ class EmailRepositoryIT {
     }
 
     @Test
-    void a_sent_email_of_a_customer_who_has_left_stays_sent_and_is_not_sent_again() {
+    void a_sent_email_of_a_deleted_customer_stays_sent_and_is_not_sent_again() {
         var customer = database.customer("ko");
         var email = emailTo(customer);
         database.write(List.of(email));
         var claimed = claim().getFirst();
         claims.finish(List.of(attempt(claimed, new SendResult.Sent("message"))));
-        leave(customer);
+        deleteAccount(customer);
 
         database.recipients.drop(Set.of(customer));
 
@@ -198,7 +198,7 @@ class EmailRepositoryIT {
     }
 
     @Test
-    void an_email_in_doubt_whose_customer_has_left_needs_no_operator() {
+    void an_email_in_doubt_whose_customer_is_deleted_needs_no_operator() {
         var customer = database.customer("ko");
         var unseen = database.customer("ko");
         var email = emailTo(customer);
@@ -206,14 +206,14 @@ class EmailRepositoryIT {
         database.write(List.of(email, overdue));
         startSending(claim());
         database.jdbc.sql("update email set due_at = now()").update();
-        leave(unseen);
+        deleteAccount(unseen);
         assertThat(claims.findInDoubt())
                 .extracting(EmailClaimRepository.InDoubt::id)
                 .containsExactly(email.id());
         assertThat(database.summary(email).status()).isEqualTo(EmailStatus.IN_DOUBT);
         assertThat(database.summary(overdue).status()).isEqualTo(EmailStatus.RECIPIENT_LEFT);
 
-        leave(customer);
+        deleteAccount(customer);
         database.recipients.drop(Set.of(customer));
 
         assertThat(database.summary(email).status()).isEqualTo(EmailStatus.RECIPIENT_LEFT);
@@ -417,7 +417,7 @@ class EmailRepositoryIT {
         TestClock.RUNNING.advance(Duration.ofHours(25));
         settle("new");
 
-        new HousekeepingJob(List.of(), database.jdbc, TestClock.RUNNING).tidy(database.reminders);
+        new HousekeepingJob(List.of(), database.jdbc, TestClock.RUNNING).purge(database.reminders);
 
         assertThat(database.jdbc.sql("select cause from settled_cause").query(String.class).list())
                 .containsExactly("new");
@@ -469,7 +469,7 @@ class EmailRepositoryIT {
     }
 
     @Test
-    void the_deadline_of_an_order_is_what_its_customer_was_told() {
+    void the_deadline_of_an_order_is_what_its_customer_was_sent() {
         var order = new OrderId(newCustomer().value());
         database.write(List.of(about(order.toString(), 1, new Customer(newCustomer()))));
 
@@ -531,7 +531,7 @@ class EmailRepositoryIT {
                 .update();
     }
 
-    private void leave(CustomerId customer) {
+    private void deleteAccount(CustomerId customer) {
         database.jdbc
                 .sql(
                         """

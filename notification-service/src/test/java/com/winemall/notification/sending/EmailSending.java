@@ -9,10 +9,10 @@ import org.springframework.boot.test.context.TestComponent;
 @TestComponent
 public class EmailSending {
 
-    private final EmailDeliveryJob sender;
+    private final EmailDeliveryJob emailDeliveryJob;
 
-    EmailSending(EmailDeliveryJob sender) {
-        this.sender = sender;
+    EmailSending(EmailDeliveryJob emailDeliveryJob) {
+        this.emailDeliveryJob = emailDeliveryJob;
     }
 
     /// Waits for a condition, and sends the emails that are due whenever it does not hold yet.
@@ -23,7 +23,7 @@ public class EmailSending {
                 .pollInterval(Duration.ofMillis(40))
                 .conditionEvaluationListener(condition -> {
                     if (!condition.isSatisfied()) {
-                        sender.handleDue(sender.batchMax());
+                        emailDeliveryJob.handleDue(emailDeliveryJob.batchMax());
                     }
                 });
     }

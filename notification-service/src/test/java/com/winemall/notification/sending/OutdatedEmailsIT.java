@@ -92,11 +92,11 @@ class OutdatedEmailsIT {
     @Test
     void a_cancellation_waits_while_the_place_is_being_sent() {
         database.write(List.of(joined));
-        var underWay = claim();
+        var inFlight = claim();
         database.write(List.of(cancellation));
         assertThat(claim()).isEmpty();
 
-        finish(underWay, new SendResult.Sent("1"));
+        finish(inFlight, new SendResult.Sent("1"));
 
         assertThat(claim()).extracting(ClaimedEmail::id).containsExactly(cancellation.id());
     }
@@ -133,11 +133,11 @@ class OutdatedEmailsIT {
     @Test
     void a_place_that_could_not_be_sent_is_not_retried_after_the_end_of_the_waitlist() {
         database.write(List.of(joined));
-        var underWay = claim();
+        var inFlight = claim();
         database.write(List.of(closed));
         assertThat(claim()).isEmpty();
 
-        finish(underWay, new SendResult.Postponed("not now"));
+        finish(inFlight, new SendResult.Postponed("not now"));
 
         assertThat(claim()).extracting(ClaimedEmail::id).containsExactly(closed.id());
         assertThat(database.summary(joined).status()).isEqualTo(EmailStatus.WITHDRAWN);
@@ -192,11 +192,11 @@ class OutdatedEmailsIT {
     @Test
     void a_hand_over_waits_while_the_pick_up_code_is_being_sent() {
         database.write(List.of(ready));
-        var underWay = claim();
+        var inFlight = claim();
         database.write(List.of(collected));
         assertThat(claim()).isEmpty();
 
-        finish(underWay, new SendResult.Sent("1"));
+        finish(inFlight, new SendResult.Sent("1"));
 
         assertThat(claim()).extracting(ClaimedEmail::id).containsExactly(collected.id());
     }
@@ -213,12 +213,12 @@ class OutdatedEmailsIT {
     @Test
     void a_request_to_pay_waits_while_an_older_one_is_being_sent() {
         database.write(List.of(request(4)));
-        var underWay = claim();
+        var inFlight = claim();
         var newest = request(5);
         database.write(List.of(newest));
 
         assertThat(claim()).isEmpty();
-        finish(underWay, new SendResult.Sent("1"));
+        finish(inFlight, new SendResult.Sent("1"));
 
         assertThat(claim()).extracting(ClaimedEmail::id).containsExactly(newest.id());
     }

@@ -12,17 +12,17 @@ import java.util.function.Function;
 final class TestEmailGateway implements EmailGateway {
 
     private final Queue<Received> received = new ConcurrentLinkedQueue<>();
-    private volatile Function<RenderedEmail, SendResult> answer =
+    private volatile Function<RenderedEmail, SendResult> results =
             email -> new SendResult.Sent("message-of-" + email.id());
 
-    void answer(Function<RenderedEmail, SendResult> other) {
-        answer = other;
+    void respondWith(Function<RenderedEmail, SendResult> other) {
+        results = other;
     }
 
     @Override
     public SendResult send(RenderedEmail email) {
         received.add(new Received(email, System.nanoTime()));
-        return answer.apply(email);
+        return results.apply(email);
     }
 
     List<Received> received() {

@@ -34,7 +34,7 @@ final class TestSender implements AutoCloseable {
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final GroupCommit<ClaimedEmail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
-    private final EmailDeliveryJob sender;
+    private final EmailDeliveryJob emailDeliveryJob;
 
     private TestSender(
             EmailDatabase database,
@@ -46,7 +46,7 @@ final class TestSender implements AutoCloseable {
         var sweeper = new EmailSweepJob(database.recipients, emails, metrics);
         starts = EmailCommitConfiguration.emailStarts(emails);
         results = EmailCommitConfiguration.emailResults(emails);
-        sender =
+        emailDeliveryJob =
                 new EmailDeliveryJob(
                         emails,
                         writer,
@@ -61,11 +61,11 @@ final class TestSender implements AutoCloseable {
                         new Backoff(Duration.ofMillis(10), Duration.ofMillis(40), 4));
         starts.start();
         results.start();
-        sender.start();
+        emailDeliveryJob.start();
         var _ =
                 scheduler.scheduleWithFixedDelay(
                         () -> {
-                            sender.handleDue(sender.batchMax());
+                            emailDeliveryJob.handleDue(emailDeliveryJob.batchMax());
                             database.transaction.execute(_ -> sweeper.handleDue(1));
                         },
                         0,
@@ -105,7 +105,7 @@ final class TestSender implements AutoCloseable {
     @Override
     public void close() {
         scheduler.close();
-        sender.stop();
+        emailDeliveryJob.stop();
         results.stop();
         starts.stop();
     }

@@ -1,9 +1,9 @@
 package com.winemall.notification.staff;
 
-import static com.winemall.notification.Neighbours.LINKS;
-import static com.winemall.notification.Neighbours.SERVICES;
-import static com.winemall.notification.Neighbours.SES;
-import static com.winemall.notification.Neighbours.USERS;
+import static com.winemall.notification.ExternalServices.LINKS;
+import static com.winemall.notification.ExternalServices.SERVICES;
+import static com.winemall.notification.ExternalServices.SES;
+import static com.winemall.notification.ExternalServices.USERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

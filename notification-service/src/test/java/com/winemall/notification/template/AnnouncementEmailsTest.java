@@ -14,7 +14,7 @@ import com.winemall.notification.content.NoticeEmail.AccountLimits;
 import com.winemall.notification.content.NoticeEmail.Announcement;
 import com.winemall.notification.content.NoticeEmail.Announcement.AnnouncedSale;
 import com.winemall.notification.content.NoticeEmail.ReleaseReminder;
-import com.winemall.notification.content.NoticeEmail.ShownWine;
+import com.winemall.notification.content.NoticeEmail.FeaturedWine;
 import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.email.TestSettings;
@@ -45,16 +45,16 @@ class AnnouncementEmailsTest {
     private static final String SHOP = TestSettings.SHOP.url();
     private static final String UNSUBSCRIBE = SHOP + "/api/marketing/unsubscribe?token=a-token";
     private static final SaleId SALE = new SaleId(new UUID(1, 1));
-    private static final ShownWine BAROLO =
-            new ShownWine(
+    private static final FeaturedWine BAROLO =
+            new FeaturedWine(
                     new ProductId(new UUID(2, 1)),
                     LocalizedText.of("Barolo 2019", "바롤로 2019"),
                     new Amount(90_000),
                     new Amount(120_000),
                     null,
                     null);
-    private static final ShownWine CHABLIS =
-            new ShownWine(
+    private static final FeaturedWine CHABLIS =
+            new FeaturedWine(
                     new ProductId(new UUID(2, 2)),
                     LocalizedText.of("Chablis 2022", "샤블리 2022"),
                     new Amount(240_000),
@@ -103,7 +103,7 @@ class AnnouncementEmailsTest {
     @Test
     void an_announcement_from_france_names_the_price_per_litre_of_a_case() {
         var wine = new WineLookup(CHABLIS.productId(), CHABLIS.title(), 12_000, 6, 750, true, 5);
-        var email = announcement(null, SaleContentFactory.shownAt(wine, 9_000));
+        var email = announcement(null, SaleContentFactory.featuredAt(wine, 9_000));
         assertThat(write(email, Language.ENGLISH).text()).doesNotContain("per litre");
 
         settings =
@@ -355,7 +355,7 @@ class AnnouncementEmailsTest {
         assertThat(email.text()).contains("Barolo", "The other wines").doesNotContain("in full");
     }
 
-    private static Announcement announcement(@Nullable AnnouncedSale sale, ShownWine... wines) {
+    private static Announcement announcement(@Nullable AnnouncedSale sale, FeaturedWine... wines) {
         return new Announcement(
                 LocalizedText.of("The 2019 is here", "2019년산이 들어왔습니다"),
                 LocalizedText.of("Only 60 <bottles>.\nBe quick.", "60병뿐입니다.\n서둘러 주세요."),

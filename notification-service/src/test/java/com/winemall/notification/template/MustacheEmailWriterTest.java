@@ -71,21 +71,21 @@ class MustacheEmailWriterTest {
                     TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS));
 
     @Test
-    void a_withdrawal_is_confirmed_with_its_wine_and_time_and_a_refusal_has_its_reason() {
+    void a_withdrawal_is_confirmed_with_its_wine_and_time_and_a_rejection_has_its_reason() {
         var line = new Line(LocalizedText.of("Barolo", "바롤로"), new Amount(600_000), 2, 6);
         var confirmed =
                 new FulfilmentEmail.WithdrawalConfirmed(
                         ORDER, line, Instant.parse("2026-12-04T05:07:00Z"), null);
-        var refused = new FulfilmentEmail.WithdrawalEnded(ORDER, line, true, "It was opened.");
+        var rejected = new FulfilmentEmail.WithdrawalEnded(ORDER, line, true, "It was opened.");
         var kept = new FulfilmentEmail.WithdrawalEnded(ORDER, line, false, null);
 
         assertThat(write(confirmed, JANE).text())
                 .contains("Wine: Barolo, 2 cases of 6 bottles")
                 .containsPattern("Received at: .*2026.*:07");
         assertThat(write(confirmed, HANEUL).html()).contains("바롤로, 6병들이 2묶음", "접수 일시: 2026");
-        assertThat(write(refused, JANE).text())
+        assertThat(write(rejected, JANE).text())
                 .contains("cannot accept a return", "It was opened.");
-        assertThat(write(refused, HANEUL).html()).contains("환불해 드릴 수 없습니다", "It was opened.");
+        assertThat(write(rejected, HANEUL).html()).contains("환불해 드릴 수 없습니다", "It was opened.");
         assertThat(write(kept, JANE).subject()).endsWith("Your return has been cancelled");
     }
 
@@ -279,17 +279,17 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_customer_who_may_be_away_reads_the_time_to_pay_in_words_and_as_a_clock_time() {
-        var facts = PAYMENT_REQUEST.writtenAt(DUE.minus(Duration.ofHours(24)).plusSeconds(2));
+        var content = PAYMENT_REQUEST.writtenAt(DUE.minus(Duration.ofHours(24)).plusSeconds(2));
 
-        assertThat(write(facts, JANE).text())
+        assertThat(write(content, JANE).text())
                 .contains("14:05 (Korean Standard Time)\nYou have 24 hours to pay.\n");
-        assertThat(write(facts, HANEUL).html()).contains("14:05", "24시간 안에 결제해 주세요.");
+        assertThat(write(content, HANEUL).html()).contains("14:05", "24시간 안에 결제해 주세요.");
         assertThat(PAYMENT_REQUEST.writtenAt(DUE.minusSeconds(300))).isEqualTo(PAYMENT_REQUEST);
     }
 
     @Test
     void without_a_discount_only_the_total_is_shown() {
-        var facts =
+        var content =
                 new PaymentRequest(
                         ORDER,
                         List.of(),
@@ -302,7 +302,7 @@ class MustacheEmailWriterTest {
                         null,
                         null);
 
-        var email = write(facts, JANE);
+        var email = write(content, JANE);
 
         assertThat(email.text()).contains("Order total: ₩5,000").doesNotContain("Subtotal");
         assertThat(email.html()).contains("Order total").doesNotContain("Coupon discount");
@@ -360,7 +360,7 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void customers_on_a_waitlist_hear_of_their_position_and_of_its_end() {
+    void customers_on_a_waitlist_are_notified_of_their_position_and_of_its_end() {
         var wine = new OfferEmail.WaitStarted("Noon <Sale>", 12, "/sales/1", false, null);
         var coupon = new OfferEmail.WaitStarted("Spring", 3, "/coupons", true, null);
         var closed = new OfferEmail.WaitlistClosed("Noon", false, null);
@@ -379,7 +379,7 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void a_customer_whose_coupon_ran_out_during_the_backorder_is_told_the_full_price() {
+    void a_customer_whose_promo_code_ran_out_during_the_backorder_is_notified_of_the_full_price() {
         var served =
                 new PaymentRequest(
                         ORDER,
@@ -422,7 +422,7 @@ class MustacheEmailWriterTest {
                                 List.of(new OfferEmail.Share(WINE, null, 3, price, null, null)),
                                 null,
                                 end));
-        var refusals =
+        var rejections =
                 List.of(
                         new OfferEmail.AllocationWithdrawn("Spring", null),
                         new OfferEmail.BallotLost("Spring", "/sales/1", Instant.EPOCH, false, null),
@@ -434,8 +434,8 @@ class MustacheEmailWriterTest {
                     .allSatisfy(it ->
                             assertThat(it).contains("Spring", "29,000", "2099", "/allocations"));
         }
-        for (EmailContent refusal : refusals) {
-            assertThat(WRITER.write(claimed(refusal, recipient(language))).html())
+        for (EmailContent rejection : rejections) {
+            assertThat(WRITER.write(claimed(rejection, recipient(language))).html())
                     .contains("Spring");
         }
     }
@@ -500,17 +500,17 @@ class MustacheEmailWriterTest {
         var without = write(canceled(CancelReason.PROMO_CODE_REJECTED), recipient(language)).text();
         Set<String> texts = new HashSet<>(Set.of(without));
         for (var problem : PromoCodeProblem.values()) {
-            var facts =
+            var content =
                     new OrderEmail.OrderCanceled(
                             ORDER, CancelReason.PROMO_CODE_REJECTED, problem, null, null);
-            texts.add(write(facts, recipient(language)).text());
+            texts.add(write(content, recipient(language)).text());
         }
         assertThat(texts).hasSize(PromoCodeProblem.values().length + 1);
     }
 
     @Test
-    void a_refused_coupon_is_explained_in_both_languages() {
-        var facts =
+    void a_rejected_promo_code_is_explained_in_both_languages() {
+        var content =
                 new OrderEmail.OrderCanceled(
                         ORDER,
                         CancelReason.PROMO_CODE_REJECTED,
@@ -518,41 +518,41 @@ class MustacheEmailWriterTest {
                         null,
                         null);
 
-        assertThat(write(facts, HANEUL).text())
+        assertThat(write(content, HANEUL).text())
                 .contains("적용하신 프로모션 코드를 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 프로모션 코드입니다.\n");
-        assertThat(write(facts, JANE).text())
+        assertThat(write(content, JANE).text())
                 .contains("Your promo code could not be applied.\nThe promo code has expired.\n");
     }
 
     @Test
     void a_timed_out_order_names_its_deadline() {
-        var facts = new OrderEmail.OrderTimedOut(ORDER, DUE);
+        var content = new OrderEmail.OrderTimedOut(ORDER, DUE);
 
-        assertThat(write(facts, HANEUL).text())
+        assertThat(write(content, HANEUL).text())
                 .contains("2026년 3월 5일 (목) 14:05 (대한민국 표준시)까지 결제가 이루어지지 않아");
-        assertThat(write(facts, JANE).text())
+        assertThat(write(content, JANE).text())
                 .contains(
                         "We did not receive your payment by Thursday, 5 March 2026, 14:05"
                                 + " (Korean Standard Time), so");
-        assertThat(write(facts, JANE).html()).contains("<strong>Thursday, 5 March 2026, 14:05");
+        assertThat(write(content, JANE).html()).contains("<strong>Thursday, 5 March 2026, 14:05");
     }
 
     @Test
     void without_a_known_deadline_none_is_made_up() {
-        var facts = new OrderEmail.OrderTimedOut(ORDER, null);
+        var content = new OrderEmail.OrderTimedOut(ORDER, null);
 
-        assertThat(write(facts, HANEUL).text())
+        assertThat(write(content, HANEUL).text())
                 .contains("\n결제 기한까지 결제가 이루어지지 않아 주문이 자동으로 취소되었습니다.\n");
-        assertThat(write(facts, JANE).text())
+        assertThat(write(content, JANE).text())
                 .contains("We did not receive your payment in time, so")
                 .doesNotContain("null");
-        assertThat(write(facts, JANE).html())
+        assertThat(write(content, JANE).html())
                 .contains("We did not receive your payment in time, so");
     }
 
     @Test
     void a_served_customer_gets_the_payment_deadline() {
-        var facts =
+        var content =
                 new PaymentRequest(
                         ORDER,
                         PAYMENT_REQUEST.lines(),
@@ -565,31 +565,31 @@ class MustacheEmailWriterTest {
                         null,
                         null);
 
-        assertThat(write(facts, HANEUL).subject()).contains("고객님의 순서가 되었습니다");
-        assertThat(write(facts, HANEUL).text())
+        assertThat(write(content, HANEUL).subject()).contains("고객님의 순서가 되었습니다");
+        assertThat(write(content, HANEUL).text())
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)")
                 .contains("주문 당시 합계: 2,862,000원");
-        assertThat(write(facts, JANE).text())
+        assertThat(write(content, JANE).text())
                 .contains("waiting for is available")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
                 .contains("Coupon discount (SPRING): -₩100,000")
                 .contains("the wine will go to the next customer in line");
-        assertThat(write(facts, JANE).html())
+        assertThat(write(content, JANE).html())
                 .contains("waiting for is available", ">₩2,500,000</td>");
     }
 
     @Test
-    void a_reminder_tells_the_time_in_its_subject_and_the_day_in_its_text() {
-        var facts = new OrderEmail.PaymentReminder(ORDER, DUE);
+    void a_reminder_shows_the_time_in_its_subject_and_the_day_in_its_text() {
+        var content = new OrderEmail.PaymentReminder(ORDER, DUE);
 
-        assertThat(write(facts, HANEUL).subject())
+        assertThat(write(content, HANEUL).subject())
                 .isEqualTo("[Test Cellar] 14:05까지 결제해 주세요. 결제 기한이 곧 끝납니다.");
-        assertThat(write(facts, JANE).subject())
+        assertThat(write(content, JANE).subject())
                 .isEqualTo("[Test Cellar] Please pay by 14:05: your order is about to expire");
-        assertThat(write(facts, HANEUL).text())
+        assertThat(write(content, HANEUL).text())
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n")
                 .contains("https://shop.winemall.test/orders/" + ORDER);
-        assertThat(write(facts, JANE).html())
+        assertThat(write(content, JANE).html())
                 .contains("14:05 (Korean Standard Time)")
                 .doesNotContain("₩");
     }
@@ -819,12 +819,12 @@ class MustacheEmailWriterTest {
                 new FulfilmentEmail.OrderReady(
                         ORDER, "012345", name, address, hours, DUE, true, false);
 
-        for (var facts : List.of(ready, reminder)) {
-            assertThat(write(facts, JANE).text())
+        for (var content : List.of(ready, reminder)) {
+            assertThat(write(content, JANE).text())
                     .contains("Pick-up code: 012345\nStore: WineMall Seoul\n")
                     .contains("Address: 1 Sejong-daero\nOpening hours: daily 10:00-20:00\n")
                     .contains("Pick up by: Thursday, 5 March 2026, 14:05");
-            assertThat(write(facts, HANEUL).text())
+            assertThat(write(content, HANEUL).text())
                     .contains("수령 코드: 012345\n매장: 와인몰 서울\n")
                     .contains("수령 기한: 2026년 3월 5일 (목) 14:05");
         }
@@ -835,21 +835,21 @@ class MustacheEmailWriterTest {
 
     @Test
     void an_order_that_was_not_collected_names_the_date() {
-        var facts = new OrderEmail.OrderCanceled(ORDER, CancelReason.OVERDUE, null, DUE, null);
+        var content = new OrderEmail.OrderCanceled(ORDER, CancelReason.OVERDUE, null, DUE, null);
 
-        assertThat(write(facts, JANE).text())
+        assertThat(write(content, JANE).text())
                 .contains("It was not picked up by Thursday, 5 March 2026, 14:05")
                 .doesNotContain("We took too long");
-        assertThat(write(facts, HANEUL).text()).contains("까지 매장에서 찾아가지 않으셨습니다.");
+        assertThat(write(content, HANEUL).text()).contains("까지 매장에서 찾아가지 않으셨습니다.");
     }
 
     @Test
     void an_email_to_a_new_vip_in_both_languages() {
-        var facts = new AccountEmail.BecameVip(ORDER);
+        var content = new AccountEmail.BecameVip(ORDER);
 
-        assertThat(write(facts, HANEUL).subject())
+        assertThat(write(content, HANEUL).subject())
                 .isEqualTo("[Test Cellar] VIP 회원이 되셨습니다. 축하드립니다.");
-        assertThat(write(facts, JANE).text())
+        assertThat(write(content, JANE).text())
                 .startsWith("Dear Jane,")
                 .contains("You are now a VIP member of Test Cellar.");
     }
@@ -892,10 +892,10 @@ class MustacheEmailWriterTest {
     @Test
     void a_restock_notice_has_links_to_the_wine_and_to_unsubscribe() {
         var wine = new ProductId(ORDER.value());
-        var facts = new NoticeEmail.Restock(wine, LocalizedText.of("Château Margaux 2015"), 1_200);
+        var content = new NoticeEmail.Restock(wine, LocalizedText.of("Château Margaux 2015"), 1_200);
 
-        var korean = write(facts, HANEUL);
-        var english = write(facts, JANE);
+        var korean = write(content, HANEUL);
+        var english = write(content, JANE);
 
         var link = TestLinks.of(SETTINGS).to(SomeEmails.CUSTOMER, wine).toString();
         assertThat(english.unsubscribe()).hasToString(link);
@@ -916,7 +916,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_stock_manager_gets_the_failed_request_with_attempts_and_reason() {
-        var facts =
+        var content =
                 new StaffEmail.ReplenishmentFailed(
                         new ProductId(ORDER.value()),
                         new ReplenishmentId(ORDER.value()),
@@ -926,8 +926,8 @@ class MustacheEmailWriterTest {
                         "HTTP <503>",
                         DUE);
 
-        var korean = write(facts, KOREAN_STAFF);
-        var english = write(facts, ENGLISH_STAFF);
+        var korean = write(content, KOREAN_STAFF);
+        var english = write(content, ENGLISH_STAFF);
 
         assertThat(korean.subject()).isEqualTo("[Test Cellar] 공급처 발주 실패: Barolo");
         assertThat(korean.text())
@@ -970,11 +970,11 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_coupon_from_the_waitlist_in_both_languages() {
-        var facts =
+        var content =
                 new OfferEmail.CouponArrived("봄 <와인>", new PromoCode("01AB-34CD-56EF-78GH"), DUE);
 
-        var korean = WRITER.write(claimed(facts, HANEUL));
-        var english = WRITER.write(claimed(facts, JANE));
+        var korean = WRITER.write(claimed(content, HANEUL));
+        var english = WRITER.write(claimed(content, JANE));
 
         assertThat(korean.subject()).isEqualTo("[Test Cellar] 쿠폰이 도착했습니다: 봄 <와인>");
         assertThat(korean.text())
@@ -993,13 +993,13 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_release_that_is_cancelled_has_the_merchants_words() {
-        var facts = new OfferEmail.SaleCancelled("Noon", "The <pallet> fell.", null, false);
+        var content = new OfferEmail.SaleCancelled("Noon", "The <pallet> fell.", null, false);
 
-        var english = WRITER.write(claimed(facts, JANE));
+        var english = WRITER.write(claimed(content, JANE));
 
         assertThat(english.subject()).endsWith("Sale cancelled: Noon");
         assertThat(english.text()).contains("\nThe <pallet> fell.\n", "refunded in full");
-        assertThat(WRITER.write(claimed(facts, HANEUL)).html())
+        assertThat(WRITER.write(claimed(content, HANEUL)).html())
                 .contains("The &lt;pallet&gt; fell.", "전액 환불");
     }
 
@@ -1015,7 +1015,7 @@ class MustacheEmailWriterTest {
                         "m@example.com",
                         "<script>alert('x')<script> {{shop}} & \"Co\"",
                         Language.ENGLISH);
-        var facts =
+        var content =
                 new PaymentRequest(
                         ORDER,
                         List.of(
@@ -1033,7 +1033,7 @@ class MustacheEmailWriterTest {
                         null,
                         null);
 
-        var email = write(facts, mallory);
+        var email = write(content, mallory);
 
         assertThat(email.html())
                 .contains("Dear &lt;script&gt;alert(&#39;x&#39;)&lt;script&gt;")
@@ -1192,7 +1192,7 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void more_time_to_collect_is_told_with_the_same_code() {
+    void more_time_to_collect_is_announced_with_the_same_code() {
         var store = LocalizedText.of("Seoul", "서울");
         var extended =
                 new FulfilmentEmail.OrderReady(
@@ -1248,9 +1248,9 @@ class MustacheEmailWriterTest {
         assertThat(email.text()).contains(".\n\n" + message + "\n\nAny waitlist place");
     }
 
-    private RenderedEmail write(EmailContent facts, Recipient recipient) {
-        var email = WRITER.write(claimed(facts, recipient));
-        assertThat(email.kind()).isEqualTo(facts.kind());
+    private RenderedEmail write(EmailContent content, Recipient recipient) {
+        var email = WRITER.write(claimed(content, recipient));
+        assertThat(email.kind()).isEqualTo(content.kind());
         assertThat(email.text()).containsAnyOf(ORDER.toString(), ORDER.number());
         assertThat(email.html())
                 .containsAnyOf(ORDER.toString(), ORDER.number())

@@ -114,7 +114,7 @@ class UnsubscribeLinkServiceTest {
     }
 
     @Test
-    void the_local_malls_secret_is_refused_elsewhere() throws IOException {
+    void the_local_malls_secret_is_rejected_elsewhere() throws IOException {
         var secret = secretOfTheLocalMall();
         var settings = withSecret(secret);
         var local = new MockEnvironment();

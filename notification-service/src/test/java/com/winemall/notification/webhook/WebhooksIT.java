@@ -9,7 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.notification.email.EmailDatabase;
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.notification.webhook.Attempt.Result;
@@ -54,7 +54,7 @@ class WebhooksIT {
             new WebhookDeliveryRepository(database.jdbc, JsonMapper.shared(), clock);
     private final OrderWebhookPublisher orders = new OrderWebhookPublisher(endpoints, deliveries);
     private final WebhookClient client = new WebhookClient(new WebhookSettings(LOOPBACK, false));
-    private final WebhookDeliveryJob sender =
+    private final WebhookDeliveryJob webhookDeliveryJob =
             new WebhookDeliveryJob(
                     endpoints,
                     deliveries,
@@ -77,13 +77,13 @@ class WebhooksIT {
         database.jdbc
                 .sql("truncate webhook_endpoint, webhook_delivery, administrator_notice")
                 .update();
-        sender.start();
+        webhookDeliveryJob.start();
     }
 
     @AfterEach
     void close() {
         receiver.close();
-        sender.stop();
+        webhookDeliveryJob.stop();
         client.close();
     }
 
@@ -105,7 +105,7 @@ class WebhooksIT {
     }
 
     @Test
-    void a_credit_note_is_told_once_with_the_invoice_that_it_corrects() {
+    void a_credit_note_is_sent_once_with_the_invoice_that_it_corrects() {
         var subscriber = add("/", WebhookTopic.INVOICES);
         var other = add("/", WebhookTopic.REFUNDS);
         var order = new OrderId(UuidCreator.getTimeOrderedEpoch());
@@ -141,7 +141,7 @@ class WebhooksIT {
     }
 
     @Test
-    void an_endpoint_is_not_told_what_happened_before_it_was_added() {
+    void an_endpoint_is_not_notified_of_what_happened_before_it_was_added() {
         var poll = collected(1);
         clock.advance(Duration.ofSeconds(1));
         var id = add("/", WebhookTopic.ORDERS);
@@ -152,7 +152,7 @@ class WebhooksIT {
     }
 
     @Test
-    void an_endpoint_that_is_down_gets_few_calls_and_all_events_days_later() {
+    void an_endpoint_that_is_down_gets_few_requests_and_all_events_days_later() {
         var id = add("/", WebhookTopic.ORDERS);
         orders.storeEvents(collected(60));
         receiver.status = 503;
@@ -176,7 +176,7 @@ class WebhooksIT {
     }
 
     @Test
-    void a_refused_event_holds_up_no_other_and_can_be_sent_again_after_it_was_given_up() {
+    void a_rejected_event_holds_up_no_other_and_can_be_sent_again_after_it_has_failed() {
         var id = add("/", WebhookTopic.ORDERS);
         var poll = collected(2);
         orders.storeEvents(poll);
@@ -184,7 +184,7 @@ class WebhooksIT {
         send();
         receiver.status = 204;
         send();
-        age(WebhookDeliveryRepository.RETRIED_FOR.plusSeconds(1));
+        age(WebhookDeliveryRepository.RETRY_PERIOD.plusSeconds(1));
         assertThat(count(id, Status.DELIVERED)).isOne();
         assertThat(count(id, Status.FAILED)).isOne();
 
@@ -193,7 +193,7 @@ class WebhooksIT {
         assertThat(receiver.calls).hasSize(3);
         assertThat(receiver.calls.getLast().id()).isEqualTo(receiver.calls.getFirst().id());
 
-        age(WebhookDeliveryRepository.KEPT_FOR.plusSeconds(1));
+        age(WebhookDeliveryRepository.RETENTION.plusSeconds(1));
         orders.storeEvents(poll);
         assertThat(count(id, null)).isZero();
     }
@@ -206,7 +206,7 @@ class WebhooksIT {
         var fast = add("/", WebhookTopic.ORDERS);
         orders.storeEvents(collected(3));
 
-        database.transaction.execute(_ -> sender.handleDue(sender.batchMax()));
+        database.transaction.execute(_ -> webhookDeliveryJob.handleDue(webhookDeliveryJob.batchMax()));
 
         await().until(() -> count(fast, Status.DELIVERED) == 3);
         assertThat(endpoints.all())
@@ -279,9 +279,9 @@ class WebhooksIT {
     void a_deleted_account_is_sent_once_and_only_to_its_subscribers() {
         var other = add("/", WebhookTopic.ORDERS);
         add("/", WebhookTopic.CUSTOMERS);
-        var left = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, clock.instant());
+        var deletion = new CustomerDeleted(new CustomerId(UUID.randomUUID()), 3, clock.instant());
 
-        new CustomerWebhookPublisher(deliveries).store(List.of(left, left));
+        new CustomerWebhookPublisher(deliveries).store(List.of(deletion, deletion));
         send();
 
         assertThat(count(other, null)).isZero();
@@ -289,7 +289,7 @@ class WebhooksIT {
                 .map(Receiver.Call::body)
                 .singleElement()
                 .asString()
-                .contains("customer.deleted", "{\"customerId\":\"" + left.customerId() + "\"}");
+                .contains("customer.deleted", "{\"customerId\":\"" + deletion.customerId() + "\"}");
     }
 
     @Test
@@ -431,12 +431,12 @@ class WebhooksIT {
                 .toList();
     }
 
-    private List<WebhookEndpointRepository.Leased> lease(WebhookEndpointRepository from) {
-        return from.lease(clock.instant(), sender.leaseEnd(), WebhookEndpointRepository.MAX);
+    private List<WebhookEndpointRepository.LeasedEndpoint> lease(WebhookEndpointRepository from) {
+        return from.lease(clock.instant(), webhookDeliveryJob.leaseEnd(), WebhookEndpointRepository.MAX);
     }
 
     private void send() {
-        lease(endpoints).forEach(sender::call);
+        lease(endpoints).forEach(webhookDeliveryJob::call);
     }
 
     private void age(Duration by) {
@@ -445,7 +445,7 @@ class WebhooksIT {
                 .retentionPolicies()
                 .forEach(it ->
                         it.removal()
-                                .remove(database.jdbc, clock.instant().minus(it.keptFor()), 100));
+                                .remove(database.jdbc, clock.instant().minus(it.retention()), 100));
     }
 
     private long count(UUID endpoint, Status status) {

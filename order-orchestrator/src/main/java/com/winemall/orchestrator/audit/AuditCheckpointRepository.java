@@ -67,7 +67,7 @@ class AuditCheckpointRepository {
     /// the next run covers the same changes again. If a rule's violations were truncated, only a
     /// full audit finds the rest.
     void advance(AuditScope scope, List<Check> checks) {
-        if (checks.stream().anyMatch(AuditCheckpointRepository::leavesViolationsOut)) {
+        if (checks.stream().anyMatch(AuditCheckpointRepository::isTruncated)) {
             jdbc.sql("update shop_audit set checked_until = null").update();
         } else if (checks.stream().allMatch(AuditCheckpointRepository::hasRun)) {
             jdbc.sql(
@@ -79,19 +79,19 @@ class AuditCheckpointRepository {
     }
 
     /// Whether these checks identify every order that has to be put on hold.
-    static boolean nameAllOrdersInDoubt(List<Check> checks) {
+    static boolean identifyAllOrdersInDoubt(List<Check> checks) {
         return checks.stream()
                 .filter(it ->
                         it.ruleId().holdsOrder()
                                 || it.ruleId().subjectKind() == SubjectKind.SERVICE)
-                .allMatch(it -> hasRun(it) && !leavesViolationsOut(it));
+                .allMatch(it -> hasRun(it) && !isTruncated(it));
     }
 
     static boolean hasRun(Check check) {
         return check.holds() || check.offenders() != null;
     }
 
-    private static boolean leavesViolationsOut(Check check) {
+    private static boolean isTruncated(Check check) {
         var offenders = check.offenders();
         return offenders != null && offenders.total() > offenders.violations().size();
     }

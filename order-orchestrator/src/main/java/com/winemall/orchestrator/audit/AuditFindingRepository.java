@@ -12,7 +12,7 @@ import static java.util.stream.Collectors.toSet;
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
-import com.winemall.audit.order.Doubts;
+import com.winemall.audit.order.OrderFindings;
 import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.contracts.OrderId;
 import com.winemall.starter.IdGenerator;
@@ -73,11 +73,11 @@ class AuditFindingRepository {
     }
 
     private Check record(AuditScope scope, Check check, List<Finding> before) {
-        var known = before.stream().filter(it -> it.ruleId() == check.ruleId()).toList();
+        var existing = before.stream().filter(it -> it.ruleId() == check.ruleId()).toList();
         var offenders = check.offenders();
         if (offenders == null) {
             if (check.holds()) {
-                resolveExcept(known, Set.of(), scope);
+                resolveExcept(existing, Set.of(), scope);
             }
             return check;
         }
@@ -88,12 +88,12 @@ class AuditFindingRepository {
                                         Violation::subject,
                                         mapping(Violation::detail, joining("; "))));
         store(check.ruleId(), details);
-        long unnamed = offenders.total() - offenders.violations().size();
-        if (unnamed == 0) {
-            resolveExcept(known, details.keySet(), scope);
+        long omitted = offenders.total() - offenders.violations().size();
+        if (omitted == 0) {
+            resolveExcept(existing, details.keySet(), scope);
         }
         var acknowledged =
-                known.stream()
+                existing.stream()
                         .filter(it -> it.acknowledgement() != null)
                         .map(Finding::subject)
                         .toList();
@@ -101,7 +101,7 @@ class AuditFindingRepository {
                 offenders.violations().stream()
                         .filter(it -> !acknowledged.contains(it.subject()))
                         .toList();
-        return Check.of(check.ruleId(), open, open.size() + unnamed);
+        return Check.of(check.ruleId(), open, open.size() + omitted);
     }
 
     private void store(AuditRule rule, Map<UUID, String> details) {
@@ -122,9 +122,9 @@ class AuditFindingRepository {
                 .update();
     }
 
-    private void resolveExcept(List<Finding> known, Set<UUID> subjects, AuditScope scope) {
+    private void resolveExcept(List<Finding> existing, Set<UUID> subjects, AuditScope scope) {
         var resolved =
-                known.stream()
+                existing.stream()
                         .filter(it -> !subjects.contains(it.subject()) && scope.covers(it))
                         .toList();
         if (!resolved.isEmpty()) {
@@ -142,9 +142,9 @@ class AuditFindingRepository {
                 .list();
     }
 
-    Doubts doubts(Set<NoticedDataLoss> audited) {
+    OrderFindings doubts(Set<NoticedDataLoss> audited) {
         var unresolved = unresolved();
-        return new Doubts(
+        return new OrderFindings(
                 orders(unresolved, Finding::holdsOrder),
                 orders(
                         unresolved,
@@ -154,9 +154,9 @@ class AuditFindingRepository {
                 audited);
     }
 
-    private static Set<OrderId> orders(List<Finding> findings, Predicate<Finding> which) {
+    private static Set<OrderId> orders(List<Finding> findings, Predicate<Finding> filter) {
         return findings.stream()
-                .filter(which)
+                .filter(filter)
                 .map(it -> new OrderId(it.subject()))
                 .collect(toSet());
     }

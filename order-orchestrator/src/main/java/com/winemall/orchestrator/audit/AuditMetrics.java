@@ -35,7 +35,7 @@ class AuditMetrics {
                 .register(meters);
     }
 
-    void show(Findings findings) {
+    void publish(Findings findings) {
         ranAt = findings.ranAt();
         holds.register(
                 findings.checks().stream()

@@ -2,7 +2,7 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.Check;
 import com.winemall.audit.Comparison;
-import com.winemall.audit.order.DoubtsApi;
+import com.winemall.audit.order.OrderFindingsApi;
 import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
@@ -20,22 +20,22 @@ class AuditResultHandler {
 
     private static final Logger log = LoggerFactory.getLogger(AuditResultHandler.class);
 
-    private final List<Comparison> ownChecks;
+    private final List<Comparison> localChecks;
     private final AuditFindingRepository findings;
     private final AuditResultRepository results;
-    private final AuditCheckpointRepository progress;
+    private final AuditCheckpointRepository auditCheckpointRepository;
     private final ServiceClientFactory clients;
 
     AuditResultHandler(
-            List<Comparison> ownChecks,
+            List<Comparison> localChecks,
             AuditFindingRepository findings,
             AuditResultRepository results,
-            AuditCheckpointRepository progress,
+            AuditCheckpointRepository auditCheckpointRepository,
             ServiceClientFactory clients) {
-        this.ownChecks = ownChecks;
+        this.localChecks = localChecks;
         this.findings = findings;
         this.results = results;
-        this.progress = progress;
+        this.auditCheckpointRepository = auditCheckpointRepository;
         this.clients = clients;
     }
 
@@ -43,28 +43,28 @@ class AuditResultHandler {
     /// hold the orders in doubt. After a data loss, this resumes shipping for all other orders.
     ///
     /// @return the checks without the violations that operators have acknowledged
-    List<Check> draw(AuditScope scope, List<Check> ofOthers, String authorization) {
-        List<Check> checks = new ArrayList<>(ofOthers);
-        ownChecks.forEach(it -> checks.add(it.compare()));
-        List<Check> judged = new ArrayList<>(findings.record(scope, checks));
-        progress.advance(scope, checks);
+    List<Check> handle(AuditScope scope, List<Check> remoteChecks, String authorization) {
+        List<Check> checks = new ArrayList<>(remoteChecks);
+        localChecks.forEach(it -> checks.add(it.compare()));
+        List<Check> evaluated = new ArrayList<>(findings.record(scope, checks));
+        auditCheckpointRepository.advance(scope, checks);
         Set<NoticedDataLoss> audited =
-                AuditCheckpointRepository.nameAllOrdersInDoubt(checks)
+                AuditCheckpointRepository.identifyAllOrdersInDoubt(checks)
                         ? scope.dataLosses()
                         : Set.of();
         try {
-            clients.withToken(DoubtsApi.class, ShopService.ORDERS, authorization)
+            clients.withToken(OrderFindingsApi.class, ShopService.ORDERS, authorization)
                     .replace(findings.doubts(audited));
         } catch (RestClientException e) {
             log.atWarn()
                     .setCause(e)
                     .log("failed to send findings to order-service; the next audit retries");
-            var unanswered = ShopAudit.unanswered(ShopService.ORDERS, e);
-            if (judged.stream().noneMatch(it -> it.ruleId() == unanswered.ruleId())) {
-                judged.add(unanswered);
+            var unavailable = ShopAudit.unavailable(ShopService.ORDERS, e);
+            if (evaluated.stream().noneMatch(it -> it.ruleId() == unavailable.ruleId())) {
+                evaluated.add(unavailable);
             }
         }
-        results.save(judged);
-        return judged;
+        results.save(evaluated);
+        return evaluated;
     }
 }

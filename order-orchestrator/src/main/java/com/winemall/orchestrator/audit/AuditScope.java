@@ -17,7 +17,7 @@ sealed interface AuditScope {
 
     /// Whether an earlier run has found this violation. It then needs no new grace period:
     /// otherwise any change of its order would resolve the finding, and end the order's hold.
-    default boolean knows(AuditRule rule, UUID id) {
+    default boolean hasFinding(AuditRule rule, UUID id) {
         return unresolved().stream().anyMatch(it -> it.subject().equals(id) && it.ruleId() == rule);
     }
 
@@ -35,7 +35,7 @@ sealed interface AuditScope {
     /// Whether the run is sure to find this violation again if it is still there. It may have
     /// passed the subject of a finding that another run has made meanwhile.
     default boolean covers(Finding finding) {
-        return knows(finding.ruleId(), finding.subject());
+        return hasFinding(finding.ruleId(), finding.subject());
     }
 
     record Everything(Instant startedAt, List<Finding> unresolved, Set<NoticedDataLoss> dataLosses)

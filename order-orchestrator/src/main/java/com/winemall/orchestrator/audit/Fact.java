@@ -25,7 +25,7 @@ sealed interface Fact {
             boolean usesCoupon)
             implements Fact {
 
-        static final Set<String> EMAILS_OF_AN_END =
+        static final Set<String> CANCELLATION_EMAILS =
                 Set.of("OUT_OF_STOCK", "ORDER_TIMED_OUT", "ORDER_CANCELED", "REPLACEMENT_CANCELED");
 
         boolean isEnded() {
@@ -44,7 +44,7 @@ sealed interface Fact {
         /// The email kinds of which the customer must have at least one.
         Set<String> expectedEmails() {
             if (isEnded()) {
-                return EMAILS_OF_AN_END;
+                return CANCELLATION_EMAILS;
             }
             if (isPaid()) {
                 return Set.of("ORDER_PAID", "ORDER_SHIPPED", "ORDER_REFUNDED");
@@ -75,7 +75,7 @@ sealed interface Fact {
     record LiveRedemption(UUID orderId, Instant since) implements Fact {}
 
     /// @param kinds the kinds of the order's emails, whether sent or not
-    record ToldCustomer(UUID orderId, Set<String> kinds, Instant since) implements Fact {}
+    record OrderEmails(UUID orderId, Set<String> kinds, Instant since) implements Fact {}
 
     record SagaFact(UUID orderId, SagaState state, Instant since, @Nullable Instant heldUntil)
             implements Fact {}

@@ -14,7 +14,7 @@ import org.springframework.web.client.RestClientException;
 final class FactCursor {
 
     private final Function<UUID, List<Fact>> pages;
-    private final Deque<Fact> read = new ArrayDeque<>();
+    private final Deque<Fact> buffer = new ArrayDeque<>();
     private UUID last = FactReader.BEFORE_ALL;
     private boolean atEnd;
     private @Nullable RestClientException failure;
@@ -26,15 +26,15 @@ final class FactCursor {
 
     /// The id of the next order in the list.
     Optional<UUID> next() {
-        if (read.isEmpty() && !atEnd) {
+        if (buffer.isEmpty() && !atEnd) {
             readPage();
         }
-        return Optional.ofNullable(read.peek()).map(Fact::orderId);
+        return Optional.ofNullable(buffer.peek()).map(Fact::orderId);
     }
 
     /// Moves past this order if it is the next one.
     Optional<Fact> take(UUID orderId) {
-        return next().filter(orderId::equals).map(_ -> read.remove());
+        return next().filter(orderId::equals).map(_ -> buffer.remove());
     }
 
     /// Why the list could not be read to its end.
@@ -44,13 +44,13 @@ final class FactCursor {
 
     private void readPage() {
         try {
-            read.addAll(pages.apply(last));
+            buffer.addAll(pages.apply(last));
         } catch (RestClientException e) {
             failure = e;
         }
-        atEnd = read.isEmpty();
+        atEnd = buffer.isEmpty();
         if (!atEnd) {
-            last = read.getLast().orderId();
+            last = buffer.getLast().orderId();
         }
     }
 }

@@ -25,7 +25,7 @@ sealed interface FactFilter {
     /// Returns the next rows after an id, or none at the end of the list.
     ///
     /// @param list the name of the list
-    List<Map<String, @Nullable Object>> page(AuditApi service, String list, UUID after);
+    List<Map<String, @Nullable Object>> page(AuditApi auditApi, String list, UUID after);
 
     static FactFilter of(Collection<UUID> ids) {
         var sorted = new TreeSet<>(AS_POSTGRES);
@@ -36,17 +36,17 @@ sealed interface FactFilter {
     record All(int pageSize) implements FactFilter {
 
         @Override
-        public List<Map<String, @Nullable Object>> page(AuditApi service, String list, UUID after) {
-            return service.facts(list, null, after, pageSize);
+        public List<Map<String, @Nullable Object>> page(AuditApi auditApi, String list, UUID after) {
+            return auditApi.facts(list, null, after, pageSize);
         }
     }
 
     record Some(NavigableSet<UUID> ids) implements FactFilter {
 
         @Override
-        public List<Map<String, @Nullable Object>> page(AuditApi service, String list, UUID after) {
+        public List<Map<String, @Nullable Object>> page(AuditApi auditApi, String list, UUID after) {
             for (var next = idsAfter(after); !next.isEmpty(); next = idsAfter(next.getLast())) {
-                var rows = service.facts(list, new IdList(next), after, AuditApi.PAGE_SIZE_MAX);
+                var rows = auditApi.facts(list, new IdList(next), after, AuditApi.PAGE_SIZE_MAX);
                 if (!rows.isEmpty()) {
                     return rows;
                 }

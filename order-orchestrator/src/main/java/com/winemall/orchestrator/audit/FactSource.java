@@ -4,7 +4,7 @@ import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
-import com.winemall.orchestrator.audit.Fact.ToldCustomer;
+import com.winemall.orchestrator.audit.Fact.OrderEmails;
 import com.winemall.starter.clients.ShopService;
 import java.util.List;
 import java.util.UUID;
@@ -15,7 +15,7 @@ enum FactSource {
     BALANCES(ShopService.ORDERS, "balances", Balance.class),
     HOLDS(ShopService.PRODUCTS, "live-holds", LiveHold.class),
     COUPONS(ShopService.COUPONS, "live-redemptions", LiveRedemption.class),
-    EMAILS(ShopService.NOTIFICATIONS, "told-customers", ToldCustomer.class);
+    EMAILS(ShopService.NOTIFICATIONS, "told-customers", OrderEmails.class);
 
     private final ShopService service;
     private final String list;

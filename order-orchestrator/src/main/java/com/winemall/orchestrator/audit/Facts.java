@@ -5,7 +5,7 @@ import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.SagaFact;
-import com.winemall.orchestrator.audit.Fact.ToldCustomer;
+import com.winemall.orchestrator.audit.Fact.OrderEmails;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
@@ -33,8 +33,8 @@ record Facts(UUID orderId, Map<FactSource, Fact> others, @Nullable SagaFact saga
         return (LiveRedemption) others.get(FactSource.COUPONS);
     }
 
-    @Nullable ToldCustomer emails() {
-        return (ToldCustomer) others.get(FactSource.EMAILS);
+    @Nullable OrderEmails emails() {
+        return (OrderEmails) others.get(FactSource.EMAILS);
     }
 
     boolean isPaid() {

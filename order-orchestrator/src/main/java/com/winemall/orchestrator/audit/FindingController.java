@@ -78,7 +78,7 @@ class FindingController {
     @GetMapping
     PageOf<Finding> list(
             @RequestParam(defaultValue = "OPEN") Finding.Status status, @Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return PageOf.of(
                 findings.list(status, paging.offset(), paging.size()),
                 paging,

@@ -202,7 +202,7 @@ record OrderRule(
         var emails = facts.emails();
         return facts.order() == null
                         && emails != null
-                        && Collections.disjoint(emails.kinds(), OrderFact.EMAILS_OF_AN_END)
+                        && Collections.disjoint(emails.kinds(), OrderFact.CANCELLATION_EMAILS)
                 ? facts.orderId() + " does not exist, but has an email"
                 : null;
     }

@@ -12,10 +12,10 @@ import org.springframework.stereotype.Component;
 @Component
 class OutcomeEmailRepair implements Repair {
 
-    private final MessageRecoveryService sagas;
+    private final MessageRecoveryService messageRecoveryService;
 
-    OutcomeEmailRepair(MessageRecoveryService sagas) {
-        this.sagas = sagas;
+    OutcomeEmailRepair(MessageRecoveryService messageRecoveryService) {
+        this.messageRecoveryService = messageRecoveryService;
     }
 
     @Override
@@ -25,7 +25,7 @@ class OutcomeEmailRepair implements Repair {
 
     @Override
     public List<Plan> plans(Request request) {
-        return sagas.outcomeWithEmail(new OrderId(request.subject())).stream()
+        return messageRecoveryService.outcomeWithEmail(new OrderId(request.subject())).stream()
                 .map(outcome ->
                         new Plan(
                                 "PUBLISH_OUTCOME",
@@ -37,7 +37,7 @@ class OutcomeEmailRepair implements Repair {
                                                                 + outcome.getClass()
                                                                         .getSimpleName()),
                                                 null)),
-                                () -> sagas.publish(outcome)))
+                                () -> messageRecoveryService.publish(outcome)))
                 .toList();
     }
 }

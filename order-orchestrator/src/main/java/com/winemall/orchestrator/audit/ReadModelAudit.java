@@ -37,15 +37,15 @@ final class ReadModelAudit {
                     !isStrict
                             && it.hasChangedSince(
                                     now.minus(
-                                            scope.knows(rule.id(), it.id())
+                                            scope.hasFinding(rule.id(), it.id())
                                                     ? grace
                                                     : grace.plus(lag))));
-            var again =
+            var secondReading =
                     differences(
                             rule, FactFilter.of(suspects.stream().map(Difference::id).toList()));
             var first = Set.copyOf(suspects);
             var offenders =
-                    again.stream()
+                    secondReading.stream()
                             .filter(it -> isStrict || first.contains(it))
                             .map(it -> new Violation(it.id(), it.describe(rule)))
                             .toList();

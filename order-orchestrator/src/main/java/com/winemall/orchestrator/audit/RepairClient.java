@@ -20,11 +20,11 @@ class RepairClient {
 
     private static final Logger log = LoggerFactory.getLogger(RepairClient.class);
 
-    private final RepairService own;
+    private final RepairService repairService;
     private final ServiceClientFactory clients;
 
-    RepairClient(RepairService own, ServiceClientFactory clients) {
-        this.own = own;
+    RepairClient(RepairService repairService, ServiceClientFactory clients) {
+        this.repairService = repairService;
         this.clients = clients;
     }
 
@@ -50,7 +50,7 @@ class RepairClient {
 
     private List<RepairService.Preview> previews(ShopService service, Repair.Request request) {
         return service == ShopService.ORCHESTRATOR
-                ? own.preview(request)
+                ? repairService.preview(request)
                 : repairsOf(service, request).preview(findingOf(request));
     }
 
@@ -63,7 +63,7 @@ class RepairClient {
             return false;
         }
         if (service == ShopService.ORCHESTRATOR) {
-            return own.run(request, name, version);
+            return repairService.run(request, name, version);
         }
         try {
             repairsOf(service, request).run(name, version, findingOf(request));

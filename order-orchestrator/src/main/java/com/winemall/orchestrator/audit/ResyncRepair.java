@@ -32,19 +32,19 @@ class ResyncRepair implements Repair {
     private static final Messages TEXTS = Messages.named("lost-events");
 
     /// This many repairs finish well within the gateway timeout.
-    private static final int AT_ONCE_MAX = 100;
+    private static final int BATCH_SIZE_MAX = 100;
 
     private final ServiceClientFactory clients;
     private final AuditFindingRepository findings;
-    private final MessageRecoveryService sagas;
+    private final MessageRecoveryService messageRecoveryService;
 
     ResyncRepair(
             ServiceClientFactory clients,
             AuditFindingRepository findings,
-            MessageRecoveryService sagas) {
+            MessageRecoveryService messageRecoveryService) {
         this.clients = clients;
         this.findings = findings;
-        this.sagas = sagas;
+        this.messageRecoveryService = messageRecoveryService;
     }
 
     @Override
@@ -55,25 +55,25 @@ class ResyncRepair implements Repair {
     @Override
     public List<Plan> plans(Request request) {
         var rule = ruleOf(request);
-        var own =
+        var difference =
                 differences(rule, List.of(request.subject()), request).stream()
                         .findAny()
                         .orElse(null);
-        if (own == null) {
+        if (difference == null) {
             return List.of();
         }
-        var kind = kindOf(rule, own);
+        var kind = kindOf(rule, difference);
         List<Plan> plans = new ArrayList<>();
         plans.add(
                 new Plan(
                         kind.name(),
                         text(kind + ".title"),
-                        steps(kind, own),
-                        () -> resync(kind, own, request)));
+                        steps(kind, difference),
+                        () -> resync(kind, difference, request)));
         var all =
                 differences(rule, openFindings(request), request).stream()
                         .filter(it -> kindOf(rule, it) == kind)
-                        .limit(AT_ONCE_MAX)
+                        .limit(BATCH_SIZE_MAX)
                         .toList();
         if (all.size() > 1) {
             plans.add(
@@ -167,7 +167,7 @@ class ResyncRepair implements Repair {
         var events =
                 clients.withToken(RepublishedEventApi.class, ShopService.ORDERS, authorization)
                         .events(gap.id());
-        sagas.completeTimeline(new OrderId(gap.id()), events);
+        messageRecoveryService.completeTimeline(new OrderId(gap.id()), events);
         clients.withToken(MissingEmailApi.class, ShopService.NOTIFICATIONS, authorization)
                 .write(events.stream().filter(it -> gap.missing().contains(it.item())).toList());
     }

@@ -55,25 +55,25 @@ final class SaleAudit {
     /// The stock may have more units than the sale knows of, because the message that announces
     /// them may still be in flight.
     private static boolean agree(Sale sale, @Nullable Units units) {
-        var own = units != null && units.productId().equals(sale.productId()) ? units : null;
+        var matching = units != null && units.productId().equals(sale.productId()) ? units : null;
         return switch (sale.status()) {
             case "SCHEDULED" ->
                     sale.available() == null
-                            || sale.available() <= (own == null ? 0 : own.earmarked());
-            case "OPEN", "CLOSING", "SETTLED" -> own != null && own.allotted() >= sale.quantity();
+                            || sale.available() <= (matching == null ? 0 : matching.earmarked());
+            case "OPEN", "CLOSING", "SETTLED" -> matching != null && matching.allotted() >= sale.quantity();
             case "CLOSED" -> units == null;
             default -> true;
         };
     }
 
     private static String describe(Sale sale, @Nullable Units units) {
-        var kept =
+        var held =
                 units == null
                         ? "none"
                         : "%d allotted and %d earmarked units of wine %s"
                                 .formatted(units.allotted(), units.earmarked(), units.productId());
         return "%s is %s with %d units of wine %s, and the stock keeps %s for it"
-                .formatted(sale.saleId(), sale.status(), sale.quantity(), sale.productId(), kept);
+                .formatted(sale.saleId(), sale.status(), sale.quantity(), sale.productId(), held);
     }
 
     private Map<UUID, Sale> sales() {

@@ -22,31 +22,31 @@ class ScheduledAuditJob {
     private static final Logger log = LoggerFactory.getLogger(ScheduledAuditJob.class);
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
 
-    private final AuditLeaseRepository jobs;
+    private final AuditLeaseRepository auditLeaseRepository;
     private final TaskScheduler scheduler;
     private final ShopAudit audit;
-    private final AuditCheckpointRepository progress;
-    private final AuditResultHandler conclusion;
+    private final AuditCheckpointRepository auditCheckpointRepository;
+    private final AuditResultHandler auditResultHandler;
     private final AuditResultRepository results;
     private final AuditTokenClient token;
     private final AuditMetrics metrics;
     private final AuditSettings.Schedule settings;
 
     ScheduledAuditJob(
-            AuditLeaseRepository jobs,
+            AuditLeaseRepository auditLeaseRepository,
             TaskScheduler scheduler,
             ShopAudit audit,
-            AuditCheckpointRepository progress,
-            AuditResultHandler conclusion,
+            AuditCheckpointRepository auditCheckpointRepository,
+            AuditResultHandler auditResultHandler,
             AuditResultRepository results,
             AuditTokenClient token,
             AuditMetrics metrics,
             AuditSettings settings) {
-        this.jobs = jobs;
+        this.auditLeaseRepository = auditLeaseRepository;
         this.scheduler = scheduler;
         this.audit = audit;
-        this.progress = progress;
-        this.conclusion = conclusion;
+        this.auditCheckpointRepository = auditCheckpointRepository;
+        this.auditResultHandler = auditResultHandler;
         this.results = results;
         this.token = token;
         this.metrics = metrics;
@@ -60,18 +60,18 @@ class ScheduledAuditJob {
         if (!token.isAvailable()) {
             return false;
         }
-        jobs.request(kind);
+        auditLeaseRepository.request(kind);
         var _ = scheduler.schedule(this::runIfDue, scheduler.getClock().instant());
         return true;
     }
 
     @Scheduled(initialDelay = 5, fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
     void runIfDue() {
-        if (token.isAvailable() && !jobs.isLeased()) {
+        if (token.isAvailable() && !auditLeaseRepository.isLeased()) {
             var timing = audit.timing();
-            jobs.claim(settings.isOn(), timing).ifPresent(job -> run(job, timing));
+            auditLeaseRepository.claim(settings.isOn(), timing).ifPresent(job -> run(job, timing));
         }
-        metrics.show(results.latest());
+        metrics.publish(results.latest());
     }
 
     /// A run that fails is left unfinished, and so begins again when its lease has expired.
@@ -79,21 +79,21 @@ class ScheduledAuditJob {
         var percent = new AtomicInteger();
         var renewals =
                 scheduler.scheduleWithFixedDelay(
-                        () -> jobs.renew(job, percent.get()), RENEWAL_INTERVAL);
+                        () -> auditLeaseRepository.renew(job, percent.get()), RENEWAL_INTERVAL);
         try {
             var authorization = token.refreshing();
             var scope =
                     job.kind() == AuditKind.EVERYTHING
-                            ? progress.everythingAfter(timing.dataLosses())
-                            : progress.changes();
+                            ? auditCheckpointRepository.everythingAfter(timing.dataLosses())
+                            : auditCheckpointRepository.changes();
             var found = audit.runInBackground(authorization, scope, job.kind(), percent::set);
-            if (!jobs.renew(job, percent.get())) {
+            if (!auditLeaseRepository.renew(job, percent.get())) {
                 log.warn("audit discarded: its lease expired, and another run has taken over");
                 return;
             }
-            var checks = conclusion.draw(scope, found, authorization.get());
+            var checks = auditResultHandler.handle(scope, found, authorization.get());
             checks.stream().filter(check -> !check.holds()).forEach(ScheduledAuditJob::log);
-            jobs.finish(job, settings.interval());
+            auditLeaseRepository.finish(job, settings.interval());
         } catch (RestClientException e) {
             log.atWarn().setCause(e).log("audit skipped: no access token from user-service");
         } finally {

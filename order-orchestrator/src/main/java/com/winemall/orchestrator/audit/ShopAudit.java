@@ -104,7 +104,7 @@ class ShopAudit {
             int pageSize,
             Duration lag,
             IntConsumer percentDone) {
-        var steps =
+        var auditProgressTracker =
                 new AuditProgressTracker(
                         SERVICES.size() + ReadModelRule.ALL.size() + 1, percentDone);
         List<Check> checks = new ArrayList<>();
@@ -119,9 +119,9 @@ class ShopAudit {
                     checks.addAll(api.checks(/* since= */ null, /* suspects= */ null));
                 }
             } catch (RestClientException e) {
-                checks.add(unanswered(service, e));
+                checks.add(unavailable(service, e));
             }
-            steps.stepDone();
+            auditProgressTracker.stepDone();
         }
         var filter =
                 switch (scope) {
@@ -132,17 +132,17 @@ class ShopAudit {
                         yield FactFilter.of(changed);
                     }
                 };
-        steps.expectOrders(scope instanceof AuditScope.Everything ? sagas.count() : changed.size());
+        auditProgressTracker.expectOrders(scope instanceof AuditScope.Everything ? sagas.count() : changed.size());
         var reader = new FactReader(clients, authorization);
-        checks.addAll(compare(reader, scope, filter, pageSize, lag, steps));
-        steps.allOrdersDone();
+        checks.addAll(compare(reader, scope, filter, pageSize, lag, auditProgressTracker));
+        auditProgressTracker.allOrdersDone();
         var readModels = new ReadModelAudit(reader);
         for (var rule : ReadModelRule.ALL) {
             checks.add(readModels.check(rule, scope, filter, clock.instant(), lag));
-            steps.stepDone();
+            auditProgressTracker.stepDone();
         }
         checks.add(new SaleAudit(reader, filter).check());
-        steps.stepDone();
+        auditProgressTracker.stepDone();
 
         return checks;
     }
@@ -153,12 +153,12 @@ class ShopAudit {
             FactFilter filter,
             int pageSize,
             Duration lag,
-            AuditProgressTracker steps) {
+            AuditProgressTracker auditProgressTracker) {
         Map<FactSource, FactCursor> cursors = new EnumMap<>(FactSource.class);
         for (var source : FactSource.values()) {
             cursors.put(source, new FactCursor(after -> source.read(reader, filter, after)));
         }
-        var suspects = suspects(scope, cursors, pageSize, lag, steps);
+        var suspects = suspects(scope, cursors, pageSize, lag, auditProgressTracker);
         return OrderRule.ALL.stream().map(rule -> check(rule, suspects, cursors, reader)).toList();
     }
 
@@ -167,7 +167,7 @@ class ShopAudit {
             Map<FactSource, FactCursor> cursors,
             int pageSize,
             Duration lag,
-            AuditProgressTracker steps) {
+            AuditProgressTracker auditProgressTracker) {
         var now = clock.instant();
         List<Suspect> suspects = new ArrayList<>();
         for (var batch = batch(cursors, pageSize);
@@ -182,12 +182,12 @@ class ShopAudit {
                     if (problem != null
                             && (isStrict
                                     || facts.areOlderThan(now.minus(wait))
-                                    || scope.knows(rule.id(), facts.orderId()))) {
+                                    || scope.hasFinding(rule.id(), facts.orderId()))) {
                         suspects.add(new Suspect(rule, problem, facts, isStrict));
                     }
                 }
             }
-            steps.ordersDone(batch.size());
+            auditProgressTracker.ordersDone(batch.size());
         }
         return suspects;
     }
@@ -253,13 +253,13 @@ class ShopAudit {
             source.read(reader, FactFilter.of(List.of(id)), FactReader.BEFORE_ALL)
                     .forEach(fact -> facts.put(source, fact));
         }
-        var again = new Facts(id, facts, sagas.of(List.of(id)).get(id));
+        var secondReading = new Facts(id, facts, sagas.of(List.of(id)).get(id));
         return suspect.isStrict()
-                ? suspect.rule().test().apply(again, clock.instant()) != null
-                : suspect.facts().only(needs).equals(again);
+                ? suspect.rule().test().apply(secondReading, clock.instant()) != null
+                : suspect.facts().only(needs).equals(secondReading);
     }
 
-    static Check unanswered(ShopService service, RestClientException e) {
+    static Check unavailable(ShopService service, RestClientException e) {
         var rule =
                 switch (service) {
                     case USERS -> AuditRule.USER_SERVICE_ANSWERS;

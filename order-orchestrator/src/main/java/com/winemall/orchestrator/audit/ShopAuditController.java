@@ -26,20 +26,20 @@ class ShopAuditController {
 
     private final ScheduledAuditJob schedule;
     private final ShopAudit audit;
-    private final AuditCheckpointRepository progress;
-    private final AuditResultHandler conclusion;
+    private final AuditCheckpointRepository auditCheckpointRepository;
+    private final AuditResultHandler auditResultHandler;
     private final AuditResultRepository results;
 
     ShopAuditController(
             ScheduledAuditJob schedule,
             ShopAudit audit,
-            AuditCheckpointRepository progress,
-            AuditResultHandler conclusion,
+            AuditCheckpointRepository auditCheckpointRepository,
+            AuditResultHandler auditResultHandler,
             AuditResultRepository results) {
         this.schedule = schedule;
         this.audit = audit;
-        this.progress = progress;
-        this.conclusion = conclusion;
+        this.auditCheckpointRepository = auditCheckpointRepository;
+        this.auditResultHandler = auditResultHandler;
         this.results = results;
     }
 
@@ -63,9 +63,9 @@ class ShopAuditController {
             @RequestParam(defaultValue = "false") boolean onlyChanges) {
         var scope =
                 onlyChanges
-                        ? progress.changes()
-                        : progress.everythingAfter(audit.timing().dataLosses());
-        return conclusion.draw(scope, audit.run(authorization, scope), authorization);
+                        ? auditCheckpointRepository.changes()
+                        : auditCheckpointRepository.everythingAfter(audit.timing().dataLosses());
+        return auditResultHandler.handle(scope, audit.run(authorization, scope), authorization);
     }
 
     /// The audit runs in the background, so it may take longer than the gateway waits. [#latest]

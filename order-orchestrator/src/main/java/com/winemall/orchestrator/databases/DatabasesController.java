@@ -65,10 +65,10 @@ class DatabasesController {
     Databases list(
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization) {
-        Map<String, CompletableFuture<Optional<DatabaseState>>> answers = new TreeMap<>();
+        Map<String, CompletableFuture<Optional<DatabaseState>>> responses = new TreeMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var service : ShopService.values()) {
-                answers.put(
+                responses.put(
                         service.id(),
                         CompletableFuture.supplyAsync(
                                 () -> stateOf(service, authorization), threads));
@@ -76,8 +76,8 @@ class DatabasesController {
         }
         List<DatabaseState> databases = new ArrayList<>();
         List<String> unavailable = new ArrayList<>();
-        answers.forEach((name, answer) ->
-                answer.join().ifPresentOrElse(databases::add, () -> unavailable.add(name)));
+        responses.forEach((name, response) ->
+                response.join().ifPresentOrElse(databases::add, () -> unavailable.add(name)));
         return new Databases(databases, unavailable);
     }
 

@@ -87,7 +87,7 @@ class DeadLettersController {
         for (var service : ShopService.values()) {
             var api = clients.withToken(DeadLetterApi.class, service, authorization);
             try {
-                var pages = upToTheEndOf(paging, page -> api.search(topic, status, q, page));
+                var pages = fetchPagesThrough(paging, page -> api.search(topic, status, q, page));
                 pages.forEach(page -> letters.addAll(page.content()));
                 total += pages.getFirst().page().totalElements();
             } catch (HttpClientErrorException e) {
@@ -110,15 +110,15 @@ class DeadLettersController {
     }
 
     /// All letters up to the end of the requested page may come from one service, so that many are fetched from each.
-    private static List<PageOf<DeadLetterView>> upToTheEndOf(
+    private static List<PageOf<DeadLetterView>> fetchPagesThrough(
             Paging paging, Function<Paging, PageOf<DeadLetterView>> service) {
-        long wanted = paging.offset() + paging.size();
-        int size = (int) Math.min(wanted, Paging.SIZE_MAX);
+        long needed = paging.offset() + paging.size();
+        int size = (int) Math.min(needed, Paging.SIZE_MAX);
         List<PageOf<DeadLetterView>> pages = new ArrayList<>();
         do {
             pages.add(service.apply(new Paging(pages.size(), size, null)));
         } while ((long) pages.size() * size
-                < Math.min(pages.getFirst().page().totalElements(), wanted));
+                < Math.min(pages.getFirst().page().totalElements(), needed));
         return pages;
     }
 
@@ -183,12 +183,12 @@ class DeadLettersController {
     }
 
     /// Propagates a service's 4xx error to the client.
-    private static ProblemException forwarded(HttpClientErrorException refusal) {
-        var document = JsonMapper.shared().readTree(refusal.getResponseBodyAsByteArray());
+    private static ProblemException forwarded(HttpClientErrorException rejection) {
+        var document = JsonMapper.shared().readTree(rejection.getResponseBodyAsByteArray());
         return new ProblemException(
                 new Problem(
                         document.path("code").asString(""),
-                        refusal.getStatusCode().value(),
+                        rejection.getStatusCode().value(),
                         document.path("title").asString("")),
                 document.path("detail").asString(""),
                 document.has("errors") ? Map.of("errors", document.get("errors")) : Map.of());

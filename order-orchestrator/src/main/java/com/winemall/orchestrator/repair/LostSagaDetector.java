@@ -59,7 +59,7 @@ class LostSagaDetector implements Comparison {
                             placements.read(
                                     it.lostAfter().minus(MARGIN),
                                     it.noticedAt().plus(MARGIN),
-                                    this::keepThoseWithoutSaga));
+                                    this::storeOrdersWithoutSaga));
         } catch (KafkaException e) {
             log.atWarn().setCause(e).log("failed to read order events from Kafka");
             return Check.notRun(RULE, "no response: " + e.getClass().getSimpleName());
@@ -78,7 +78,7 @@ class LostSagaDetector implements Comparison {
                         .toList());
     }
 
-    private void keepThoseWithoutSaga(List<OrderPlaced> orders) {
+    private void storeOrdersWithoutSaga(List<OrderPlaced> orders) {
         jdbc.sql(
                         """
                         insert into lost_saga (order_id, order_placed)

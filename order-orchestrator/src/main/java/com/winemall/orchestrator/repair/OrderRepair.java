@@ -3,8 +3,8 @@ package com.winemall.orchestrator.repair;
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
 import com.winemall.audit.RepairService;
-import com.winemall.audit.order.KnownOrder;
-import com.winemall.audit.order.KnownOrder.Keeping;
+import com.winemall.audit.order.OrderSnapshot;
+import com.winemall.audit.order.OrderSnapshot.Keeping;
 import com.winemall.audit.order.OrderRepairApi.OrderAndMoney;
 import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.AdjustedLine;
@@ -40,19 +40,19 @@ import org.springframework.stereotype.Component;
 @Component
 class OrderRepair implements Repair {
 
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final ServiceClientFactory clients;
     private final SagaRepairHandler sagas;
     private final LostSagaDetector lostSagas;
     private final Clock clock;
 
     OrderRepair(
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             ServiceClientFactory clients,
             SagaRepairHandler sagas,
             LostSagaDetector lostSagas,
             Clock clock) {
-        this.shop = shop;
+        this.currentSettings = currentSettings;
         this.clients = clients;
         this.sagas = sagas;
         this.lostSagas = lostSagas;
@@ -71,8 +71,8 @@ class OrderRepair implements Repair {
                 new Planner(new Participants(clients, request.authorization()), request.operator());
         var found = planner.participants.find(id);
         return Stream.of(
-                        Optional.ofNullable(found.order()).flatMap(planner::keeping),
-                        planner.ending(id, found, RepairTexts.apology(shop.get())))
+                        Optional.ofNullable(found.order()).flatMap(planner::keepPlan),
+                        planner.endPlan(id, found, RepairTexts.apology(currentSettings.get())))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -88,7 +88,7 @@ class OrderRepair implements Repair {
             this.operator = operator;
         }
 
-        Optional<Plan> keeping(KnownOrder order) {
+        Optional<Plan> keepPlan(OrderSnapshot order) {
             if (order.keeping() == Keeping.NOT_POSSIBLE) {
                 return Optional.empty();
             }
@@ -96,8 +96,8 @@ class OrderRepair implements Repair {
             var stock = previewStock(order, displaced);
             boolean isRefundPlausible =
                     order.keeping() == Keeping.RECORD_REFUND
-                            && (order.hasLeft() || !isEverything(order, stock.givenUp()));
-            if (!stock.missing().isEmpty() || (!stock.givenUp().isEmpty() && !isRefundPlausible)) {
+                            && (order.hasLeft() || !isEverything(order, stock.alreadyReturned()));
+            if (!stock.missing().isEmpty() || (!stock.alreadyReturned().isEmpty() && !isRefundPlausible)) {
                 return Optional.empty();
             }
             List<RepairStep> steps = new ArrayList<>();
@@ -122,12 +122,12 @@ class OrderRepair implements Repair {
 
         /// While units are missing, adds the last buyer who came later and has not got the wine
         /// yet.
-        private RestoreStock.Outcome previewStock(KnownOrder order, Set<OrderId> displaced) {
+        private RestoreStock.Outcome previewStock(OrderSnapshot order, Set<OrderId> displaced) {
             var stock = participants.restoreStock(order, List.of(), true);
             for (var wine : stock.missing().stream().map(OrderLine::productId).toList()) {
                 for (var buyer : participants.buyers(wine, order.sales().get(wine.value()))) {
                     if (stock.missing().stream().anyMatch(it -> it.productId().equals(wine))
-                            && canGiveWay(participants.find(buyer).order(), order)) {
+                            && canBeDisplaced(participants.find(buyer).order(), order)) {
                         displaced.add(buyer);
                         stock = participants.restoreStock(order, List.copyOf(displaced), true);
                     }
@@ -136,13 +136,13 @@ class OrderRepair implements Repair {
             return stock;
         }
 
-        private List<RepairStep> stepsToKeep(KnownOrder order, RestoreStock.Outcome stock) {
+        private List<RepairStep> stepsToKeep(OrderSnapshot order, RestoreStock.Outcome stock) {
             List<RepairStep> steps = new ArrayList<>();
             if (!stock.sold().isEmpty()) {
                 steps.add(RepairTexts.sold(order, stock.sold()));
             }
-            if (!stock.takenBack().isEmpty()) {
-                steps.add(RepairTexts.takenBack(order, stock.takenBack()));
+            if (!stock.reclaimed().isEmpty()) {
+                steps.add(RepairTexts.takenBack(order, stock.reclaimed()));
             }
             if (participants.restoreRedemption(order, true)) {
                 steps.add(RepairTexts.COUPON_USED);
@@ -155,22 +155,22 @@ class OrderRepair implements Repair {
             } else if (order.keeping() == Keeping.RECORD_REFUND) {
                 steps.add(RepairTexts.REFUND_RECORDED.withAmount(order.unrecordedRefund()));
                 steps.add(
-                        stock.givenUp().isEmpty()
+                        stock.alreadyReturned().isEmpty()
                                 ? RepairTexts.REFUND_KEEPS_BOTTLES
-                                : RepairTexts.refunded(order, stock.givenUp()));
+                                : RepairTexts.refunded(order, stock.alreadyReturned()));
             }
             return steps;
         }
 
         /// The stock comes first, because restoring it can still fail. If a later call fails, the audit
         /// finds what is left to do.
-        private void keep(KnownOrder order, List<OrderId> displaced) {
+        private void keep(OrderSnapshot order, List<OrderId> displaced) {
             var stock = participants.restoreStock(order, displaced, false);
             if (!stock.missing().isEmpty()) {
                 throw RepairService.outdated();
             }
             for (var later : displaced) {
-                ending(later, participants.find(later), RepairTexts.apologyToLaterBuyer(shop.get()))
+                endPlan(later, participants.find(later), RepairTexts.apologyToLaterBuyer(currentSettings.get()))
                         .ifPresent(plan -> plan.action().run());
             }
             participants.restoreRedemption(order, false);
@@ -185,13 +185,13 @@ class OrderRepair implements Repair {
             participants.keepOrder(order.id(), stock);
         }
 
-        private boolean isSagaPaid(KnownOrder order) {
+        private boolean isSagaPaid(OrderSnapshot order) {
             return sagas.find(order.id())
                     .filter(it -> it.state() == SagaState.ORDER_PAID)
                     .isPresent();
         }
 
-        Optional<Plan> ending(OrderId id, OrderAndMoney found, String message) {
+        Optional<Plan> endPlan(OrderId id, OrderAndMoney found, String message) {
             var order = found.order();
             if (order != null && order.hasLeft()) {
                 return Optional.empty();
@@ -217,16 +217,16 @@ class OrderRepair implements Repair {
             return planToEnd(steps, () -> end(placed, order, message));
         }
 
-        private void end(OrderPlaced placed, @Nullable KnownOrder order, String message) {
+        private void end(OrderPlaced placed, @Nullable OrderSnapshot order, String message) {
             var endedBy = order == null ? null : order.reason();
-            var why =
+            var cancellation =
                     Cancellation.of(
                                     Objects.requireNonNullElse(endedBy, CancelReason.OPERATOR),
                                     null,
                                     endedBy == null ? message : null,
                                     clock.instant())
                             .without(order == null ? null : order.writtenOff());
-            sagas.cancelPaused(placed, why, order == null ? 0 : order.sagaVersion(), operator);
+            sagas.cancelPaused(placed, cancellation, order == null ? 0 : order.sagaVersion(), operator);
             participants.endOrder(placed.orderId(), placed.customerId(), placed.lines(), message);
             sagas.compensate(placed.orderId(), operator);
         }
@@ -235,9 +235,9 @@ class OrderRepair implements Repair {
         ///
         /// @return null if the customer is not known anywhere
         private @Nullable OrderPlaced placementOfLost(OrderId id) {
-            var known = sagas.find(id).map(Saga::order).or(() -> lostSagas.placementOf(id));
-            if (known.isPresent()) {
-                return known.get();
+            var placement = sagas.find(id).map(Saga::order).or(() -> lostSagas.placementOf(id));
+            if (placement.isPresent()) {
+                return placement.get();
             }
             var trace = participants.trace(id);
             var customer = trace.customerId();
@@ -267,13 +267,13 @@ class OrderRepair implements Repair {
         return Optional.of(new Plan("END_ORDER", RepairTexts.END, steps, action));
     }
 
-    private static boolean canGiveWay(@Nullable KnownOrder buyer, KnownOrder to) {
+    private static boolean canBeDisplaced(@Nullable OrderSnapshot buyer, OrderSnapshot to) {
         return buyer != null
                 && !buyer.hasLeft()
                 && buyer.placed().placedAt().isAfter(to.placed().placedAt());
     }
 
-    private static boolean isEverything(KnownOrder order, List<OrderLine> units) {
+    private static boolean isEverything(OrderSnapshot order, List<OrderLine> units) {
         return units.stream().mapToInt(OrderLine::quantity).sum()
                 == order.unitsLeft().stream().mapToInt(AdjustedLine::quantity).sum();
     }

@@ -3,7 +3,7 @@ package com.winemall.orchestrator.repair;
 import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.CouponRepairApi.LostRedemption;
 import com.winemall.audit.order.EmailTraceApi;
-import com.winemall.audit.order.KnownOrder;
+import com.winemall.audit.order.OrderSnapshot;
 import com.winemall.audit.order.OrderRepairApi;
 import com.winemall.audit.order.OrderRepairApi.EndOrder;
 import com.winemall.audit.order.OrderRepairApi.KeepOrder;
@@ -55,7 +55,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
 
     /// @param displaced the orders whose units are reassigned to this one
     RestoreStock.Outcome restoreStock(
-            KnownOrder order, List<OrderId> displaced, boolean isPreview) {
+            OrderSnapshot order, List<OrderId> displaced, boolean isPreview) {
         var placed = order.placed();
         var command =
                 new RestoreStock(
@@ -68,7 +68,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
     }
 
     /// @return whether the order's redemption is missing and can be stored
-    boolean restoreRedemption(KnownOrder order, boolean isPreview) {
+    boolean restoreRedemption(OrderSnapshot order, boolean isPreview) {
         var code = order.placed().promoCode();
         if (code == null || order.couponDiscount() == 0) {
             return false;
@@ -79,7 +79,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
     }
 
     void keepOrder(OrderId id, RestoreStock.Outcome stock) {
-        orders().keep(id.value(), new KeepOrder(stock.givenUp(), stock.restocked()));
+        orders().keep(id.value(), new KeepOrder(stock.alreadyReturned(), stock.restocked()));
     }
 
     /// @param customer the customer ID; null if no service knows it, in which case only the payment

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.repair;
 
 import com.winemall.audit.Repair.RepairStep;
-import com.winemall.audit.order.KnownOrder;
+import com.winemall.audit.order.OrderSnapshot;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -47,15 +47,15 @@ final class RepairTexts {
         return APOLOGIES.forUnknownReader(shop, "apologyToLaterBuyer");
     }
 
-    static RepairStep sold(KnownOrder order, List<OrderLine> units) {
+    static RepairStep sold(OrderSnapshot order, List<OrderLine> units) {
         return ofUnits(order, units, "sold");
     }
 
-    static RepairStep takenBack(KnownOrder order, List<OrderLine> units) {
+    static RepairStep takenBack(OrderSnapshot order, List<OrderLine> units) {
         return ofUnits(order, units, "takenBack");
     }
 
-    static RepairStep refunded(KnownOrder order, List<OrderLine> units) {
+    static RepairStep refunded(OrderSnapshot order, List<OrderLine> units) {
         return ofUnits(order, units, "refunded");
     }
 
@@ -63,13 +63,13 @@ final class RepairTexts {
         return RepairStep.of(TEXTS.inAllLanguages("displaced", later.number()));
     }
 
-    private static RepairStep ofUnits(KnownOrder order, List<OrderLine> units, String key) {
+    private static RepairStep ofUnits(OrderSnapshot order, List<OrderLine> units, String key) {
         return RepairStep.of(
                 TEXTS.inAllLanguages(
                         key, Languages.text(language -> list(order, units, language))));
     }
 
-    private static String list(KnownOrder order, List<OrderLine> units, Language language) {
+    private static String list(OrderSnapshot order, List<OrderLine> units, Language language) {
         return units.stream()
                 .flatMap(wine ->
                         order.pricedLines().stream()

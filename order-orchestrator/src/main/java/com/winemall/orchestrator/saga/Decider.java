@@ -104,14 +104,14 @@ public final class Decider {
         var transition = new Transition(saga, definitionOf(saga), times, now);
         return switch (message) {
             case ReplyReceived(HoldAdjusted reply) -> HoldAdjustments.confirmed(saga, reply, now);
-            case ReplyReceived(CouponReturned reply) when HoldAdjustments.hasAskedFor(reply) ->
+            case ReplyReceived(CouponReturned reply) when HoldAdjustments.isForLapsedCoupon(reply) ->
                     HoldAdjustments.couponReturned(saga, reply, now);
             case EventReceived(OrderAdjusted event) -> HoldAdjustments.requested(saga, event, now);
-            case ReplyReceived(StockTaken reply) -> stockTaken(saga, transition, reply);
-            case ReplyReceived(var reply) -> reply(saga, transition, reply);
-            case EventReceived(var event) -> event(saga, transition, event);
-            case Timeout _ -> timeout(saga, transition, now);
-            case OperatorRequest request -> request(saga, transition, request);
+            case ReplyReceived(StockTaken reply) -> onStockTaken(saga, transition, reply);
+            case ReplyReceived(var reply) -> onReply(saga, transition, reply);
+            case EventReceived(var event) -> onEvent(saga, transition, event);
+            case Timeout _ -> onTimeout(saga, transition, now);
+            case OperatorRequest request -> onOperatorRequest(saga, transition, request);
         };
     }
 
@@ -122,13 +122,13 @@ public final class Decider {
                 () -> "no definition of version " + saga.definitionVersion());
     }
 
-    private Decision reply(Saga saga, Transition transition, SagaReply reply) {
+    private Decision onReply(Saga saga, Transition transition, SagaReply reply) {
         var pending = saga.pending();
         if (pending == null || !pending.commandId().equals(reply.commandId())) {
             transition.log().addStale(reply);
             // After a crash, Kafka redelivers a reply whose commands may not have been sent.
-            return reply.commandId().equals(saga.answered())
-                    ? transition.repeated()
+            return reply.commandId().equals(saga.lastRepliedCommand())
+                    ? transition.duplicate()
                     : transition.unchanged(Decision.Verdict.STALE);
         }
         switch (reply) {
@@ -144,7 +144,7 @@ public final class Decider {
             case CouponChecked _, StockCommitted _ -> transition.completed(reply);
             case StockBackordered backorder -> transition.awaitStock(backorder);
             case StockRejected(_, _, var reason, var shortages) ->
-                    transition.refused(reply, reason, shortages, null);
+                    transition.rejected(reply, reason, shortages, null);
             // The coupon was valid when the order was backordered. The order continues without it,
             // and the customer decides whether to pay the full price.
             case CouponRejected _ when saga.hasWaitedForUnits() -> {
@@ -152,8 +152,8 @@ public final class Decider {
                 transition.completed(reply);
             }
             case CouponRejected(_, _, var problem) ->
-                    transition.refused(reply, CancelReason.PROMO_CODE_REJECTED, List.of(), problem);
-            case StockLost _ -> transition.refused(reply, CancelReason.STOCK_LOST, List.of(), null);
+                    transition.rejected(reply, CancelReason.PROMO_CODE_REJECTED, List.of(), problem);
+            case StockLost _ -> transition.rejected(reply, CancelReason.STOCK_LOST, List.of(), null);
             case StockReleased _, StockReturned _, CouponReturned _ ->
                     transition.compensated(reply);
             case HoldAdjusted _, StockTaken _ ->
@@ -164,10 +164,10 @@ public final class Decider {
 
     /// Cancels the order at any step, because its stock can no longer be committed. For a paid
     /// order the message is stale: a repair has already assigned other units.
-    private static Decision stockTaken(Saga saga, Transition transition, StockTaken reply) {
+    private static Decision onStockTaken(Saga saga, Transition transition, StockTaken reply) {
         if (saga.cancellation() != null || saga.state() == SagaState.ORDER_PAID) {
             transition.log().addStale(reply);
-            return transition.repeated();
+            return transition.duplicate();
         }
         transition.log().add(reply, null);
         transition.cancel(CancelReason.SOLD_AT_POS);
@@ -175,14 +175,14 @@ public final class Decider {
     }
 
     /// Returns the coupon's discount, or the whole subtotal if the remainder would be below the payment provider's minimum charge. The delivery cost is never waived.
-    private long discount(Saga saga, long ofCoupon) {
-        long rest = saga.subtotal() - ofCoupon + saga.deliveryCost();
-        return rest < charges.chargeMin() ? saga.subtotal() : ofCoupon;
+    private long discount(Saga saga, long couponDiscount) {
+        long remainder = saga.subtotal() - couponDiscount + saga.deliveryCost();
+        return remainder < charges.chargeMin() ? saga.subtotal() : couponDiscount;
     }
 
-    private static Decision event(Saga saga, Transition transition, OrderEvent event) {
-        if (wasUsed(saga, event)) {
-            return transition.repeated();
+    private static Decision onEvent(Saga saga, Transition transition, OrderEvent event) {
+        if (isDuplicate(saga, event)) {
+            return transition.duplicate();
         }
         transition.orderVersion(Math.max(event.version(), saga.orderVersion()));
         transition.log().add(event);
@@ -193,9 +193,9 @@ public final class Decider {
                     transition.extend(extended.paymentDueAt(), extended.heldUntil());
                 }
             }
-            case PaymentAuthorized _ -> paymentAuthorized(saga, transition);
-            case PaymentTimedOut _ -> paymentTimedOut(saga, transition);
-            case OrderCancelRequested request -> cancelRequested(saga, transition, request);
+            case PaymentAuthorized _ -> onPaymentAuthorized(saga, transition);
+            case PaymentTimedOut _ -> onPaymentTimedOut(saga, transition);
+            case OrderCancelRequested request -> onCancelRequested(saga, transition, request);
             case OrderPaid _,
                     AddressChanged _,
                     OrderShipped _,
@@ -227,7 +227,7 @@ public final class Decider {
     /// authorisation or the end of an order must be handled even if it arrives out of order, after
     /// a newer extension or refund. A resent authorisation also carries the current order version,
     /// so it may look new.
-    private static boolean wasUsed(Saga saga, OrderEvent event) {
+    private static boolean isDuplicate(Saga saga, OrderEvent event) {
         boolean isOld = event.version() <= saga.orderVersion();
         var state = saga.state();
         if (event instanceof PaymentAuthorized
@@ -240,7 +240,7 @@ public final class Decider {
         return isOld && !(event instanceof OrderCancelRequested && saga.cancellation() == null);
     }
 
-    private static void paymentAuthorized(Saga saga, Transition transition) {
+    private static void onPaymentAuthorized(Saga saga, Transition transition) {
         switch (saga.state()) {
             case ORDER_COMPLETED -> transition.continueAfter(saga.state());
             // order-service has not received the outcome yet.
@@ -259,7 +259,7 @@ public final class Decider {
         }
     }
 
-    private static void paymentTimedOut(Saga saga, Transition transition) {
+    private static void onPaymentTimedOut(Saga saga, Transition transition) {
         switch (saga.state()) {
             case ORDER_COMPLETED -> transition.cancel(CancelReason.PAYMENT_TIMEOUT);
             case ROLLBACK_COMMIT, ROLLBACK_COUPON, ROLLBACK_STOCK, ORDER_CANCELED -> {}
@@ -275,7 +275,7 @@ public final class Decider {
         }
     }
 
-    private static void cancelRequested(
+    private static void onCancelRequested(
             Saga saga, Transition transition, OrderCancelRequested request) {
         switch (saga.state()) {
             case ORDER_PENDING,
@@ -297,7 +297,7 @@ public final class Decider {
         }
     }
 
-    private static Decision timeout(Saga saga, Transition transition, Instant now) {
+    private static Decision onTimeout(Saga saga, Transition transition, Instant now) {
         var dueAt = saga.dueAt();
         if (saga.paused() || dueAt == null || dueAt.isAfter(now)) {
             return transition.unchanged(Decision.Verdict.STALE);
@@ -313,16 +313,16 @@ public final class Decider {
         return transition.changed();
     }
 
-    private static Decision request(Saga saga, Transition transition, OperatorRequest request) {
-        boolean possible =
+    private static Decision onOperatorRequest(Saga saga, Transition transition, OperatorRequest request) {
+        boolean isAllowed =
                 switch (request.action()) {
                     case RETRY -> saga.pending() != null && !saga.paused();
                     case CANCEL -> saga.state().isCancelable();
                     case PAUSE -> !saga.isEnded() && !saga.paused();
                     case RESUME -> saga.paused();
                 };
-        if (!possible) {
-            return transition.unchanged(Decision.Verdict.REFUSED);
+        if (!isAllowed) {
+            return transition.unchanged(Decision.Verdict.REJECTED);
         }
         transition.log().add(request);
         switch (request.action()) {

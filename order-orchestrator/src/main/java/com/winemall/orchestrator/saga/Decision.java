@@ -22,12 +22,12 @@ public record Decision(Saga saga, Verdict verdict, List<Message> messages, List<
     public enum Verdict {
         CHANGED,
         /// The message is a duplicate. The pending command or the outcome is resent.
-        REPEATED,
+        DUPLICATE,
         /// The message is relayed to another service, and the saga is unchanged.
         RELAYED,
         /// The saga is not waiting for this message.
         STALE,
         /// The operator's request is not possible in this state.
-        REFUSED
+        REJECTED
     }
 }

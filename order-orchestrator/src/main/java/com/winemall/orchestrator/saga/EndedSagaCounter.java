@@ -18,7 +18,7 @@ public class EndedSagaCounter {
     private static final int MINUTES = 60;
 
     private final SagaQueryRepository queries;
-    private final NavigableMap<Instant, Minute> counted = new TreeMap<>();
+    private final NavigableMap<Instant, Minute> countsByMinute = new TreeMap<>();
     private final QueryLock lock = new QueryLock();
 
     EndedSagaCounter(SagaQueryRepository queries) {
@@ -33,16 +33,16 @@ public class EndedSagaCounter {
     private List<Minute> countUntil(Instant now) {
         var current = now.truncatedTo(ChronoUnit.MINUTES);
         var first = current.minus(Duration.ofMinutes(MINUTES - 1));
-        counted.headMap(first).clear();
-        counted.tailMap(current, false).clear();
+        countsByMinute.headMap(first).clear();
+        countsByMinute.tailMap(current, false).clear();
         // The minute before the last counted one is read again, because a transaction may have
         // taken its timestamp in that minute and committed later.
-        var from = counted.isEmpty() ? first : counted.lastKey().minus(Duration.ofMinutes(1));
+        var from = countsByMinute.isEmpty() ? first : countsByMinute.lastKey().minus(Duration.ofMinutes(1));
         var since = from.isBefore(first) ? first : from;
         for (var at = since; !at.isAfter(current); at = at.plus(Duration.ofMinutes(1))) {
-            counted.put(at, new Minute(at, 0, 0, 0, 0));
+            countsByMinute.put(at, new Minute(at, 0, 0, 0, 0));
         }
-        queries.ended(since).forEach(minute -> counted.put(minute.at(), minute));
-        return List.copyOf(counted.values());
+        queries.ended(since).forEach(minute -> countsByMinute.put(minute.at(), minute));
+        return List.copyOf(countsByMinute.values());
     }
 }

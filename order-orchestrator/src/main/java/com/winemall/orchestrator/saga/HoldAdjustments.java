@@ -50,7 +50,7 @@ final class HoldAdjustments {
     }
 
     /// Returns whether the reply is about a lapsed coupon, and not about a compensation.
-    static boolean hasAskedFor(CouponReturned reply) {
+    static boolean isForLapsedCoupon(CouponReturned reply) {
         return reply.commandId().equals(couponCommandId(reply.orderId()));
     }
 

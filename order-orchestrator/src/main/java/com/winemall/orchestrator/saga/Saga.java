@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param startedSteps steps whose command was sent and that are not compensated yet, oldest first
 /// @param pending the command awaiting a reply
 /// @param dueAt the time at which [SagaTimeoutJob] fires unless a message arrives first
-/// @param answered the ID of the command whose reply was applied last
+/// @param lastRepliedCommand the ID of the command whose reply was applied last
 /// @param discount the coupon discount, in minor units
 /// @param promoCodeMinimum the redeemed coupon's minimum subtotal, in minor units
 /// @param paymentDueAt the payment deadline
@@ -37,7 +37,7 @@ public record Saga(
         List<String> startedSteps,
         @Nullable Pending pending,
         @Nullable Instant dueAt,
-        @Nullable CommandId answered,
+        @Nullable CommandId lastRepliedCommand,
         @Nullable Reservation reservation,
         long discount,
         @Nullable Long promoCodeMinimum,
@@ -100,7 +100,7 @@ public record Saga(
                 startedSteps,
                 pending,
                 dueAt,
-                answered,
+                lastRepliedCommand,
                 reservation == null ? fallback : reservation,
                 paymentDueAt == null ? fallbackDiscount : discount,
                 promoCodeMinimum,

@@ -63,12 +63,12 @@ class SagaGauges {
             ages.merge(state, age, Math::max);
             waiting.merge(waitingFor(group).name(), (double) group.stuck(), Double::sum);
         }
-        show(open, "state", sagas);
-        show(oldest, "state", ages);
-        show(stuck, "reason", waiting);
+        publish(open, "state", sagas);
+        publish(oldest, "state", ages);
+        publish(stuck, "reason", waiting);
     }
 
-    private static void show(MultiGauge gauge, String tag, Map<String, Double> values) {
+    private static void publish(MultiGauge gauge, String tag, Map<String, Double> values) {
         gauge.register(
                 values.entrySet().stream()
                         .<Row<?>>map(

@@ -92,10 +92,10 @@ public class SagaHandler {
         var text =
                 switch (decision.verdict()) {
                     case CHANGED -> "saga transition";
-                    case REPEATED -> "duplicate message; resending commands and outcomes";
+                    case DUPLICATE -> "duplicate message; resending commands and outcomes";
                     case RELAYED -> "message relayed";
                     case STALE -> "stale message ignored";
-                    case REFUSED -> "operator request rejected";
+                    case REJECTED -> "operator request rejected";
                 };
         log.atInfo()
                 .addKeyValue("orderId", message.orderId())

@@ -25,22 +25,22 @@ public class SagaRepairHandler {
     /// Consumers ignore an outcome unless its version exceeds every version already published.
     private static final int LOST_VERSIONS_MAX = 1_000;
 
-    private static final String NOTE = "repair of a finding of the audit";
+    private static final String REPAIR_NOTE = "repair of a finding of the audit";
 
     private final SagaRepository sagas;
-    private final OperatorHandler operators;
+    private final OperatorHandler operatorHandler;
     private final Decider decider;
     private final SagaTimes times;
     private final Clock clock;
 
     SagaRepairHandler(
             SagaRepository sagas,
-            OperatorHandler operators,
+            OperatorHandler operatorHandler,
             Decider decider,
             SagaTimes times,
             Clock clock) {
         this.sagas = sagas;
-        this.operators = operators;
+        this.operatorHandler = operatorHandler;
         this.decider = decider;
         this.times = times;
         this.clock = clock;
@@ -64,7 +64,7 @@ public class SagaRepairHandler {
         var saga =
                 reset(findOrStart(order, now), seenVersion)
                         .repairedAsPaid(new Reservation(lines, now, false), discount);
-        var entry = LogEntry.ofOperator(saga, null, "REPAIR: " + NOTE, actor, now);
+        var entry = LogEntry.ofOperator(saga, null, "REPAIR: " + REPAIR_NOTE, actor, now);
         store(saga, List.of(entry), now);
     }
 
@@ -75,7 +75,7 @@ public class SagaRepairHandler {
     /// cancel it, which would otherwise compensate only the recorded steps.
     ///
     /// @param seenVersion the version of the last outcome that the order applied
-    public void cancelPaused(OrderPlaced order, Cancellation why, long seenVersion, String actor) {
+    public void cancelPaused(OrderPlaced order, Cancellation cancellation, long seenVersion, String actor) {
         var now = clock.instant();
         var paused = reset(findOrStart(order, now), seenVersion);
         var transition = new Transition(paused, decider.definitionOf(paused), times, now);
@@ -83,15 +83,15 @@ public class SagaRepairHandler {
                 .log()
                 .add(
                         new OperatorRequest(
-                                order.orderId(), OperatorAction.CANCEL, actor, NOTE, null));
-        transition.cancel(why);
+                                order.orderId(), OperatorAction.CANCEL, actor, REPAIR_NOTE, null));
+        transition.cancel(cancellation);
         var decision = transition.changed();
         store(decision.saga(), decision.log(), now);
     }
 
     /// Sends the compensations that [#cancelPaused] has prepared.
     public void compensate(OrderId id, String actor) {
-        operators.handle(new OperatorRequest(id, OperatorAction.RESUME, actor, NOTE, null));
+        operatorHandler.handle(new OperatorRequest(id, OperatorAction.RESUME, actor, REPAIR_NOTE, null));
     }
 
     private Saga findOrStart(OrderPlaced order, Instant now) {

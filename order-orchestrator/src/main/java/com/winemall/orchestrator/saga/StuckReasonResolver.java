@@ -33,10 +33,10 @@ public class StuckReasonResolver {
 
     /// Returns the reason for each saga that is stuck. The other sagas are left out.
     public Map<OrderId, String> of(Collection<Saga> sagas, Instant now) {
-        Map<Participant, Optional<String>> known = new HashMap<>();
+        Map<Participant, Optional<String>> lagByParticipant = new HashMap<>();
         Map<OrderId, String> reasons = new HashMap<>();
         for (var saga : sagas) {
-            var reason = reason(saga, now, known);
+            var reason = reason(saga, now, lagByParticipant);
             if (reason != null) {
                 reasons.put(saga.orderId(), reason);
             }
@@ -45,7 +45,7 @@ public class StuckReasonResolver {
     }
 
     private @Nullable String reason(
-            Saga saga, Instant now, Map<Participant, Optional<String>> known) {
+            Saga saga, Instant now, Map<Participant, Optional<String>> lagByParticipant) {
         if (saga.paused()) {
             return "paused by an operator";
         }
@@ -66,7 +66,7 @@ public class StuckReasonResolver {
                 isBackordered
                         ? now.isAfter(pending.since().plus(times.backorderSilenceMax()))
                         : pending.attempts() > 1;
-        return stuck ? noReply(saga, pending, isBackordered, now, known) : null;
+        return stuck ? noReply(saga, pending, isBackordered, now, lagByParticipant) : null;
     }
 
     private String noReply(
@@ -74,7 +74,7 @@ public class StuckReasonResolver {
             Pending pending,
             boolean isBackordered,
             Instant now,
-            Map<Participant, Optional<String>> known) {
+            Map<Participant, Optional<String>> lagByParticipant) {
         var step = decider.definitionOf(saga).step(pending.step());
         var command = SagaOutgoing.of(step.message(saga, pending.direction()));
         List<String> facts = new ArrayList<>();
@@ -89,7 +89,7 @@ public class StuckReasonResolver {
             facts.add("sent %d times".formatted(pending.attempts()));
             metrics.recentDurations(step.name(), pending.direction()).ifPresent(facts::add);
         }
-        known.computeIfAbsent(
+        lagByParticipant.computeIfAbsent(
                         step.participant(), participant -> lag.of(participant, command.topic()))
                 .ifPresent(facts::add);
         if (isBackordered || pending.attempts() >= ALERT_AFTER_ATTEMPTS) {

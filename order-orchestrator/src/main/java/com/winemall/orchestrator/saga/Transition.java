@@ -33,7 +33,7 @@ final class Transition {
     private final List<String> startedSteps;
     private @Nullable Pending pending;
     private @Nullable Instant dueAt;
-    private @Nullable CommandId answered;
+    private @Nullable CommandId lastRepliedCommand;
     private @Nullable Reservation reservation;
     private long discount;
     private @Nullable Long promoCodeMinimum;
@@ -58,7 +58,7 @@ final class Transition {
         this.startedSteps = new ArrayList<>(saga.startedSteps());
         this.pending = saga.pending();
         this.dueAt = saga.dueAt();
-        this.answered = saga.answered();
+        this.lastRepliedCommand = saga.lastRepliedCommand();
         this.reservation = saga.reservation();
         this.discount = saga.discount();
         this.promoCodeMinimum = saga.promoCodeMinimum();
@@ -89,16 +89,16 @@ final class Transition {
     }
 
     /// Resends the pending command or the outcome, in response to a duplicate message.
-    Decision repeated() {
-        List<Message> again = new ArrayList<>();
+    Decision duplicate() {
+        List<Message> resent = new ArrayList<>();
         var command = before.pending();
         if (command != null && command.attempts() > 0 && !before.paused()) {
-            again.add(definition.step(command.step()).message(before, command.direction()));
+            resent.add(definition.step(command.step()).message(before, command.direction()));
         }
         definition
                 .milestone(before.state())
-                .ifPresent(milestone -> again.add(milestone.outcome().apply(before)));
-        return new Decision(before, Decision.Verdict.REPEATED, again, log.entries(before));
+                .ifPresent(milestone -> resent.add(milestone.outcome().apply(before)));
+        return new Decision(before, Decision.Verdict.DUPLICATE, resent, log.entries(before));
     }
 
     // Replies.
@@ -114,7 +114,7 @@ final class Transition {
     }
 
     void completed(SagaReply reply) {
-        var step = answered(reply, Direction.FORWARD);
+        var step = recordReply(reply, Direction.FORWARD);
         if (isOverdue()) {
             cancelOverdue();
         } else {
@@ -122,30 +122,30 @@ final class Transition {
         }
     }
 
-    void refused(
+    void rejected(
             SagaReply reply,
             CancelReason reason,
             List<Shortage> shortages,
             @Nullable PromoCodeProblem promoCodeProblem) {
-        stepEnded(answered(reply, Direction.FORWARD).name());
+        stepEnded(recordReply(reply, Direction.FORWARD).name());
         cancel(Cancellation.ofRejection(reason, shortages, promoCodeProblem, now));
     }
 
     void compensated(SagaReply reply) {
-        stepEnded(answered(reply, Direction.COMPENSATE).name());
+        stepEnded(recordReply(reply, Direction.COMPENSATE).name());
         compensateNext();
     }
 
     /// Records the final reply to the pending command, and returns the command's step.
     ///
     /// @throws IllegalStateException if the command has another direction
-    private Step answered(SagaReply reply, Direction direction) {
+    private Step recordReply(SagaReply reply, Direction direction) {
         var command = Objects.requireNonNull(pending);
         if (command.direction() != direction) {
             throw new IllegalStateException(reply + " is not a reply to " + command);
         }
         log.add(reply, command);
-        answered = command.commandId();
+        lastRepliedCommand = command.commandId();
         pending = null;
         dueAt = null;
         return definition.step(command.step());
@@ -153,22 +153,22 @@ final class Transition {
 
     /// Backorders the order. The command stays pending and is retried with exponential backoff, in
     /// case the final reply is lost.
-    void awaitStock(StockBackordered awaited) {
+    void awaitStock(StockBackordered backorder) {
         var command = Objects.requireNonNull(pending);
         int attempts = state == SagaState.AWAIT_STOCK ? command.attempts() : 1;
         state = SagaState.AWAIT_STOCK;
         pending = command.with(attempts, now);
         dueAt = now.plus(times.replyTimeout(attempts, true));
-        log.add(awaited, pending);
+        log.add(backorder, pending);
         messages.add(saga ->
                 new OrderBackordered(
                         saga.orderId(),
                         saga.version(),
                         saga.order().customerId(),
-                        awaited.productId(),
-                        awaited.title(),
-                        awaited.position(),
-                        awaited.waitUntil()));
+                        backorder.productId(),
+                        backorder.title(),
+                        backorder.position(),
+                        backorder.waitUntil()));
     }
 
     /// Whether the customer would have too little time to pay.
@@ -219,7 +219,7 @@ final class Transition {
             // does not wait that long for order-service.
             dueAt =
                     earlier(
-                            publishedBy(heldUntil),
+                            publishDeadline(heldUntil),
                             paymentDueAt.plus(times.publishedAfterDeadlineMax()));
         }
         if (saga(0).isEnded()) {
@@ -234,12 +234,12 @@ final class Transition {
         var held = Objects.requireNonNull(reservation);
         reservation = new Reservation(held.lines(), heldUntil, held.fromBackorder());
         paymentDueAt = nextPaymentDueAt;
-        dueAt = publishedBy(heldUntil);
+        dueAt = publishDeadline(heldUntil);
     }
 
     /// Returns the time by which order-service should have published that the order is paid or has
     /// timed out.
-    private Instant publishedBy(Instant heldUntil) {
+    private Instant publishDeadline(Instant heldUntil) {
         return heldUntil.plus(times.margin());
     }
 
@@ -273,8 +273,8 @@ final class Transition {
 
     /// Compensates the started steps in reverse order. An unresponsive participant goes last, so
     /// that it cannot block the other compensations.
-    void cancel(Cancellation why) {
-        cancellation = why;
+    void cancel(Cancellation newCancellation) {
+        cancellation = newCancellation;
         var unresponsive = unresponsiveStep();
         if (unresponsive != null) {
             startedSteps.remove(unresponsive);
@@ -364,7 +364,7 @@ final class Transition {
                 startedSteps,
                 pending,
                 paused ? null : dueAt,
-                answered,
+                lastRepliedCommand,
                 reservation,
                 discount,
                 promoCodeMinimum,

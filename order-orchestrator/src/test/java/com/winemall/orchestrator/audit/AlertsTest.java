@@ -34,7 +34,7 @@ class AlertsTest {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         var checks = OrderRule.ALL.stream().map(rule -> Check.of(rule.id(), List.of())).toList();
 
-        new AuditMetrics(registry, new TestClock(NOW)).show(new Findings(NOW, checks, null));
+        new AuditMetrics(registry, new TestClock(NOW)).publish(new Findings(NOW, checks, null));
 
         assertThat(expression("AuditInvariantBroken"))
                 .isEqualTo("min by (rule) (winemall_audit_holds) == 0");
@@ -48,7 +48,7 @@ class AlertsTest {
     void every_alert_has_its_metric_and_its_section_of_the_runbook() throws IOException {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new AuditMetrics(registry, new TestClock(NOW))
-                .show(
+                .publish(
                         new Findings(
                                 NOW,
                                 List.of(Check.of(AuditRule.HELD_MATCHES_HOLDS, List.of())),

@@ -4,13 +4,13 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.audit.Check;
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
-import com.winemall.audit.order.Doubts;
+import com.winemall.audit.order.OrderFindings;
 import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
-import com.winemall.orchestrator.audit.Fact.ToldCustomer;
+import com.winemall.orchestrator.audit.Fact.OrderEmails;
 import com.winemall.starter.clients.Instances;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
@@ -47,7 +47,7 @@ final class FakeServices implements AutoCloseable {
     private final Set<UUID> changed = ConcurrentHashMap.newKeySet();
     private final List<NoticedDataLoss> audited = new CopyOnWriteArrayList<>();
     private volatile AuditTiming timing = new AuditTiming(Set.of(), false);
-    private volatile Consumer<String> beforeAnswer = _ -> {};
+    private volatile Consumer<String> beforeResponse = _ -> {};
 
     FakeServices() {
         try {
@@ -73,16 +73,16 @@ final class FakeServices implements AutoCloseable {
             checks.put(service, List.of());
             server.createContext(
                     service + "/audit/changes",
-                    exchange -> answer(exchange, JSON.writeValueAsBytes(changed)));
+                    exchange -> respond(exchange, JSON.writeValueAsBytes(changed)));
             server.createContext(
                     service + "/audit/checks",
-                    exchange -> answer(exchange, JSON.writeValueAsBytes(checks.get(service))));
+                    exchange -> respond(exchange, JSON.writeValueAsBytes(checks.get(service))));
         }
         server.createContext(
                 "/users/auditor/token",
                 exchange -> {
                     secrets.add(JSON.readTree(exchange.getRequestBody()).get("secret").asString());
-                    answer(
+                    respond(
                             exchange,
                             JSON.writeValueAsBytes(
                                     Map.of(
@@ -97,12 +97,12 @@ final class FakeServices implements AutoCloseable {
                 "/orders/audit/findings",
                 exchange -> {
                     audited.addAll(
-                            JSON.readValue(exchange.getRequestBody(), Doubts.class).audited());
-                    answer(exchange, new byte[0]);
+                            JSON.readValue(exchange.getRequestBody(), OrderFindings.class).audited());
+                    respond(exchange, new byte[0]);
                 });
         server.createContext(
                 "/orders/lookups/audit-timing",
-                exchange -> answer(exchange, JSON.writeValueAsBytes(timing)));
+                exchange -> respond(exchange, JSON.writeValueAsBytes(timing)));
         server.start();
     }
 
@@ -114,12 +114,12 @@ final class FakeServices implements AutoCloseable {
                 RestClient.builder());
     }
 
-    void says(String service, Check check) {
+    void reports(String service, Check check) {
         checks.put("/" + service, List.of(check));
     }
 
-    void says(AuditTiming answer) {
-        timing = answer;
+    void reports(AuditTiming response) {
+        timing = response;
     }
 
     /// The data losses that were reported to order-service as audited.
@@ -143,8 +143,8 @@ final class FakeServices implements AutoCloseable {
         put("/coupons/audit/live-redemptions", redemption);
     }
 
-    void knows(ToldCustomer told) {
-        put("/notifications/audit/told-customers", told);
+    void knows(OrderEmails emails) {
+        put("/notifications/audit/told-customers", emails);
     }
 
     void knows(FactList list, ReadModelAudit.Items items) {
@@ -173,13 +173,13 @@ final class FakeServices implements AutoCloseable {
         changed.addAll(ids);
     }
 
-    void forgetsHold(OrderFact order) {
+    void losesHold(OrderFact order) {
         lists.get("/products/audit/live-holds").remove(order.orderId().toString());
     }
 
     /// @param action gets the path of each request before the response is sent
-    void beforeAnswer(Consumer<String> action) {
-        beforeAnswer = action;
+    void beforeResponse(Consumer<String> action) {
+        beforeResponse = action;
     }
 
     /// The secrets with which tokens were requested.
@@ -213,8 +213,8 @@ final class FakeServices implements AutoCloseable {
                 path,
                 exchange -> {
                     var query = exchange.getRequestURI().getQuery();
-                    beforeAnswer.accept(path + "?" + query);
-                    answer(exchange, JSON.writeValueAsBytes(page(list, query)));
+                    beforeResponse.accept(path + "?" + query);
+                    respond(exchange, JSON.writeValueAsBytes(page(list, query)));
                 });
     }
 
@@ -230,7 +230,7 @@ final class FakeServices implements AutoCloseable {
         return list.tailMap(after + "\0").values().stream().limit(limit).toList();
     }
 
-    private void answer(HttpExchange exchange, byte[] body) throws IOException {
+    private void respond(HttpExchange exchange, byte[] body) throws IOException {
         var shown = exchange.getRequestHeaders().getFirst("Authorization");
         if (shown != null) {
             authorizations.add(shown);

@@ -57,7 +57,7 @@ class ScheduledAuditJobIT {
             new NoticedDataLoss("order-service", Instant.parse("2026-03-05T04:00:00.123456Z"));
     private static final String SECRET = "a secret that is long enough for a test";
 
-    private final AuditLeaseRepository jobs;
+    private final AuditLeaseRepository auditLeaseRepository;
     private final TaskScheduler scheduler;
     private final TestClock clock;
     private final SagaFactReader sagas;
@@ -69,7 +69,7 @@ class ScheduledAuditJobIT {
     private FakeServices services;
 
     ScheduledAuditJobIT(
-            AuditLeaseRepository jobs,
+            AuditLeaseRepository auditLeaseRepository,
             TaskScheduler scheduler,
             TestClock clock,
             SagaFactReader sagas,
@@ -77,7 +77,7 @@ class ScheduledAuditJobIT {
             AuditFindingRepository findings,
             JdbcClient jdbc,
             @LocalServerPort int port) {
-        this.jobs = jobs;
+        this.auditLeaseRepository = auditLeaseRepository;
         this.scheduler = scheduler;
         this.clock = clock;
         this.sagas = sagas;
@@ -126,8 +126,8 @@ class ScheduledAuditJobIT {
 
     @Test
     void each_invariant_has_a_gauge_and_the_result_an_age() {
-        services.says("orders", Check.notRun(OF_ORDERS, "one is wrong"));
-        services.says("products", Check.of(OF_PRODUCTS, List.of()));
+        services.reports("orders", Check.notRun(OF_ORDERS, "one is wrong"));
+        services.reports("products", Check.of(OF_PRODUCTS, List.of()));
         var schedule = schedule(INTERVAL);
 
         schedule.runIfDue();
@@ -145,7 +145,7 @@ class ScheduledAuditJobIT {
     @Test
     void the_result_and_its_findings_have_the_time_of_the_services_clock() {
         var wine = UUID.randomUUID();
-        services.says("products", Check.of(OF_PRODUCTS, List.of(new Violation(wine, "wrong"))));
+        services.reports("products", Check.of(OF_PRODUCTS, List.of(new Violation(wine, "wrong"))));
         clock.advance(Duration.ofDays(3));
 
         schedule(INTERVAL).runIfDue();
@@ -161,8 +161,8 @@ class ScheduledAuditJobIT {
     @ExtendWith(OutputCaptureExtension.class)
     void a_broken_rule_is_an_error_and_an_unchecked_one_a_warning(CapturedOutput output) {
         var violation = new Violation(UUID.randomUUID(), "wrong");
-        services.says("products", Check.of(OF_PRODUCTS, List.of(violation)));
-        services.says("orders", Check.notRun(OF_ORDERS, "no answer"));
+        services.reports("products", Check.of(OF_PRODUCTS, List.of(violation)));
+        services.reports("orders", Check.notRun(OF_ORDERS, "no answer"));
 
         schedule(INTERVAL).runIfDue();
 
@@ -176,7 +176,7 @@ class ScheduledAuditJobIT {
 
     @Test
     void a_newly_broken_invariant_is_rechecked_soon() {
-        services.says("orders", Check.notRun(OF_ORDERS, "one is wrong"));
+        services.reports("orders", Check.notRun(OF_ORDERS, "one is wrong"));
         var schedule = schedule(INTERVAL);
 
         schedule.runIfDue();
@@ -185,7 +185,7 @@ class ScheduledAuditJobIT {
         schedule.runIfDue();
 
         assertThat(dueIn()).isEqualTo(INTERVAL);
-        services.says("orders", Check.of(OF_ORDERS, List.of()));
+        services.reports("orders", Check.of(OF_ORDERS, List.of()));
         becomesDue();
         schedule.runIfDue();
         assertThat(holds(OF_ORDERS)).isEqualTo(1);
@@ -193,7 +193,7 @@ class ScheduledAuditJobIT {
 
     @Test
     void after_a_crash_the_audit_runs_when_the_lease_has_expired() {
-        assertThat(jobs.claim(true, QUIET)).isPresent();
+        assertThat(auditLeaseRepository.claim(true, QUIET)).isPresent();
         var schedule = schedule(INTERVAL);
 
         schedule.runIfDue();
@@ -206,26 +206,26 @@ class ScheduledAuditJobIT {
 
     @Test
     void an_expired_lease_does_not_change_the_schedule() {
-        var late = jobs.claim(true, QUIET).orElseThrow();
+        var late = auditLeaseRepository.claim(true, QUIET).orElseThrow();
         leaseAgesBy(AuditLeaseRepository.LEASE);
         schedule(INTERVAL).runIfDue();
 
-        jobs.finish(late, Duration.ZERO);
+        auditLeaseRepository.finish(late, Duration.ZERO);
 
         assertThat(dueIn()).isGreaterThan(Duration.ofMinutes(14));
     }
 
     @Test
     void without_a_token_the_audit_is_retried_soon() {
-        services.says("orders", Check.notRun(OF_ORDERS, "one is wrong"));
+        services.reports("orders", Check.notRun(OF_ORDERS, "one is wrong"));
         services.dies("/users/auditor/token");
 
         schedule(INTERVAL).runIfDue();
 
         assertThat(results.latest().checks()).isEmpty();
-        assertThat(jobs.claim(true, QUIET)).isEmpty();
+        assertThat(auditLeaseRepository.claim(true, QUIET)).isEmpty();
         leaseAgesBy(RECHECK);
-        assertThat(jobs.claim(true, QUIET)).isPresent();
+        assertThat(auditLeaseRepository.claim(true, QUIET)).isPresent();
     }
 
     @Test
@@ -288,8 +288,8 @@ class ScheduledAuditJobIT {
 
     @Test
     void a_requested_audit_runs_in_the_background_and_keeps_its_lease_while_a_service_is_slow() {
-        var answer = new CompletableFuture<Boolean>();
-        services.beforeAnswer(_ -> answer.join());
+        var response = new CompletableFuture<Boolean>();
+        services.beforeResponse(_ -> response.join());
 
         try {
             assertThat(schedule(Duration.ZERO).request(AuditKind.EVERYTHING)).isTrue();
@@ -297,10 +297,10 @@ class ScheduledAuditJobIT {
             await().untilAsserted(
                             () -> assertThat(results.latest().percentDone()).isBetween(1, 99));
             leaseAgesBy(AuditLeaseRepository.LEASE);
-            await().until(jobs::isLeased);
-            assertThat(jobs.claim(true, QUIET)).isEmpty();
+            await().until(auditLeaseRepository::isLeased);
+            assertThat(auditLeaseRepository.claim(true, QUIET)).isEmpty();
         } finally {
-            answer.complete(true);
+            response.complete(true);
         }
         await().until(() -> results.latest().percentDone() == null);
         assertThat(results.latest().checks()).isNotEmpty();
@@ -308,35 +308,35 @@ class ScheduledAuditJobIT {
 
     @Test
     void requests_share_one_run_and_outlast_the_instance_that_began_it() {
-        jobs.request(AuditKind.EVERYTHING);
-        jobs.request(AuditKind.CHANGES);
-        var killed = jobs.claim(false, QUIET).orElseThrow();
+        auditLeaseRepository.request(AuditKind.EVERYTHING);
+        auditLeaseRepository.request(AuditKind.CHANGES);
+        var killed = auditLeaseRepository.claim(false, QUIET).orElseThrow();
 
         leaseAgesBy(AuditLeaseRepository.LEASE);
-        var next = jobs.claim(false, QUIET).orElseThrow();
+        var next = auditLeaseRepository.claim(false, QUIET).orElseThrow();
 
         assertThat(next.kind()).isEqualTo(AuditKind.EVERYTHING);
-        assertThat(jobs.renew(killed, 50)).isFalse();
-        jobs.finish(next, INTERVAL);
-        assertThat(jobs.claim(false, QUIET)).isEmpty();
+        assertThat(auditLeaseRepository.renew(killed, 50)).isFalse();
+        auditLeaseRepository.finish(next, INTERVAL);
+        assertThat(auditLeaseRepository.claim(false, QUIET)).isEmpty();
     }
 
     @Test
     void a_request_during_a_run_gets_the_next_one() {
-        var first = jobs.claim(true, QUIET).orElseThrow();
+        var first = auditLeaseRepository.claim(true, QUIET).orElseThrow();
 
-        jobs.request(AuditKind.CHANGES);
+        auditLeaseRepository.request(AuditKind.CHANGES);
 
-        assertThat(jobs.claim(true, QUIET)).isEmpty();
-        jobs.finish(first, INTERVAL);
-        assertThat(jobs.claim(true, QUIET))
+        assertThat(auditLeaseRepository.claim(true, QUIET)).isEmpty();
+        auditLeaseRepository.finish(first, INTERVAL);
+        assertThat(auditLeaseRepository.claim(true, QUIET))
                 .map(AuditLeaseRepository.Job::kind)
                 .contains(AuditKind.CHANGES);
     }
 
     @Test
     void a_run_that_has_lost_its_lease_stores_nothing() {
-        services.beforeAnswer(
+        services.beforeResponse(
                 _ -> jdbc.sql("update shop_audit set lease = gen_random_uuid()").update());
 
         schedule(INTERVAL).runIfDue();
@@ -357,15 +357,15 @@ class ScheduledAuditJobIT {
 
     @Test
     void a_data_loss_starts_audits_until_one_has_checked_all_rules_that_hold_orders() {
-        services.says(new AuditTiming(Set.of(DATA_LOSS), true));
-        services.says("orders", Check.notRun(AuditRule.PAYMENT_MATCHES_PROVIDER, "no answer"));
+        services.reports(new AuditTiming(Set.of(DATA_LOSS), true));
+        services.reports("orders", Check.notRun(AuditRule.PAYMENT_MATCHES_PROVIDER, "no answer"));
         var schedule = schedule(Duration.ZERO);
 
         schedule.runIfDue();
         schedule.runIfDue();
         assertThat(services.secrets()).hasSize(1);
         assertThat(services.audited()).isEmpty();
-        services.says("orders", Check.of(AuditRule.PAYMENT_MATCHES_PROVIDER, List.of()));
+        services.reports("orders", Check.of(AuditRule.PAYMENT_MATCHES_PROVIDER, List.of()));
         leaseAgesBy(RECHECK);
         schedule.runIfDue();
 
@@ -374,8 +374,8 @@ class ScheduledAuditJobIT {
 
     @Test
     void an_audit_does_not_count_for_a_data_loss_that_happens_while_it_runs() {
-        jobs.request(AuditKind.EVERYTHING);
-        services.beforeAnswer(_ -> services.says(new AuditTiming(Set.of(DATA_LOSS), false)));
+        auditLeaseRepository.request(AuditKind.EVERYTHING);
+        services.beforeResponse(_ -> services.reports(new AuditTiming(Set.of(DATA_LOSS), false)));
 
         schedule(INTERVAL).runIfDue();
 
@@ -385,7 +385,7 @@ class ScheduledAuditJobIT {
 
     @Test
     void a_release_postpones_the_regular_audit_for_a_while_but_none_that_an_operator_awaits() {
-        services.says(new AuditTiming(Set.of(), true));
+        services.reports(new AuditTiming(Set.of(), true));
         var schedule = schedule(INTERVAL);
 
         results.scheduleWithin(Duration.ZERO);
@@ -401,16 +401,16 @@ class ScheduledAuditJobIT {
     }
 
     @Test
-    void without_the_secret_a_request_is_refused_instead_of_waiting_for_ever() {
+    void without_the_secret_a_request_is_rejected_instead_of_waiting_for_ever() {
         var admin = TestTokens.admin(new CustomerId(UUID.randomUUID()), clock.instant());
 
-        var answer =
+        var response =
                 http.post()
                         .uri("/api/audit/runs")
                         .header("Authorization", "Bearer " + admin)
                         .exchange();
 
-        answer.expectBody().jsonPath("$.code").isEqualTo("NO_AUDITOR_SECRET");
+        response.expectBody().jsonPath("$.code").isEqualTo("NO_AUDITOR_SECRET");
         assertThat(results.latest().percentDone()).isNull();
     }
 
@@ -427,7 +427,7 @@ class ScheduledAuditJobIT {
         var settings = new AuditSettings(new AuditSettings.Schedule(interval));
         var progress = new AuditCheckpointRepository(jdbc, findings, clock);
         return new ScheduledAuditJob(
-                jobs,
+                auditLeaseRepository,
                 scheduler,
                 new ShopAudit(services.clients(), sagas, clock),
                 progress,
@@ -461,7 +461,7 @@ class ScheduledAuditJobIT {
     /// Leaves the next audit due after the interval.
     private void runsWithoutResult() {
         becomesDue();
-        jobs.finish(jobs.claim(true, QUIET).orElseThrow(), INTERVAL);
+        auditLeaseRepository.finish(auditLeaseRepository.claim(true, QUIET).orElseThrow(), INTERVAL);
     }
 
     private Duration dueIn() {

@@ -24,7 +24,7 @@ import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
-import com.winemall.orchestrator.audit.Fact.ToldCustomer;
+import com.winemall.orchestrator.audit.Fact.OrderEmails;
 import com.winemall.orchestrator.audit.ReadModelAudit.Items;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.test.TestClock;
@@ -49,7 +49,7 @@ class ShopAuditIT {
 
     private final TestClock clock;
     private final SagaFactReader sagas;
-    private final AuditCheckpointRepository progress;
+    private final AuditCheckpointRepository auditCheckpointRepository;
     private final AuditFindingRepository findings;
     private final OtherServices mall;
     private FakeServices services;
@@ -57,11 +57,11 @@ class ShopAuditIT {
     ShopAuditIT(
             TestClock clock,
             SagaFactReader sagas,
-            AuditCheckpointRepository progress,
+            AuditCheckpointRepository auditCheckpointRepository,
             AuditFindingRepository findings) {
         this.clock = clock;
         this.sagas = sagas;
-        this.progress = progress;
+        this.auditCheckpointRepository = auditCheckpointRepository;
         this.findings = findings;
         this.mall = new OtherServices(clock);
     }
@@ -104,10 +104,10 @@ class ShopAuditIT {
         services.knows(hold(delivered, "COMMITTED"));
         services.knows(hold(backordered, "BACKORDERED"));
         services.knows(redemption(paid));
-        services.knows(told(accepted, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
-        services.knows(told(paid, "PAYMENT_REQUEST", "ORDER_PAID"));
-        services.knows(told(delivered, "ORDER_SHIPPED"));
-        services.knows(told(ended, "OUT_OF_STOCK"));
+        services.knows(emailsOf(accepted, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
+        services.knows(emailsOf(paid, "PAYMENT_REQUEST", "ORDER_PAID"));
+        services.knows(emailsOf(delivered, "ORDER_SHIPPED"));
+        services.knows(emailsOf(ended, "OUT_OF_STOCK"));
         clock.advance(GRACE.plusMillis(1));
 
         // Each list has several pages.
@@ -117,7 +117,7 @@ class ShopAuditIT {
     }
 
     @Test
-    void bookings_that_differ_from_what_is_owed_are_found_and_a_refund_under_way_is_not() {
+    void bookings_that_differ_from_what_is_owed_are_found_and_a_refund_in_progress_is_not() {
         var refunding = UUID.randomUUID();
         var wrong = UUID.randomUUID();
         services.knows(new Balance(refunding, 200_000, 60_000, 140_000, clock.instant()));
@@ -133,16 +133,16 @@ class ShopAuditIT {
     void sales_and_their_units_that_disagree() {
         var right =
                 List.of(
-                        event("SCHEDULED", 4, 0, 6),
-                        event("OPEN", null, 10, 2),
-                        event("RETURNING", null, 10, 0));
+                        sale("SCHEDULED", 4, 0, 6),
+                        sale("OPEN", null, 10, 2),
+                        sale("RETURNING", null, 10, 0));
         var wrong =
                 List.of(
-                        event("SCHEDULED", 4, 0, 3),
-                        event("OPEN", null, 9, 0),
-                        event("CLOSED", null, 0, 1));
-        var closing = event("OPEN", null, 0, 0);
-        services.beforeAnswer(path -> {
+                        sale("SCHEDULED", 4, 0, 3),
+                        sale("OPEN", null, 9, 0),
+                        sale("CLOSED", null, 0, 1));
+        var closing = sale("OPEN", null, 0, 0);
+        services.beforeResponse(path -> {
             if (path.contains("/sale-units")) {
                 services.knows(new SaleAudit.Sale(closing, closing, "CLOSED", 10, null, 1));
             }
@@ -158,7 +158,7 @@ class ShopAuditIT {
     }
 
     /// A sale of ten units, and what the stock has for it.
-    private UUID event(String status, @Nullable Integer available, int allotted, int earmarked) {
+    private UUID sale(String status, @Nullable Integer available, int allotted, int earmarked) {
         var id = UUID.randomUUID();
         services.knows(new SaleAudit.Sale(id, id, status, 10, available, 1));
         services.knows(new SaleAudit.Units(id, id, allotted, earmarked));
@@ -169,13 +169,13 @@ class ShopAuditIT {
     void orders_and_sagas_that_disagree() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         services.knows(orderIs(order, "NOTPAYED"));
-        var unheard = mall.anOrder();
-        services.knows(orderIs(unheard, "PENDING"));
+        var withoutEmail = mall.anOrder();
+        services.knows(orderIs(withoutEmail, "PENDING"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(ORDER_MATCHES_SAGA).detail())
                 .contains(order.orderId() + " is NOTPAYED, its saga at ORDER_PAID")
-                .contains(unheard.orderId() + " is PENDING and has no saga");
+                .contains(withoutEmail.orderId() + " is PENDING and has no saga");
     }
 
     @ParameterizedTest
@@ -268,9 +268,9 @@ class ShopAuditIT {
         var ended = ended();
         services.knows(orderIs(accepted, "NOTPAYED"));
         services.knows(orderIs(paid, "PREPARING"));
-        services.knows(told(paid, "PAYMENT_REQUEST"));
+        services.knows(emailsOf(paid, "PAYMENT_REQUEST"));
         services.knows(orderIs(ended, "STOCK_OUT"));
-        services.knows(told(ended, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
+        services.knows(emailsOf(ended, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(OUTCOME_HAS_EMAIL).detail())
@@ -280,7 +280,7 @@ class ShopAuditIT {
     }
 
     @Test
-    void a_scheduled_run_waits_for_emails_that_lag_behind_in_a_rush() {
+    void a_scheduled_run_waits_for_emails_that_lag_behind_during_a_spike() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var id = order.orderId().value();
         var copied = ReadModelRule.EMAILS.id();
@@ -314,7 +314,7 @@ class ShopAuditIT {
                     new Items(id, Set.of("ORDER_PAID", "ORDER_READY 1"), null, null));
         }
         services.knows(rule.readModel(), new Items(ids.get(2), due, null, null));
-        services.beforeAnswer(path -> {
+        services.beforeResponse(path -> {
             if (path.contains("/due-emails?ids=")) {
                 services.knows(rule.readModel(), new Items(ids.get(3), due, null, null));
             }
@@ -339,8 +339,8 @@ class ShopAuditIT {
     void a_saga_or_an_email_without_an_order() {
         var lost = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         var settled = ended();
-        services.knows(told(lost, "PAYMENT_REQUEST"));
-        services.knows(told(settled, "PAYMENT_REQUEST", "ORDER_CANCELED"));
+        services.knows(emailsOf(lost, "PAYMENT_REQUEST"));
+        services.knows(emailsOf(settled, "PAYMENT_REQUEST", "ORDER_CANCELED"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(ORDER_MATCHES_SAGA).detail())
@@ -355,11 +355,11 @@ class ShopAuditIT {
         services.knows(orderIs(order, "STOCK_OUT"));
         services.knows(hold(order, "HELD"));
         clock.advance(GRACE.plusMillis(1));
-        straysFoundIn(progress.everything());
+        straysFoundIn(auditCheckpointRepository.everything());
 
         services.knows(orderIs(order, "STOCK_OUT"));
 
-        assertThat(straysFoundIn(progress.everything())).containsExactly(order.orderId().value());
+        assertThat(straysFoundIn(auditCheckpointRepository.everything())).containsExactly(order.orderId().value());
     }
 
     @Test
@@ -378,12 +378,12 @@ class ShopAuditIT {
         var fact = orderIs(order, "PREPARING");
         services.knows(fact);
         services.knows(hold(order, "COMMITTED"));
-        services.knows(told(order, "ORDER_PAID"));
+        services.knows(emailsOf(order, "ORDER_PAID"));
         clock.advance(GRACE.plusMillis(1));
         // The order is cancelled after its row was read.
-        services.beforeAnswer(path -> {
+        services.beforeResponse(path -> {
             if (path.contains("/live-holds") && path.contains("limit=5000")) {
-                services.forgetsHold(fact);
+                services.losesHold(fact);
                 services.knows(orderIs(order, "CANCELLED"));
             }
         });
@@ -392,7 +392,7 @@ class ShopAuditIT {
     }
 
     @Test
-    void a_service_that_does_not_answer_fails_only_the_checks_that_need_it() {
+    void a_service_that_does_not_respond_fails_only_the_checks_that_need_it() {
         var order = ended();
         services.knows(orderIs(order, "STOCK_OUT"));
         services.knows(redemption(order));
@@ -424,10 +424,10 @@ class ShopAuditIT {
         var ofOrders = Check.of(AuditRule.DUE_ORDER_IS_HANDLED, wrong);
         var ofCoupons = Check.of(AuditRule.COUPONS_ARE_COUNTED, wrong);
         var ofEmails = Check.of(AuditRule.EMAIL_IS_SENT_ONCE, wrong);
-        services.says("orders", ofOrders);
-        services.says("products", ofProducts);
-        services.says("coupons", ofCoupons);
-        services.says("notifications", ofEmails);
+        services.reports("orders", ofOrders);
+        services.reports("products", ofProducts);
+        services.reports("coupons", ofCoupons);
+        services.reports("notifications", ofEmails);
 
         assertThat(audit(5_000)).startsWith(ofProducts, ofOrders, ofCoupons, ofEmails);
     }
@@ -444,52 +444,52 @@ class ShopAuditIT {
 
     @Test
     void the_regular_run_finds_what_has_changed_among_many_changes_and_reads_nothing_else() {
-        straysFoundIn(progress.everything());
+        straysFoundIn(auditCheckpointRepository.everything());
         var unchanged = strayHold();
         var changed = strayHold();
         services.haveChanged(
                 Stream.concat(Stream.of(changed), Stream.generate(UUID::randomUUID).limit(350))
                         .toList());
 
-        assertThat(straysFoundIn(progress.changes())).containsExactly(changed);
-        assertThat(straysFoundIn(progress.everything()))
+        assertThat(straysFoundIn(auditCheckpointRepository.changes())).containsExactly(changed);
+        assertThat(straysFoundIn(auditCheckpointRepository.everything()))
                 .containsExactlyInAnyOrder(changed, unchanged);
     }
 
     @Test
     void a_finding_stays_until_a_run_has_seen_it_mended() {
         var id = strayHold();
-        straysFoundIn(progress.everything());
+        straysFoundIn(auditCheckpointRepository.everything());
         var finding = findingAbout(id).id();
 
-        assertThat(straysFoundIn(progress.changes())).containsExactly(id);
-        services.forgetsHold(new OrderFact(id, "CANCELLED", null, 2, clock.instant(), false));
+        assertThat(straysFoundIn(auditCheckpointRepository.changes())).containsExactly(id);
+        services.losesHold(new OrderFact(id, "CANCELLED", null, 2, clock.instant(), false));
 
-        assertThat(straysFoundIn(progress.changes())).isEmpty();
+        assertThat(straysFoundIn(auditCheckpointRepository.changes())).isEmpty();
         assertThat(findings.unresolved()).extracting(Finding::id).doesNotContain(finding);
     }
 
     @Test
     void an_acknowledged_finding_is_neither_checked_nor_resolved_by_the_regular_run() {
         var id = strayHold();
-        straysFoundIn(progress.everything());
+        straysFoundIn(auditCheckpointRepository.everything());
         findings.acknowledge(findingAbout(id).id(), "It was a test order.", "an operator");
 
-        assertThat(straysFoundIn(progress.changes())).isEmpty();
+        assertThat(straysFoundIn(auditCheckpointRepository.changes())).isEmpty();
         assertThat(findingAbout(id).acknowledgement()).isNotNull();
     }
 
     @Test
-    void the_same_changes_are_checked_again_if_a_service_did_not_answer() {
-        straysFoundIn(progress.everything());
+    void the_same_changes_are_checked_again_if_a_service_did_not_respond() {
+        straysFoundIn(auditCheckpointRepository.everything());
         var since = clock.instant().minus(AuditCheckpointRepository.OVERLAP);
         clock.advance(Duration.ofSeconds(1));
         services.dies("/products/audit/live-holds");
         services.haveChanged(List.of(strayHold()));
 
-        straysFoundIn(progress.changes());
+        straysFoundIn(auditCheckpointRepository.changes());
 
-        assertThat(progress.changes())
+        assertThat(auditCheckpointRepository.changes())
                 .isInstanceOfSatisfying(
                         AuditScope.Changes.class,
                         scope -> assertThat(scope.since()).isEqualTo(since));
@@ -497,17 +497,17 @@ class ShopAuditIT {
 
     @Test
     void everything_is_checked_while_a_rule_has_more_violations_than_it_names() {
-        straysFoundIn(progress.everything());
+        straysFoundIn(auditCheckpointRepository.everything());
 
-        progress.advance(
-                progress.changes(),
+        auditCheckpointRepository.advance(
+                auditCheckpointRepository.changes(),
                 List.of(
                         Check.of(
                                 ORDER_MATCHES_SAGA,
                                 List.of(new Violation(UUID.randomUUID(), "one is wrong")),
                                 2)));
 
-        assertThat(progress.changes()).isInstanceOf(AuditScope.Everything.class);
+        assertThat(auditCheckpointRepository.changes()).isInstanceOf(AuditScope.Everything.class);
     }
 
     @Test
@@ -517,7 +517,7 @@ class ShopAuditIT {
         services.knows(
                 ReadModelRule.SHIPMENTS.readModel(),
                 new ReadModelAudit.Items(id, Set.of("SENT"), null, null));
-        services.beforeAnswer(_ -> {
+        services.beforeResponse(_ -> {
             clock.advance(Duration.ofMillis(1));
             services.knows(orderIs(order, "PREPARING"));
             services.knows(
@@ -528,7 +528,7 @@ class ShopAuditIT {
 
         var usual = audit(5_000);
         var strict =
-                shopAudit().run("Bearer of an operator", progress.everythingAfter(Set.of(loss)));
+                shopAudit().run("Bearer of an operator", auditCheckpointRepository.everythingAfter(Set.of(loss)));
 
         for (var rule : List.of(AuditRule.ORDER_MATCHES_SAGA, AuditRule.SHIPMENT_IS_IN_SYNC)) {
             assertThat(find(usual, rule).holds()).isTrue();
@@ -553,8 +553,8 @@ class ShopAuditIT {
         return new LiveHold(order.orderId().value(), state, 2, clock.instant());
     }
 
-    private ToldCustomer told(OrderPlaced order, String... kinds) {
-        return new ToldCustomer(order.orderId().value(), Set.of(kinds), clock.instant());
+    private OrderEmails emailsOf(OrderPlaced order, String... kinds) {
+        return new OrderEmails(order.orderId().value(), Set.of(kinds), clock.instant());
     }
 
     private LiveRedemption redemption(OrderPlaced order) {
@@ -570,14 +570,14 @@ class ShopAuditIT {
     }
 
     private List<Check> audit(int pageSize) {
-        return shopAudit().run("Bearer of an operator", progress.everything(), pageSize);
+        return shopAudit().run("Bearer of an operator", auditCheckpointRepository.everything(), pageSize);
     }
 
     /// Runs and stores an audit, and returns the orders that have ended and hold stock.
     private List<UUID> straysFoundIn(AuditScope scope) {
         var checks = shopAudit().run("Bearer of an operator", scope);
         findings.record(scope, checks);
-        progress.advance(scope, checks);
+        auditCheckpointRepository.advance(scope, checks);
         return Stream.ofNullable(find(checks, ENDED_ORDER_HAS_NO_STOCK).offenders())
                 .flatMap(it -> it.violations().stream())
                 .map(Violation::subject)
@@ -595,7 +595,7 @@ class ShopAuditIT {
         return shopAudit()
                 .runInBackground(
                         () -> "Bearer of the auditor",
-                        progress.everything(),
+                        auditCheckpointRepository.everything(),
                         AuditKind.SCHEDULED,
                         _ -> {});
     }

@@ -44,7 +44,7 @@ class DatabasesControllerTest {
     private final DatabasesController controller;
 
     DatabasesControllerTest() throws IOException {
-        var answers =
+        var responses =
                 Map.of(
                         "/database",
                         WITH_DATA_LOSS,
@@ -59,11 +59,11 @@ class DatabasesControllerTest {
                                         + " "
                                         + new String(
                                                 exchange.getRequestBody().readAllBytes(), UTF_8));
-                        var answer = answers.get(exchange.getRequestURI().getPath());
+                        var response = responses.get(exchange.getRequestURI().getPath());
                         exchange.getResponseHeaders().set("Content-Type", "application/json");
-                        exchange.sendResponseHeaders(answer == null ? 404 : 200, 0);
+                        exchange.sendResponseHeaders(response == null ? 404 : 200, 0);
                         exchange.getResponseBody()
-                                .write(JsonMapper.shared().writeValueAsBytes(answer));
+                                .write(JsonMapper.shared().writeValueAsBytes(response));
                     }
                 });
         products.start();
@@ -83,7 +83,7 @@ class DatabasesControllerTest {
     }
 
     @Test
-    void a_service_that_does_not_answer_is_named_beside_the_others() {
+    void a_service_that_does_not_respond_is_named_beside_the_others() {
         assertThat(controller.list(TOKEN))
                 .isEqualTo(
                         new Databases(
@@ -105,12 +105,12 @@ class DatabasesControllerTest {
 
     @Test
     void a_resolution_that_cannot_be_made_says_why() {
-        assertRefused("product-service", CommonProblem.NOT_FOUND);
-        assertRefused("wine-service", CommonProblem.NOT_FOUND);
-        assertRefused("order-service", CommonProblem.SERVICE_UNAVAILABLE);
+        assertRejected("product-service", CommonProblem.NOT_FOUND);
+        assertRejected("wine-service", CommonProblem.NOT_FOUND);
+        assertRejected("order-service", CommonProblem.SERVICE_UNAVAILABLE);
     }
 
-    private void assertRefused(String service, Problem problem) {
+    private void assertRejected(String service, Problem problem) {
         assertThatThrownBy(() -> controller.resolve(service, UUID.randomUUID(), REASON, TOKEN))
                 .isInstanceOfSatisfying(
                         ProblemException.class, e -> assertThat(e.problem()).isEqualTo(problem));

@@ -88,18 +88,18 @@ class DeadLettersControllerTest {
         products.close();
         others.close();
 
-        assertRefused(
+        assertRejected(
                 CommonProblem.SERVICE_UNAVAILABLE,
                 () -> search(null, new Paging(null, null, null)));
     }
 
     @Test
-    void a_refusal_is_forwarded() {
+    void a_rejection_is_forwarded() {
         orders.respondWith(403);
 
-        var refusal = new Problem("TEST", 403, "");
-        assertRefused(refusal, () -> search(null, new Paging(null, null, null)));
-        assertRefused(refusal, () -> controller.redrive(UUID.randomUUID(), TOKEN));
+        var rejection = new Problem("TEST", 403, "");
+        assertRejected(rejection, () -> search(null, new Paging(null, null, null)));
+        assertRejected(rejection, () -> controller.redrive(UUID.randomUUID(), TOKEN));
     }
 
     @Test
@@ -119,17 +119,17 @@ class DeadLettersControllerTest {
     void a_letter_is_unknown_only_if_all_services_responded() {
         var unknown = UUID.randomUUID();
 
-        assertRefused(CommonProblem.NOT_FOUND, () -> controller.redrive(unknown, TOKEN));
+        assertRejected(CommonProblem.NOT_FOUND, () -> controller.redrive(unknown, TOKEN));
 
         products.close();
-        assertRefused(CommonProblem.SERVICE_UNAVAILABLE, () -> controller.redrive(unknown, TOKEN));
+        assertRejected(CommonProblem.SERVICE_UNAVAILABLE, () -> controller.redrive(unknown, TOKEN));
     }
 
     private DeadLettersController.DeadLetterPage search(@Nullable String topic, Paging paging) {
         return controller.search(paging, topic, null, null, TOKEN);
     }
 
-    private static void assertRefused(Problem problem, Runnable call) {
+    private static void assertRejected(Problem problem, Runnable call) {
         assertThatThrownBy(call::run)
                 .isInstanceOfSatisfying(
                         ProblemException.class, e -> assertThat(e.problem()).isEqualTo(problem));

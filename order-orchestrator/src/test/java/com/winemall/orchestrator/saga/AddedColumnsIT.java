@@ -69,8 +69,8 @@ class AddedColumnsIT {
         var now = clock.instant();
         var early = new Received<SagaReply>(reply.commandId().value(), reply, now, null);
 
-        earlyReplies.keep(List.of(early));
-        transaction.execute(_ -> earlyReplies.takeOut(now.plusSeconds(1), 10));
+        earlyReplies.park(List.of(early));
+        transaction.execute(_ -> earlyReplies.removeDue(now.plusSeconds(1), 10));
         handler.handle(List.of(new EventReceived(order)));
         operators.handle(
                 new OperatorRequest(order.orderId(), OperatorAction.RETRY, "Kim", "because", null));

@@ -110,14 +110,14 @@ class DeciderTest {
 
     @Test
     void an_order_of_a_sale_reserves_units_of_the_sale() {
-        var event = new SaleId(new UUID(0, 4));
+        var saleId = new SaleId(new UUID(0, 4));
 
-        var decision = decider.start(anOrderOf(event), NOON);
+        var decision = decider.start(anOrderOf(saleId), NOON);
 
         assertThat(decision.messages())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        ReserveStock.class, it -> assertThat(it.saleId()).isEqualTo(event));
+                        ReserveStock.class, it -> assertThat(it.saleId()).isEqualTo(saleId));
     }
 
     @Test
@@ -168,7 +168,7 @@ class DeciderTest {
     void the_discount_reduces_the_total() {
         var order = anOrderWithCoupon();
 
-        var decision = reply(withCouponAsked(order), redeemed(order, 5_000));
+        var decision = reply(withCouponRequested(order), redeemed(order, 5_000));
 
         assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(55_000);
         assertThat(outcome(decision, OrderCompleted.class).discount()).isEqualTo(5_000);
@@ -215,7 +215,7 @@ class DeciderTest {
     void a_coupon_never_reduces_the_delivery_cost(long discount, long total) {
         var order = sent(anOrderWithCoupon(), 60_001L);
 
-        var decision = reply(withCouponAsked(order), redeemed(order, discount));
+        var decision = reply(withCouponRequested(order), redeemed(order, discount));
 
         assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(total);
         assertThat(outcome(decision, OrderCompleted.class).discount()).isEqualTo(discount);
@@ -226,7 +226,7 @@ class DeciderTest {
     void what_is_too_little_to_be_charged_is_waived(long discount, long total) {
         var order = anOrderWithCoupon();
 
-        var decision = reply(withCouponAsked(order), redeemed(order, discount));
+        var decision = reply(withCouponRequested(order), redeemed(order, discount));
 
         assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(total);
         assertThat(outcome(decision, OrderCompleted.class).discount()).isEqualTo(60_000 - total);
@@ -492,20 +492,20 @@ class DeciderTest {
     }
 
     @Test
-    void a_refused_coupon_releases_the_stock() {
+    void a_rejected_coupon_releases_the_stock() {
         var order = anOrderWithCoupon();
-        var refused =
+        var rejected =
                 reply(
-                        withCouponAsked(order),
+                        withCouponRequested(order),
                         new CouponRejected(
                                 command(order, "apply-coupon", "forward"),
                                 order.orderId(),
                                 PromoCodeProblem.EXPIRED));
 
-        var ended = reply(refused.saga(), released(order));
+        var ended = reply(rejected.saga(), released(order));
 
-        assertThat(refused.saga().state()).isEqualTo(SagaState.ROLLBACK_STOCK);
-        assertThat(refused.messages())
+        assertThat(rejected.saga().state()).isEqualTo(SagaState.ROLLBACK_STOCK);
+        assertThat(rejected.messages())
                 .containsExactly(
                         new ReleaseStock(
                                 command(order, "check-stock", "compensate"),
@@ -586,7 +586,7 @@ class DeciderTest {
     void a_cancellation_also_compensates_the_pending_step() {
         var order = anOrderWithCoupon();
 
-        var cancelled = event(withCouponAsked(order), cancelRequest(order));
+        var cancelled = event(withCouponRequested(order), cancelRequest(order));
 
         assertThat(cancelled.saga().state()).isEqualTo(SagaState.ROLLBACK_COUPON);
         assertThat(only(cancelled)).isInstanceOf(ReturnCoupon.class);
@@ -689,13 +689,13 @@ class DeciderTest {
     }
 
     @Test
-    void an_old_cancellation_during_compensation_repeats_the_command() {
+    void an_old_cancellation_during_compensation_resends_the_command() {
         var order = anOrder();
         var undoing = event(completed(order), cancelRequest(order));
 
         var again = event(undoing.saga(), cancelRequest(order));
 
-        assertThat(again.verdict()).isEqualTo(Decision.Verdict.REPEATED);
+        assertThat(again.verdict()).isEqualTo(Decision.Verdict.DUPLICATE);
         assertThat(again.saga()).isEqualTo(undoing.saga());
         assertThat(again.messages()).isEqualTo(undoing.messages());
     }
@@ -747,7 +747,7 @@ class DeciderTest {
     @Test
     void a_step_that_takes_too_long_is_compensated() {
         var order = anOrderWithCoupon();
-        var saga = withCouponAsked(order);
+        var saga = withCouponRequested(order);
         while (saga.state() == SagaState.APPLY_COUPON) {
             now = saga.dueAt();
             saga = due(saga).saga();
@@ -778,7 +778,7 @@ class DeciderTest {
     }
 
     @Test
-    void compensation_is_repeated_until_it_succeeds() {
+    void compensation_is_retried_until_it_succeeds() {
         var order = anOrder();
         var saga = event(completed(order), new PaymentTimedOut(order.orderId(), 2, NOON)).saga();
 
@@ -823,7 +823,7 @@ class DeciderTest {
     // Duplicate, late and unexpected messages.
 
     @Test
-    void a_duplicate_reply_only_repeats_the_resulting_command() {
+    void a_duplicate_reply_only_resends_the_resulting_command() {
         var order = anOrderWithCoupon();
         var first = reply(started(order), reserved(order, HELD_UNTIL));
 
@@ -835,7 +835,7 @@ class DeciderTest {
     }
 
     @Test
-    void a_duplicate_order_only_repeats_the_command() {
+    void a_duplicate_order_only_resends_the_command() {
         var order = anOrder();
         var saga = started(order);
 
@@ -848,7 +848,7 @@ class DeciderTest {
     @Test
     void a_late_reply_to_a_step_in_compensation_is_stale() {
         var order = anOrderWithCoupon();
-        var undoing = event(withCouponAsked(order), cancelRequest(order)).saga();
+        var undoing = event(withCouponRequested(order), cancelRequest(order)).saga();
 
         var late = reply(undoing, redeemed(order, 5_000));
 
@@ -858,7 +858,7 @@ class DeciderTest {
     }
 
     @Test
-    void a_redelivered_message_repeats_the_outcome() {
+    void a_redelivered_message_resends_the_outcome() {
         var order = anOrder();
         var completed = reply(started(order), reserved(order, HELD_UNTIL));
 
@@ -876,7 +876,7 @@ class DeciderTest {
     }
 
     @Test
-    void an_authorisation_after_the_cancellation_repeats_the_outcome() {
+    void an_authorisation_after_the_cancellation_resends_the_outcome() {
         var order = anOrder();
         var ended =
                 reply(event(completed(order), cancelRequest(order)).saga(), released(order)).saga();
@@ -909,7 +909,7 @@ class DeciderTest {
     void an_operators_cancellation_also_compensates_the_pending_step() {
         var order = anOrderWithCoupon();
 
-        var decision = operator(withCouponAsked(order), OperatorAction.CANCEL);
+        var decision = operator(withCouponRequested(order), OperatorAction.CANCEL);
 
         assertThat(only(decision)).isInstanceOf(ReturnCoupon.class);
         assertThat(decision.saga().cancellation().reason()).isEqualTo(CancelReason.OPERATOR);
@@ -919,7 +919,7 @@ class DeciderTest {
     @Test
     void an_unresponsive_participant_is_compensated_last() {
         var order = anOrderWithCoupon();
-        var saga = withCouponAsked(order);
+        var saga = withCouponRequested(order);
         now = saga.dueAt();
         saga = due(saga).saga();
 
@@ -938,7 +938,7 @@ class DeciderTest {
     void a_completed_order_is_not_cancelled_through_its_saga() {
         var decision = operator(completed(anOrder()), OperatorAction.CANCEL);
 
-        assertThat(decision.verdict()).isEqualTo(Decision.Verdict.REFUSED);
+        assertThat(decision.verdict()).isEqualTo(Decision.Verdict.REJECTED);
     }
 
     @Test
@@ -969,13 +969,13 @@ class DeciderTest {
     }
 
     @Test
-    void a_duplicate_order_repeats_no_command_of_a_paused_saga() {
+    void a_duplicate_order_resends_no_command_of_a_paused_saga() {
         var order = anOrder();
         var paused = operator(started(order), OperatorAction.PAUSE).saga();
 
         var again = event(paused, order);
 
-        assertThat(again.verdict()).isEqualTo(Decision.Verdict.REPEATED);
+        assertThat(again.verdict()).isEqualTo(Decision.Verdict.DUPLICATE);
         assertThat(again.messages()).isEmpty();
     }
 
@@ -1047,7 +1047,7 @@ class DeciderTest {
     }
 
     @Test
-    void a_definition_with_a_refusable_step_after_its_pivot_is_invalid() {
+    void a_definition_with_a_rejectable_step_after_its_pivot_is_invalid() {
         var steps =
                 List.<Stage>of(
                         step("pay", Step.Kind.PIVOT),
@@ -1089,7 +1089,7 @@ class DeciderTest {
     }
 
     @Test
-    void an_authorisation_that_is_repeated_with_a_newer_version_gets_the_same_answer() {
+    void an_authorisation_that_is_repeated_with_a_newer_version_gets_the_same_outcome() {
         var order = anOrder();
         var committing = event(completed(order), authorized(order));
         var paid = reply(committing.saga(), committed(order));
@@ -1105,7 +1105,7 @@ class DeciderTest {
         return decider.start(order, now).saga();
     }
 
-    private Saga withCouponAsked(OrderPlaced order) {
+    private Saga withCouponRequested(OrderPlaced order) {
         return reply(started(order), reserved(order, HELD_UNTIL)).saga();
     }
 

@@ -67,7 +67,7 @@ class EarlyReplyIT {
             orders.parallelStream().forEach(order -> mall.reply(mall.reserved(order)));
             mall.reply(mall.reserved(bystander));
 
-            await().until(() -> kept() == ORDERS);
+            await().until(() -> parked() == ORDERS);
             mall.awaitOutcome(bystander, OrderCompleted.class);
             assertThat(sagasOf(orders)).as("no saga is visible").isEmpty();
             assertThat(mall.commandsAbout(orders))
@@ -84,7 +84,7 @@ class EarlyReplyIT {
     void replies_that_arrive_before_the_events_of_160_orders_are_used_later() {
         var orders = orders();
         orders.parallelStream().forEach(order -> mall.reply(mall.reserved(order)));
-        await().until(() -> kept() == ORDERS);
+        await().until(() -> parked() == ORDERS);
 
         orders.parallelStream().forEach(mall::publish);
 
@@ -100,7 +100,7 @@ class EarlyReplyIT {
         mall.reply(reply);
         // When this one is stored, the earlier ones of the same partition are handled.
         mall.reply("again", reply);
-        await().until(() -> kept() == 2);
+        await().until(() -> parked() == 2);
 
         mall.publish(order);
         mall.awaitCommand(order, ReserveStock.class);
@@ -116,7 +116,7 @@ class EarlyReplyIT {
     void a_reply_whose_saga_never_starts_becomes_a_dead_letter() {
         var never = mall.anOrder();
         mall.reply("stray", mall.reserved(never));
-        await().until(() -> kept() == 1);
+        await().until(() -> parked() == 1);
         mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         assertThat(mall.deadReplies(never.key())).isEmpty();
 
@@ -128,7 +128,7 @@ class EarlyReplyIT {
         assertThat(TestTopic.header(letter, "dlt_topic")).isEqualTo("orchestrator.replies");
         assertThat(TestTopic.header(letter, "dlt_reason"))
                 .contains("no saga for order " + never.orderId());
-        awaitNoneKept();
+        awaitNoneParked();
         mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
     }
 
@@ -142,7 +142,7 @@ class EarlyReplyIT {
         assertThat(sagasOf(orders))
                 .hasSize(orders.size())
                 .containsOnly(SagaState.ORDER_COMPLETED.name());
-        awaitNoneKept();
+        awaitNoneParked();
         assertThat(mall.deadLettersAbout(orders)).isZero();
         http.get()
                 .uri("/actuator/health/liveness")
@@ -162,11 +162,11 @@ class EarlyReplyIT {
     }
 
     /// The polling job sends the replies before it commits their deletion.
-    private void awaitNoneKept() {
-        await().untilAsserted(() -> assertThat(kept()).isZero());
+    private void awaitNoneParked() {
+        await().untilAsserted(() -> assertThat(parked()).isZero());
     }
 
-    private int kept() {
+    private int parked() {
         return jdbc.sql("select count(*) from early_reply").query(Integer.class).single();
     }
 }

@@ -42,11 +42,11 @@ class OtherVersionsIT {
 
     @Test
     void events_of_other_versions_of_order_service_are_handled() {
-        var refused =
+        var rejected =
                 OtherVersions.send(
                         Topics.ORDER_EVENTS, "order-orchestrator.saga-events", this::prepare);
 
-        assertThat(refused).isEmpty();
+        assertThat(rejected).isEmpty();
         // It may wait for stock, so its coupon is checked first.
         mall.awaitCommand(orders.get("OrderPlaced"), CheckCoupon.class);
         mall.awaitCommand(orders.get("PaymentAuthorized"), CommitStock.class);
@@ -54,13 +54,13 @@ class OtherVersionsIT {
 
     @Test
     void replies_of_other_versions_of_participants_are_handled() {
-        var refused =
+        var rejected =
                 OtherVersions.send(
                         Topics.ORCHESTRATOR_REPLIES,
                         "order-orchestrator.saga-replies",
                         this::prepare);
 
-        assertThat(refused).isEmpty();
+        assertThat(rejected).isEmpty();
         mall.awaitOutcome(orders.get("StockRejected"), OrderCanceled.class);
     }
 

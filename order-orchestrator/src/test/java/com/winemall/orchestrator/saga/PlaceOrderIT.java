@@ -192,7 +192,7 @@ class PlaceOrderIT {
     }
 
     @Test
-    void a_refused_coupon_releases_the_stock() {
+    void a_rejected_coupon_releases_the_stock() {
         var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
 
         mall.reply(couponRejected(order, PromoCodeProblem.EXPIRED));
@@ -357,13 +357,13 @@ class PlaceOrderIT {
         assertThat(saga(order).dueAt())
                 .isEqualTo(clock.instant().plus(REPLY_TIMEOUT.multipliedBy(2)));
         clock.advance(REPLY_TIMEOUT.multipliedBy(2));
-        var asked = mall.awaitCommands(3, order, ReserveStock.class);
+        var commands = mall.awaitCommands(3, order, ReserveStock.class);
         assertThat(saga(order).dueAt())
                 .isEqualTo(clock.instant().plus(REPLY_TIMEOUT.multipliedBy(4)));
         mall.reply(mall.reserved(order));
 
         mall.awaitOutcome(order, OrderCompleted.class);
-        assertThat(asked.stream().distinct()).hasSize(1);
+        assertThat(commands.stream().distinct()).hasSize(1);
         assertThat(mall.commandIds(order))
                 .containsOnly(command(order, "check-stock", "forward").value());
         assertThat(kindsOfLog(order))
@@ -391,7 +391,7 @@ class PlaceOrderIT {
     }
 
     @Test
-    void compensation_is_repeated_until_it_succeeds() {
+    void compensation_is_retried_until_it_succeeds() {
         var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         mall.publish(mall.timedOut(order));
         mall.awaitCommand(order, ReleaseStock.class);
@@ -414,8 +414,8 @@ class PlaceOrderIT {
 
         clock.advance(PAYMENT_WINDOW.plus(BUDGET_AND_MARGIN).plusSeconds(15));
 
-        var told = mall.awaitOutcomes(2, order, OrderCompleted.class);
-        assertThat(told.getLast().paymentDueAt()).isEqualTo(told.getFirst().paymentDueAt());
+        var outcomes = mall.awaitOutcomes(2, order, OrderCompleted.class);
+        assertThat(outcomes.getLast().paymentDueAt()).isEqualTo(outcomes.getFirst().paymentDueAt());
         assertThat(saga(order).state()).isEqualTo(SagaState.ORDER_COMPLETED);
     }
 
@@ -427,7 +427,7 @@ class PlaceOrderIT {
 
         mall.publish(order);
         mall.publish(order);
-        var asked = mall.awaitCommands(2, order, ReserveStock.class);
+        var commands = mall.awaitCommands(2, order, ReserveStock.class);
         var reserved = mall.reserved(order);
         mall.reply(reserved);
         mall.reply(reserved);
@@ -436,7 +436,7 @@ class PlaceOrderIT {
         mall.reply(redeemed(order, 5_000));
         var completed = mall.awaitOutcomes(2, order, OrderCompleted.class);
 
-        assertThat(asked.stream().distinct()).hasSize(1);
+        assertThat(commands.stream().distinct()).hasSize(1);
         assertThat(redeems.stream().distinct()).hasSize(1);
         assertThat(completed.stream().distinct()).hasSize(1);
         assertThat(saga(order).version()).isEqualTo(3);
@@ -496,11 +496,11 @@ class PlaceOrderIT {
                     .as("one at a time")
                     .containsExactlyInAnyOrderElementsOf(
                             undoing.subList(0, undoing.indexOf(undo) + 1));
-            mall.reply(answerTo(order, undo));
+            mall.reply(replyTo(order, undo));
         }
     }
 
-    private static SagaReply answerTo(OrderPlaced order, Class<? extends Message> undo) {
+    private static SagaReply replyTo(OrderPlaced order, Class<? extends Message> undo) {
         return undo == ReturnStock.class
                 ? returned(order)
                 : undo == ReturnCoupon.class ? couponReturned(order) : released(order);

@@ -52,8 +52,8 @@ public final class SagaFixtures {
         return order(new PromoCode("SPRING"), WhenOutOfStock.BACKORDER, null);
     }
 
-    static OrderPlaced anOrderOf(SaleId event) {
-        return order(null, WhenOutOfStock.CANCEL, event);
+    static OrderPlaced anOrderOf(SaleId saleId) {
+        return order(null, WhenOutOfStock.CANCEL, saleId);
     }
 
     static OrderPlaced anOrderFromTheLineOfASale() {
@@ -118,7 +118,7 @@ public final class SagaFixtures {
     }
 
     private static OrderPlaced order(
-            @Nullable PromoCode coupon, WhenOutOfStock whenOutOfStock, @Nullable SaleId event) {
+            @Nullable PromoCode coupon, WhenOutOfStock whenOutOfStock, @Nullable SaleId saleId) {
         return new OrderPlaced(
                 new OrderId(new UUID(0, 1)),
                 1,
@@ -126,7 +126,7 @@ public final class SagaFixtures {
                 List.of(new OrderLine(WINE, 2)),
                 coupon,
                 whenOutOfStock,
-                event,
+                saleId,
                 PAYMENT_WINDOW,
                 Duration.ofMinutes(10),
                 NOON.plus(Duration.ofDays(7)),

@@ -24,7 +24,7 @@ final class BankStatement {
 
     void add(Item item) {
         if (items.size() == ITEMS_MAX) {
-            throw StatementFault.TOO_MANY_TRANSFERS.problem();
+            throw StatementError.TOO_MANY_TRANSFERS.problem();
         }
         items.add(item);
     }
@@ -51,10 +51,10 @@ final class BankStatement {
     /// Adds a report that may repeat transfers. Each transfer that is already present stands for
     /// one of its items.
     void addOverlapping(BankStatement report) {
-        Map<Item, Integer> known = new HashMap<>();
-        items.forEach(it -> known.merge(it, 1, Integer::sum));
+        Map<Item, Integer> existingCounts = new HashMap<>();
+        items.forEach(it -> existingCounts.merge(it, 1, Integer::sum));
         for (var item : report.items) {
-            if (known.merge(item, -1, Integer::sum) < 0) {
+            if (existingCounts.merge(item, -1, Integer::sum) < 0) {
                 add(item);
             }
         }

@@ -42,17 +42,17 @@ class BankStatementController {
                             .map(Meaning::name)
                             .collect(Collectors.joining("|", "(\\w{1,20}):(", ")")));
 
-    private final UploadStatementHandler uploading;
+    private final UploadStatementHandler uploadHandler;
     private final ColumnChoiceService choices;
     private final StatementAnswerRepository savedAnswers;
     private final CurrentSettings settings;
 
     BankStatementController(
-            UploadStatementHandler uploading,
+            UploadStatementHandler uploadHandler,
             ColumnChoiceService choices,
             StatementAnswerRepository savedAnswers,
             CurrentSettings settings) {
-        this.uploading = uploading;
+        this.uploadHandler = uploadHandler;
         this.choices = choices;
         this.savedAnswers = savedAnswers;
         this.settings = settings;
@@ -142,7 +142,7 @@ class BankStatementController {
         var content = SpreadsheetReader.unpacked(file);
         var statement =
                 CamtFile.read(content).orElseGet(() -> readSheet(content, choice, parse(answers)));
-        var uploaded = uploading.handle(statement, account, caller);
+        var uploaded = uploadHandler.handle(statement, account, caller);
         log.atInfo()
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("matched", uploaded.matched())
@@ -153,27 +153,27 @@ class BankStatementController {
     }
 
     private BankStatement readSheet(
-            byte[] content, ColumnChoice choice, Map<String, Meaning> given) {
+            byte[] content, ColumnChoice choice, Map<String, Meaning> submitted) {
         var rows = rowsOf(content);
         var mapped = choices.read(StatementSheet.LAYOUT, rows, choice);
-        var sheet = sheetOf(mapped, rows, given);
+        var sheet = sheetOf(mapped, rows, submitted);
         var statement = sheet.read();
-        choices.remember(mapped);
-        var answered = sheet.questions().stream().filter(it -> given.containsKey(it.id())).toList();
+        choices.save(mapped);
+        var answered = sheet.questions().stream().filter(it -> submitted.containsKey(it.id())).toList();
         mapped.fingerprint().ifPresent(it -> savedAnswers.store(it, answered));
         return statement;
     }
 
     private static List<SpreadsheetReader.Row> rowsOf(byte[] content) {
-        UnsupportedFormat.refuse(content);
+        UnsupportedFormat.rejectIfMatches(content);
         return SpreadsheetReader.read(content);
     }
 
     private StatementSheet sheetOf(
-            MappedFile mapped, List<SpreadsheetReader.Row> rows, Map<String, Meaning> given) {
+            MappedFile mapped, List<SpreadsheetReader.Row> rows, Map<String, Meaning> submitted) {
         Map<String, Meaning> answers = new HashMap<>();
         mapped.fingerprint().map(savedAnswers::of).ifPresent(answers::putAll);
-        answers.putAll(given);
+        answers.putAll(submitted);
         var shop = settings.get();
         return new StatementSheet(
                 mapped, rows, shop.region().currency(), shop.law().country(), answers);

@@ -101,7 +101,7 @@ record BankTransfer(
                 && (bothNameOrders
                         ? Stream.of(orderNumbers.split(" ", -1))
                                 .anyMatch(credit.orderNumbers::contains)
-                        : Name.of(credit.line.payer()).standsIn(Name.of(line.allText())));
+                        : Name.of(credit.line.payer()).occursIn(Name.of(line.allText())));
     }
 
     BankTransfer recorded(Order order, MatchedBy matchedBy, Decision by) {
@@ -121,28 +121,28 @@ record BankTransfer(
     /// Returns this transfer with its details from another file. Its text never changes.
     ///
     /// @param isOnShopAccount whether that file names the account that the settings have now
-    BankTransfer seenAgain(BankTransfer again, boolean isOnShopAccount) {
-        if (saysLessThan(again)) {
-            return withSecondText(again);
+    BankTransfer mergedWith(BankTransfer duplicate, boolean isOnShopAccount) {
+        if (isLessSpecificThan(duplicate)) {
+            return withSecondText(duplicate);
         }
         boolean isFreed = obstacle == Obstacle.OTHER_ACCOUNT && isOnShopAccount;
         boolean hasSameText =
                 secondText == null
-                        ? textHash.equals(again.textHash)
-                        : secondText.text().equals(again.line.allText().strip());
+                        ? textHash.equals(duplicate.textHash)
+                        : secondText.text().equals(duplicate.line.allText().strip());
         boolean isVouchedFor =
-                orderNumbers.equals(again.orderNumbers)
-                        && again.obstacle == null
+                orderNumbers.equals(duplicate.orderNumbers)
+                        && duplicate.obstacle == null
                         && (!orderNumbers.isEmpty() || hasSameText);
         return new BankTransfer(
                 id,
-                line.completedBy(again.line),
+                line.completedBy(duplicate.line),
                 textHash,
                 orderNumbers,
-                isFreed ? again.obstacle : obstacle,
+                isFreed ? duplicate.obstacle : obstacle,
                 match,
                 customerId,
-                isFreed ? again.upload : isVouchedFor ? upload.and(again.upload) : upload,
+                isFreed ? duplicate.upload : isVouchedFor ? upload.and(duplicate.upload) : upload,
                 decision,
                 secondText,
                 part);
@@ -150,34 +150,34 @@ record BankTransfer(
 
     /// Only the payer and the amount link the two lines, so the later one's order is a proposal. It
     /// replaces no earlier match, and only the later uploader vouches for it.
-    private BankTransfer withSecondText(BankTransfer again) {
-        var proposal = match == null ? again.match : null;
+    private BankTransfer withSecondText(BankTransfer duplicate) {
+        var proposal = match == null ? duplicate.match : null;
         return new BankTransfer(
                 id,
                 line,
                 textHash,
-                again.orderNumbers,
+                duplicate.orderNumbers,
                 null,
                 proposal == null ? match : new Match(proposal.orderId(), MatchedBy.NAME_AND_AMOUNT),
-                proposal == null ? customerId : again.customerId,
+                proposal == null ? customerId : duplicate.customerId,
                 proposal == null
                         ? upload
-                        : new Upload(upload.by(), upload.at(), again.upload.onlyBy()),
+                        : new Upload(upload.by(), upload.at(), duplicate.upload.onlyBy()),
                 null,
-                new SecondText(again.line.allText().strip(), again.upload.by()),
+                new SecondText(duplicate.line.allText().strip(), duplicate.upload.by()),
                 part);
     }
 
     /// Returns whether this open transfer names no order, and the later line leads to one. A mere
     /// proposal needs a new text, and never replaces another or brings a withdrawn one back.
-    private boolean saysLessThan(BankTransfer again) {
-        if (decision != null || obstacle != null || again.obstacle != null) {
+    private boolean isLessSpecificThan(BankTransfer duplicate) {
+        if (decision != null || obstacle != null || duplicate.obstacle != null) {
             return false;
         }
-        boolean isFirstProposal = customerId == null && again.match != null;
+        boolean isFirstProposal = customerId == null && duplicate.match != null;
         return orderNumbers.isEmpty()
-                && !textHash.equals(again.textHash)
-                && (!again.orderNumbers.isEmpty() || isFirstProposal);
+                && !textHash.equals(duplicate.textHash)
+                && (!duplicate.orderNumbers.isEmpty() || isFirstProposal);
     }
 
     private BankTransfer with(

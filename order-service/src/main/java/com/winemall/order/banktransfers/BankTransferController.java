@@ -41,17 +41,17 @@ class BankTransferController {
 
     private final BankTransferRepository transfers;
     private final BankTransferViewAssembler views;
-    private final DecideTransfersHandler deciding;
+    private final DecideTransfersHandler decideHandler;
     private final OrderMatcher matcher;
 
     BankTransferController(
             BankTransferRepository transfers,
             BankTransferViewAssembler views,
-            DecideTransfersHandler deciding,
+            DecideTransfersHandler decideHandler,
             OrderMatcher matcher) {
         this.transfers = transfers;
         this.views = views;
-        this.deciding = deciding;
+        this.decideHandler = decideHandler;
         this.matcher = matcher;
     }
 
@@ -75,7 +75,7 @@ class BankTransferController {
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/bank-transfers")
     PageOf<BankTransferView> list(@RequestParam Selection state, @Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return PageOf.of(
                 views.of(transfers.page(state.states(), paging.offset(), paging.size())),
                 paging,
@@ -102,7 +102,7 @@ class BankTransferController {
         body.transfers()
                 .forEach(it ->
                         choices.put(it.id(), new Choice(new OrderId(it.orderId()), it.accept())));
-        return TransferResults.of(choices.keySet(), deciding.confirm(choices, caller));
+        return TransferResults.of(choices.keySet(), decideHandler.confirm(choices, caller));
     }
 
     /// @param id the bank transfer ID
@@ -136,7 +136,7 @@ class BankTransferController {
                 matcher.current(List.of(new OrderId(body.orderId()))).values().stream()
                         .findAny()
                         .orElseThrow(() -> OrderProblem.notFound(body.orderId()));
-        return done(deciding.assign(transfer, order, body.accept(), caller));
+        return viewOrThrow(decideHandler.assign(transfer, order, body.accept(), caller));
     }
 
     @Operation(
@@ -154,7 +154,7 @@ class BankTransferController {
         Map<UUID, TransferResult> results = new HashMap<>();
         transfers
                 .withIds(body.ids())
-                .forEach(it -> results.put(it.id(), deciding.dismiss(it, caller)));
+                .forEach(it -> results.put(it.id(), decideHandler.dismiss(it, caller)));
         return TransferResults.of(body.ids(), results);
     }
 
@@ -166,7 +166,7 @@ class BankTransferController {
     @ProblemCodes({"404 TRANSFER_NOT_FOUND", "409 TRANSFER_DECIDED"})
     @DeleteMapping("/api/bank-transfers/{id}/dismissal")
     BankTransferView reopen(Caller caller, @PathVariable UUID id) {
-        return done(deciding.reopen(find(id), caller));
+        return viewOrThrow(decideHandler.reopen(find(id), caller));
     }
 
     private BankTransfer find(UUID id) {
@@ -177,7 +177,7 @@ class BankTransferController {
                                 TransferProblem.TRANSFER_NOT_FOUND, "There is no transfer " + id));
     }
 
-    private BankTransferView done(TransferResult outcome) {
+    private BankTransferView viewOrThrow(TransferResult outcome) {
         return switch (outcome.result()) {
             case DONE, UNCHANGED -> views.of(List.of(find(outcome.id()))).getFirst();
             case CHANGED ->

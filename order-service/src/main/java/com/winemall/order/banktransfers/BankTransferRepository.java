@@ -38,10 +38,10 @@ import org.springframework.stereotype.Repository;
 class BankTransferRepository implements RetentionPolicyProvider {
 
     /// An upload leaves out older transfers, because they may have been stored and deleted before.
-    static final int KNOWN_FOR_DAYS = 90;
+    static final int DEDUPLICATION_DAYS = 90;
 
     /// The two further days cover every time zone.
-    private static final Duration KEPT_FOR = Duration.ofDays(KNOWN_FOR_DAYS + 2);
+    private static final Duration RETENTION = Duration.ofDays(DEDUPLICATION_DAYS + 2);
 
     private static final SqlTable<BankTransfer> TABLE =
             new SqlTable<>(
@@ -93,7 +93,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
 
     /// The order in which open transfers are listed and recorded. A mere proposal comes after the
     /// transfers that name their order, so that it is the one which is then too much.
-    private static final String IN_TURN =
+    private static final String PROCESSING_ORDER =
             " matched_by is not distinct from 'NAME_AND_AMOUNT', booked_on, id";
 
     private final JdbcClient jdbc;
@@ -156,7 +156,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
         return jdbc.sql(
                         SELECT
                                 + "where state = any(:states::text[]) order by decided_at desc,"
-                                + IN_TURN
+                                + PROCESSING_ORDER
                                 + " offset :offset limit :size")
                 .param("states", texts(states, it -> it))
                 .param("offset", offset)
@@ -173,7 +173,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
     }
 
     private List<BankTransfer> where(String condition, Collection<?> values) {
-        return jdbc.sql(SELECT + "where " + condition + " order by" + IN_TURN)
+        return jdbc.sql(SELECT + "where " + condition + " order by" + PROCESSING_ORDER)
                 .param("values", texts(values, it -> it))
                 .query(BankTransferRepository::transfer)
                 .list();
@@ -183,7 +183,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
                 RetentionPolicy.forTable(
-                        "bank_transfer", "uploaded_at < :before and booked_on < :before", KEPT_FOR),
+                        "bank_transfer", "uploaded_at < :before and booked_on < :before", RETENTION),
                 RetentionPolicy.removedBy((_, _, _) -> eraseFormerCustomers(), Duration.ZERO));
     }
 
@@ -199,8 +199,8 @@ class BankTransferRepository implements RetentionPolicyProvider {
                                 """)
                         .query((row, _) -> new CustomerId(row.getObject(1, UUID.class)))
                         .list();
-        var left = named.isEmpty() ? Set.<CustomerId>of() : buyers.whoLeft(named);
-        return left.isEmpty()
+        var former = named.isEmpty() ? Set.<CustomerId>of() : buyers.findDeleted(named);
+        return former.isEmpty()
                 ? 0
                 : jdbc.sql(
                                 """
@@ -208,7 +208,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
                                 set payer = '', remittance = '', second_text = left(second_text, 0)
                                 where customer_id = any(:left::uuid[])
                                 """)
-                        .param("left", texts(left, it -> it))
+                        .param("left", texts(former, it -> it))
                         .update();
     }
 

@@ -42,43 +42,43 @@ class BankTransferViewAssembler {
 
     List<BankTransferView> of(List<BankTransfer> page) {
         var orders = matcher.current(DecideTransfersHandler.matchedOrders(page));
-        var outlooks = outlooks(orders);
+        var previews = previews(orders);
         return page.stream()
                 .map(it -> {
                     var match = it.match();
                     var order = match == null ? null : orders.get(match.orderId());
-                    return view(it, order, outlooks.get(it.id()));
+                    return view(it, order, previews.get(it.id()));
                 })
                 .toList();
     }
 
     /// Goes through all open transfers of the orders, because an earlier one may be on another
     /// page.
-    private Map<UUID, Outlook> outlooks(Map<OrderId, Order> orders) {
+    private Map<UUID, Preview> previews(Map<OrderId, Order> orders) {
         var open = transfers.matchedTo(orders.keySet());
         var reversals = transfers.reversalsOf(open);
-        Map<OrderId, List<Long>> coming = new HashMap<>();
-        Map<UUID, Outlook> outlooks = new HashMap<>();
+        Map<OrderId, List<Long>> pendingAmounts = new HashMap<>();
+        Map<UUID, Preview> previews = new HashMap<>();
         for (var transfer : open) {
             var match = Objects.requireNonNull(transfer.match());
             var order = Objects.requireNonNull(orders.get(match.orderId()));
-            var earlier = coming.computeIfAbsent(order.id(), _ -> new ArrayList<>());
+            var earlier = pendingAmounts.computeIfAbsent(order.id(), _ -> new ArrayList<>());
             var effect = Effect.of(transfer, order, earlier, reversals, clock.instant());
             boolean isSure =
                     effect == Effect.PAYS
                             && earlier.isEmpty()
                             && match.by() != MatchedBy.NAME_AND_AMOUNT;
-            outlooks.put(
-                    transfer.id(), new Outlook(effect, Effect.missing(order, earlier), isSure));
-            if (!effect.isDoubt()) {
+            previews.put(
+                    transfer.id(), new Preview(effect, Effect.missing(order, earlier), isSure));
+            if (!effect.isSuspect()) {
                 earlier.add(transfer.line().amount());
             }
         }
-        return outlooks;
+        return previews;
     }
 
     private BankTransferView view(
-            BankTransfer transfer, @Nullable Order order, @Nullable Outlook outlook) {
+            BankTransfer transfer, @Nullable Order order, @Nullable Preview preview) {
         var line = transfer.line();
         var match = transfer.match();
         var decision = transfer.decision();
@@ -101,9 +101,9 @@ class BankTransferViewAssembler {
                 order == null ? null : order.id(),
                 order == null ? null : order.customerId(),
                 match == null ? null : match.by(),
-                outlook == null ? null : outlook.effect(),
-                outlook == null ? null : outlook.missing(),
-                outlook != null && outlook.isSure() && !isOwn,
+                preview == null ? null : preview.effect(),
+                preview == null ? null : preview.missing(),
+                preview != null && preview.isSure() && !isOwn,
                 isOwn,
                 transfer.upload().by(),
                 transfer.upload().at(),
@@ -111,7 +111,7 @@ class BankTransferViewAssembler {
                 decision == null ? null : decision.at());
     }
 
-    private record Outlook(Effect effect, long missing, boolean isSure) {}
+    private record Preview(Effect effect, long missing, boolean isSure) {}
 
     /// A transfer imported from a bank statement.
     ///

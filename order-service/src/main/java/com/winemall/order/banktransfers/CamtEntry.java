@@ -30,7 +30,7 @@ record CamtEntry(XmlElement entry, String account) {
     void addTo(BankStatement statement) {
         var status = entry.first("Sts/Cd", "Sts/Prtry", "Sts");
         if (account.isEmpty() || status.isEmpty()) {
-            throw StatementFault.DAMAGED_STATEMENT.problem();
+            throw StatementError.DAMAGED_STATEMENT.problem();
         }
         var details = entry.all("NtryDtls/TxDtls").toList();
         if (!isCredit(entry)
@@ -77,7 +77,7 @@ record CamtEntry(XmlElement entry, String account) {
         return entry.all("Amt")
                 .findFirst()
                 .map(it -> Amount.of(it, isCredit(entry)))
-                .orElseThrow(StatementFault.DAMAGED_STATEMENT::problem);
+                .orElseThrow(StatementError.DAMAGED_STATEMENT::problem);
     }
 
     /// Returns empty if the transfer has no amount in the currency of its batch.
@@ -93,7 +93,7 @@ record CamtEntry(XmlElement entry, String account) {
     private static boolean isCredit(XmlElement booking) {
         var direction = booking.first("CdtDbtInd");
         if (!direction.equals("CRDT") && !direction.equals("DBIT")) {
-            throw StatementFault.DAMAGED_STATEMENT.problem();
+            throw StatementError.DAMAGED_STATEMENT.problem();
         }
         return direction.equals("CRDT");
     }
@@ -150,7 +150,7 @@ record CamtEntry(XmlElement entry, String account) {
         try {
             return LocalDate.parse(date.substring(0, Math.min(date.length(), 10)));
         } catch (DateTimeParseException _) {
-            throw StatementFault.DAMAGED_STATEMENT.problem();
+            throw StatementError.DAMAGED_STATEMENT.problem();
         }
     }
 
@@ -161,10 +161,10 @@ record CamtEntry(XmlElement entry, String account) {
             var currency =
                     BankStatement.currency(amount.currency())
                             .filter(_ -> DECIMAL.matcher(amount.text()).matches())
-                            .orElseThrow(StatementFault.UNREADABLE_AMOUNT::problem);
+                            .orElseThrow(StatementError.UNREADABLE_AMOUNT::problem);
             long units =
                     BankStatement.minorUnits(new BigDecimal(amount.text()), currency)
-                            .orElseThrow(StatementFault.UNREADABLE_AMOUNT::problem);
+                            .orElseThrow(StatementError.UNREADABLE_AMOUNT::problem);
             return new Amount(isCredit ? units : -units, currency);
         }
     }

@@ -52,13 +52,13 @@ final class CamtFile {
 
     /// Returns empty if the file is not XML, and so may be a spreadsheet.
     ///
-    /// @throws ProblemException `INVALID_REQUEST` with a [StatementFault] if it cannot be read
+    /// @throws ProblemException `INVALID_REQUEST` with a [StatementError] if it cannot be read
     static Optional<BankStatement> read(byte[] file) {
         var documents = startOf(file).startsWith(ZIP) ? archived(file) : List.of(file);
         var reader = new CamtFile();
         var inXml = documents.stream().filter(it -> XML.matcher(startOf(it)).matches()).toList();
         if (inXml.isEmpty()) {
-            documents.forEach(UnsupportedFormat::refuse);
+            documents.forEach(UnsupportedFormat::rejectIfMatches);
             return Optional.empty();
         }
         inXml.forEach(reader::readDocument);
@@ -83,15 +83,15 @@ final class CamtFile {
                 bytesLeft -= file.length;
                 files.add(file);
                 if (zip.read() >= 0 || files.size() > ARCHIVED_FILES_MAX) {
-                    throw StatementFault.TOO_MANY_TRANSFERS.problem();
+                    throw StatementError.TOO_MANY_TRANSFERS.problem();
                 }
             }
         } catch (IOException | IllegalArgumentException _) {
-            throw StatementFault.DAMAGED_STATEMENT.problem();
+            throw StatementError.DAMAGED_STATEMENT.problem();
         }
         // An archive that was cut between two files would otherwise lose days in silence.
         if (!new String(archive, ISO_8859_1).contains("PK\5\6")) {
-            throw StatementFault.DAMAGED_STATEMENT.problem();
+            throw StatementError.DAMAGED_STATEMENT.problem();
         }
         return List.copyOf(files);
     }
@@ -102,13 +102,13 @@ final class CamtFile {
     }
 
     private void readDocument(byte[] document) {
-        UnsupportedFormat.refuse(document);
+        UnsupportedFormat.rejectIfMatches(document);
         boolean hasStatement = false;
         try {
             var xml = parser().createXMLStreamReader(new ByteArrayInputStream(document));
             while (xml.hasNext()) {
                 if (xml.next() == XMLStreamConstants.DTD) {
-                    throw StatementFault.NOT_A_STATEMENT.problem();
+                    throw StatementError.NOT_A_STATEMENT.problem();
                 }
                 if (xml.isStartElement() && isStatement(xml)) {
                     readStatement(xml);
@@ -116,10 +116,10 @@ final class CamtFile {
                 }
             }
         } catch (XMLStreamException _) {
-            throw StatementFault.DAMAGED_STATEMENT.problem();
+            throw StatementError.DAMAGED_STATEMENT.problem();
         }
         if (!hasStatement) {
-            throw StatementFault.NOT_A_STATEMENT.problem();
+            throw StatementError.NOT_A_STATEMENT.problem();
         }
     }
 

@@ -43,7 +43,7 @@ class DecideTransfersHandler {
 
     private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final SeparationOfDuties duties;
     private final StaffDecisionRepository decisions;
     private final TransactionTemplate transaction;
@@ -53,7 +53,7 @@ class DecideTransfersHandler {
     DecideTransfersHandler(
             BankTransferRepository transfers,
             OrderMatcher matcher,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             SeparationOfDuties duties,
             StaffDecisionRepository decisions,
             TransactionTemplate transaction,
@@ -61,7 +61,7 @@ class DecideTransfersHandler {
             Clock clock) {
         this.transfers = transfers;
         this.matcher = matcher;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.duties = duties;
         this.decisions = decisions;
         this.transaction = transaction;
@@ -75,7 +75,7 @@ class DecideTransfersHandler {
     /// @return the result for the id of each transfer that exists
     Map<UUID, TransferResult> confirm(Map<UUID, Choice> choices, Caller caller) {
         var orders = choices.values().stream().map(Choice::orderId).collect(Collectors.toSet());
-        return batches.changeAndGet(
+        return orderChanges.changeAndGet(
                 orders,
                 batch -> {
                     transfers.lock();
@@ -105,19 +105,19 @@ class DecideTransfersHandler {
     ///
     /// @param order the order returned by [OrderMatcher#current]
     TransferResult assign(
-            BankTransfer seen, Order order, @Nullable Effect accepted, Caller caller) {
-        if (isMatched(seen, order.id(), matcher.current(matchedOrders(List.of(seen))))) {
-            return confirm(Map.of(seen.id(), new Choice(order.id(), accepted)), caller)
-                    .getOrDefault(seen.id(), TransferResult.of(seen, Result.CHANGED));
+            BankTransfer snapshot, Order order, @Nullable Effect accepted, Caller caller) {
+        if (isMatched(snapshot, order.id(), matcher.current(matchedOrders(List.of(snapshot))))) {
+            return confirm(Map.of(snapshot.id(), new Choice(order.id(), accepted)), caller)
+                    .getOrDefault(snapshot.id(), TransferResult.of(snapshot, Result.CHANGED));
         }
-        if (seen.decision() != null) {
-            return TransferResult.of(seen, Result.CHANGED);
+        if (snapshot.decision() != null) {
+            return TransferResult.of(snapshot, Result.CHANGED);
         }
-        var reversals = transfers.reversalsOf(List.of(seen));
+        var reversals = transfers.reversalsOf(List.of(snapshot));
         Function<LockedOrder, TransferResult> step =
                 locked ->
                         whileUnchanged(
-                                seen,
+                                snapshot,
                                 it ->
                                         record(
                                                 it,
@@ -126,54 +126,54 @@ class DecideTransfersHandler {
                                                 accepted,
                                                 reversals,
                                                 caller));
-        return takingFromItsOrder(
-                seen,
+        return withConflictOfInterestCheck(
+                snapshot,
                 caller,
                 () ->
-                        batches.changeAndGet(
+                        orderChanges.changeAndGet(
                                 Set.of(order.id()), it -> step.apply(it.get(order.id()))));
     }
 
-    TransferResult dismiss(BankTransfer seen, Caller caller) {
-        if (seen.decision() != null) {
+    TransferResult dismiss(BankTransfer snapshot, Caller caller) {
+        if (snapshot.decision() != null) {
             return TransferResult.of(
-                    seen, seen.state() == State.DISMISSED ? Result.UNCHANGED : Result.CHANGED);
+                    snapshot, snapshot.state() == State.DISMISSED ? Result.UNCHANGED : Result.CHANGED);
         }
         var decision = new Decision(caller.name(), clock.instant(), null);
-        return takingFromItsOrder(seen, caller, () -> change(seen, decision, caller));
+        return withConflictOfInterestCheck(snapshot, caller, () -> change(snapshot, decision, caller));
     }
 
-    TransferResult reopen(BankTransfer seen, Caller caller) {
-        return switch (seen.state()) {
-            case DISMISSED -> change(seen, null, caller);
-            case RECORDED -> TransferResult.of(seen, Result.CHANGED);
-            case MATCHED, UNMATCHED, NOT_COUNTED -> TransferResult.of(seen, Result.UNCHANGED);
+    TransferResult reopen(BankTransfer snapshot, Caller caller) {
+        return switch (snapshot.state()) {
+            case DISMISSED -> change(snapshot, null, caller);
+            case RECORDED -> TransferResult.of(snapshot, Result.CHANGED);
+            case MATCHED, UNMATCHED, NOT_COUNTED -> TransferResult.of(snapshot, Result.UNCHANGED);
         };
     }
 
     /// @param dismissal the dismissal, or null to reopen the transfer
-    private TransferResult change(BankTransfer seen, @Nullable Decision dismissal, Caller caller) {
+    private TransferResult change(BankTransfer snapshot, @Nullable Decision dismissal, Caller caller) {
         return Objects.requireNonNull(
                 transaction.execute(_ ->
-                        whileUnchanged(seen, it -> store(it.dismissed(dismissal), null, caller))));
+                        whileUnchanged(snapshot, it -> store(it.dismissed(dismissal), null, caller))));
     }
 
     /// Takes the step under the lock, unless a colleague has decided since the checks were made.
     private TransferResult whileUnchanged(
-            BankTransfer seen, Function<BankTransfer, TransferResult> step) {
+            BankTransfer snapshot, Function<BankTransfer, TransferResult> step) {
         transfers.lock();
-        return transfers.withIds(List.of(seen.id())).stream()
+        return transfers.withIds(List.of(snapshot.id())).stream()
                 .filter(it ->
-                        it.state() == seen.state() && Objects.equals(it.match(), seen.match()))
+                        it.state() == snapshot.state() && Objects.equals(it.match(), snapshot.match()))
                 .findAny()
                 .map(step)
-                .orElseGet(() -> TransferResult.of(seen, Result.CHANGED));
+                .orElseGet(() -> TransferResult.of(snapshot, Result.CHANGED));
     }
 
     /// Guards a step that keeps a transfer from the order to which it is matched. That order may
     /// then lapse, so the step is a decision about its sale. And a reversal must not be hidden by
     /// the customer whose payment it has reversed.
-    private TransferResult takingFromItsOrder(
+    private TransferResult withConflictOfInterestCheck(
             BankTransfer transfer, Caller caller, Supplier<TransferResult> step) {
         var match = transfer.match();
         if (match == null) {
@@ -205,9 +205,9 @@ class DecideTransfersHandler {
             List<BankTransfer> reversals,
             Caller caller) {
         var order = locked.order();
-        var refusal = whyNot(transfer, order);
-        if (refusal != null) {
-            return TransferResult.of(transfer, refusal);
+        var rejection = checkRecordable(transfer, order);
+        if (rejection != null) {
+            return TransferResult.of(transfer, rejection);
         }
         var effect = Effect.of(transfer, order, List.of(), reversals, clock.instant());
         if (effect == Effect.OWN_UPLOAD) {
@@ -231,7 +231,7 @@ class DecideTransfersHandler {
         return store(transfer.recorded(order, by, decision), effect, caller);
     }
 
-    private @Nullable Result whyNot(BankTransfer transfer, Order order) {
+    private @Nullable Result checkRecordable(BankTransfer transfer, Order order) {
         if (transfer.state() == State.RECORDED) {
             return Result.UNCHANGED;
         }

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 /// Pure: no I/O.
 final class DuplicateTransferFinder {
 
-    private static final int LIKENESS_MAX = 7;
+    private static final int SIMILARITY_MAX = 7;
 
     private DuplicateTransferFinder() {}
 
     /// Returns the stored transfer for the id of each uploaded one that is a duplicate. Of a split
     /// transfer, this is the first part.
     static Map<UUID, BankTransfer> among(List<BankTransfer> uploaded, List<BankTransfer> stored) {
-        Map<UUID, BankTransfer> known = new HashMap<>();
+        Map<UUID, BankTransfer> duplicates = new HashMap<>();
         var unclaimed =
                 stored.stream()
                         .filter(it -> it.id().equals(it.wholeId()))
@@ -32,23 +32,23 @@ final class DuplicateTransferFinder {
                                         Compared::key, Collectors.toCollection(ArrayList::new)));
         var open = new ArrayList<>(uploaded.stream().map(Compared::of).toList());
         // The closest pairs are made first, so that a vague one cannot take their partner.
-        for (int likeness = LIKENESS_MAX; likeness >= 0; likeness--) {
+        for (int similarity = SIMILARITY_MAX; similarity >= 0; similarity--) {
             for (var line : open) {
                 var candidates = unclaimed.getOrDefault(line.key(), new ArrayList<>());
-                int index = indexOfPartner(line, candidates, likeness);
+                int index = indexOfPartner(line, candidates, similarity);
                 if (index >= 0) {
-                    known.put(line.transfer().id(), candidates.remove(index).transfer());
+                    duplicates.put(line.transfer().id(), candidates.remove(index).transfer());
                 }
             }
-            open.removeIf(it -> known.containsKey(it.transfer().id()));
+            open.removeIf(it -> duplicates.containsKey(it.transfer().id()));
         }
-        return known;
+        return duplicates;
     }
 
-    private static int indexOfPartner(Compared line, List<Compared> candidates, int likeness) {
+    private static int indexOfPartner(Compared line, List<Compared> candidates, int similarity) {
         for (int i = 0; i < candidates.size(); i++) {
             var candidate = candidates.get(i);
-            if (line.likenessTo(candidate) == likeness && line.canBe(candidate)) {
+            if (line.similarityTo(candidate) == similarity && line.canBe(candidate)) {
                 return i;
             }
         }
@@ -69,12 +69,12 @@ final class DuplicateTransferFinder {
             return new Key(line.bookedOn(), transfer.wholeAmount(), line.currency());
         }
 
-        int likenessTo(Compared other) {
-            var mine = transfer.line();
-            var theirs = other.transfer.line();
+        int similarityTo(Compared other) {
+            var line = transfer.line();
+            var otherLine = other.transfer.line();
             boolean hasSameMark =
-                    agree(mine.bankReference(), theirs.bankReference())
-                            || agree(mine.bookedAt(), theirs.bookedAt());
+                    agree(line.bankReference(), otherLine.bankReference())
+                            || agree(line.bookedAt(), otherLine.bookedAt());
             return (hasSameMark ? 4 : 0)
                     + (hasSameText(other) ? 2 : 0)
                     + (transfer.orderNumbers().equals(other.transfer.orderNumbers()) ? 1 : 0);
@@ -83,10 +83,10 @@ final class DuplicateTransferFinder {
         /// Formats differ in their texts, and a spreadsheet may lack the reference or have the
         /// payer inside its text.
         boolean canBe(Compared other) {
-            var mine = transfer.line();
-            var theirs = other.transfer.line();
-            if (differ(mine.bankReference(), theirs.bankReference())
-                    || differ(mine.bookedAt(), theirs.bookedAt())) {
+            var line = transfer.line();
+            var otherLine = other.transfer.line();
+            if (differ(line.bankReference(), otherLine.bankReference())
+                    || differ(line.bookedAt(), otherLine.bookedAt())) {
                 return false;
             }
             // A transfer to another account keeps its match when a later file frees it. A forged
@@ -98,7 +98,7 @@ final class DuplicateTransferFinder {
                 return true;
             }
             if (transfer.orderNumbers().isEmpty() || other.transfer.orderNumbers().isEmpty()) {
-                return payer.standsIn(other.text) || other.payer.standsIn(text);
+                return payer.occursIn(other.text) || other.payer.occursIn(text);
             }
             return transfer.orderNumbers().equals(other.transfer.orderNumbers());
         }

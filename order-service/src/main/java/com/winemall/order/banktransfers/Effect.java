@@ -60,12 +60,12 @@ enum Effect {
     }
 
     static long missing(Order order, List<Long> earlier) {
-        long coming = earlier.stream().mapToLong(Long::longValue).sum();
-        return Math.max(0, order.offline().moneyMissing() - coming);
+        long pending = earlier.stream().mapToLong(Long::longValue).sum();
+        return Math.max(0, order.offline().moneyMissing() - pending);
     }
 
     /// Returns whether the transfer may not be money for its order at all.
-    boolean isDoubt() {
+    boolean isSuspect() {
         return this == POSSIBLE_DUPLICATE
                 || this == REVERSED
                 || this == TEXTS_DIFFER

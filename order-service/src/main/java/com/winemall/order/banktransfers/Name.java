@@ -29,7 +29,7 @@ record Name(Set<String> words, String letters) {
     }
 
     /// Returns whether the text has each word of this name.
-    boolean standsIn(Name text) {
+    boolean occursIn(Name text) {
         return !words.isEmpty() && (letters.equals(text.letters) || text.words.containsAll(words));
     }
 
@@ -37,7 +37,7 @@ record Name(Set<String> words, String letters) {
     /// texts. So it has to be the payer's whole name.
     boolean isThatOf(Name payer) {
         return words.size() > 1
-                ? standsIn(payer)
+                ? occursIn(payer)
                 : !letters.isEmpty() && letters.equals(payer.letters);
     }
 }

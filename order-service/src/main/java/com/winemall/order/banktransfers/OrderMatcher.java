@@ -43,7 +43,7 @@ class OrderMatcher {
                         .flatMap(it -> OrderId.numbersIn(it.allText()).stream())
                         .collect(Collectors.toSet());
         Map<String, List<Order>> byNumber = new HashMap<>();
-        var named = list.named(numbers);
+        var named = list.findIdsByIdOrNumber(numbers);
         var found = byId(named.values().stream().flatMap(List::stream).toList());
         named.forEach((number, ids) ->
                 byNumber.put(
@@ -82,14 +82,14 @@ class OrderMatcher {
     /// Looks up the customers whose transfers of these amounts are awaited. It calls user-service,
     /// so it must not run in a transaction.
     ///
-    /// @param taken the orders that other transfers name
-    Proposals proposals(Set<Long> amounts, Set<OrderId> taken) {
+    /// @param matchedOrders the orders that other transfers name
+    Proposals proposals(Set<Long> amounts, Set<OrderId> matchedOrders) {
         var awaited =
                 amounts.isEmpty()
                         ? List.<Order>of()
                         : orders.findAll(orders.awaitingTransfer()).stream()
                                 .filter(it -> amounts.contains(it.offline().moneyMissing()))
-                                .filter(it -> !taken.contains(it.id()))
+                                .filter(it -> !matchedOrders.contains(it.id()))
                                 .sorted(Comparator.comparing(Order::placedAt))
                                 .toList();
         Map<CustomerId, Name> names = new HashMap<>();

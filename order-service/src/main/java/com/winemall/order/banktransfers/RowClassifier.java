@@ -81,7 +81,7 @@ final class RowClassifier {
         List<StatementQuestion> questions = new ArrayList<>();
         if (isPositive && directionColumns.isEmpty()) {
             var id = id(Subject.AMOUNT, amountTitle);
-            questions.add(ask(id, Subject.AMOUNT, amountTitle, "", true, SIGNS, provenSign));
+            questions.add(question(id, Subject.AMOUNT, amountTitle, "", true, SIGNS, provenSign));
         }
         directionColumns.forEach(it -> questions.add(aboutValue(row, it, isPositive, DIRECTIONS)));
         statusColumns.forEach(it -> questions.add(aboutValue(row, it, isPositive, STATUSES)));
@@ -92,7 +92,7 @@ final class RowClassifier {
                             .map(MatchResult::group)
                             .collect(Collectors.joining(" "));
             questions.add(
-                    ask(id(Subject.ROW, words), Subject.ROW, "", words, true, ROW_KINDS, null));
+                    question(id(Subject.ROW, words), Subject.ROW, "", words, true, ROW_KINDS, null));
         }
         return questions;
     }
@@ -121,7 +121,7 @@ final class RowClassifier {
     private StatementQuestion aboutValue(
             MappedFile.Row row, int column, boolean isPositive, List<Meaning> options) {
         var value = row.cell(column);
-        return ask(
+        return question(
                 id(Subject.VALUE, options.getFirst() + " " + column + " " + value),
                 Subject.VALUE,
                 file.nameOf(column),
@@ -131,7 +131,7 @@ final class RowClassifier {
                 namesReversal(value) ? REVERSAL : null);
     }
 
-    private StatementQuestion ask(
+    private StatementQuestion question(
             String id,
             Subject subject,
             String column,
@@ -139,8 +139,8 @@ final class RowClassifier {
             boolean isRequired,
             List<Meaning> options,
             @Nullable Meaning presumed) {
-        var given = answers.get(id);
-        if (given != null && !options.contains(given)) {
+        var answer = answers.get(id);
+        if (answer != null && !options.contains(answer)) {
             throw ProblemException.invalid(
                     "answers", "must answer " + id + " with one of " + options);
         }
@@ -151,7 +151,7 @@ final class RowClassifier {
                 StatementLine.tidy(value, VALUE_LENGTH_MAX),
                 1,
                 isRequired,
-                given == null ? presumed : given,
+                answer == null ? presumed : answer,
                 options);
     }
 

@@ -195,13 +195,13 @@ final class StatementSheet {
         return List.copyOf(questions.values());
     }
 
-    /// @throws ProblemException `INVALID_REQUEST` with a [StatementFault] if a row cannot be read,
+    /// @throws ProblemException `INVALID_REQUEST` with a [StatementError] if a row cannot be read,
     ///   or may be a credit and has an open question
     BankStatement read() {
         var statement = new BankStatement();
         var rows = file.rows();
         if (!rows.isEmpty() && questionsByRow.isEmpty()) {
-            throw StatementFault.UNREADABLE_DATE.problemInRow(rows.getFirst().number());
+            throw StatementError.UNREADABLE_DATE.problemInRow(rows.getFirst().number());
         }
         for (var row : rows) {
             var questions = questionsByRow.get(row.number());
@@ -229,7 +229,7 @@ final class StatementSheet {
         long written =
                 amountOf(row)
                         .orElseThrow(
-                                () -> StatementFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
+                                () -> StatementError.UNREADABLE_AMOUNT.problemInRow(row.number()));
         boolean isDebit = written < 0 || meanings.contains(Meaning.DEBIT);
         boolean isReversal =
                 meanings.contains(Meaning.REVERSAL)
@@ -239,7 +239,7 @@ final class StatementSheet {
         } else if (meanings.contains(Meaning.PENDING)) {
             statement.skipPending();
         } else if (!isDebit && meanings.size() < questions.size()) {
-            throw StatementFault.UNCONFIRMED_ROW.problemInRow(row.number());
+            throw StatementError.UNCONFIRMED_ROW.problemInRow(row.number());
         } else if (isReversal) {
             // Where nothing shows the direction, the reversal is taken for that of a credit.
             boolean isIncoming =
@@ -257,12 +257,12 @@ final class StatementSheet {
                 new StatementLine(
                         values.date(row.get(DATE))
                                 .orElseThrow(() ->
-                                        StatementFault.UNREADABLE_DATE.problemInRow(row.number())),
+                                        StatementError.UNREADABLE_DATE.problemInRow(row.number())),
                         SheetValues.time(row.get(TIME) + " " + row.get(DATE)).orElse(null),
                         amount,
                         currencyOf(row)
                                 .orElseThrow(() ->
-                                        StatementFault.UNREADABLE_AMOUNT.problemInRow(
+                                        StatementError.UNREADABLE_AMOUNT.problemInRow(
                                                 row.number())),
                         row.get(PAYER),
                         remittanceOf(row),

@@ -36,7 +36,7 @@ class TransferInvolvementRecorder {
             }
         }
         if (!numbers.isEmpty()) {
-            list.named(numbers).values().forEach(orders::addAll);
+            list.findIdsByIdOrNumber(numbers).values().forEach(orders::addAll);
         }
         involvement.addOrders(orders);
     }

@@ -38,7 +38,7 @@ record UnsupportedFormat(String name, Pattern start) {
 
     /// @throws ProblemException `INVALID_REQUEST` with `NOT_A_STATEMENT` and the member
     ///   `fileFormat` if the file has one of these formats
-    static void refuse(byte[] file) {
+    static void rejectIfMatches(byte[] file) {
         var start =
                 new String(file, 0, Math.min(file.length, START_BYTES), ISO_8859_1)
                         .replaceFirst("\\A\\xEF\\xBB\\xBF", "");
@@ -46,7 +46,7 @@ record UnsupportedFormat(String name, Pattern start) {
             var signature = format.start.matcher(start);
             if (signature.find()) {
                 var name = signature.groupCount() == 0 ? format.name : signature.group(1);
-                throw StatementFault.NOT_A_STATEMENT.problem(
+                throw StatementError.NOT_A_STATEMENT.problem(
                         "has the format %s, which is not supported: download the statement as camt.053, CSV or Excel"
                                 .formatted(name),
                         Map.of("fileFormat", name));

@@ -46,7 +46,7 @@ class UploadStatementHandler {
     private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
     private final ReversedEntryFinder reversedEntries;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final CurrentSettings settings;
     private final IdGenerator ids;
     private final Clock clock;
@@ -55,14 +55,14 @@ class UploadStatementHandler {
             BankTransferRepository transfers,
             OrderMatcher matcher,
             ReversedEntryFinder reversedEntries,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             CurrentSettings settings,
             IdGenerator ids,
             Clock clock) {
         this.transfers = transfers;
         this.matcher = matcher;
         this.reversedEntries = reversedEntries;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.settings = settings;
         this.ids = ids;
         this.clock = clock;
@@ -73,9 +73,9 @@ class UploadStatementHandler {
         var all = statement.items().stream().filter(it -> it.line().amount() != 0).toList();
         if (all.stream()
                 .anyMatch(it -> it.line().bookedOn().isAfter(today.plusDays(DAYS_AHEAD_MAX)))) {
-            throw StatementFault.UNREADABLE_DATE.problem();
+            throw StatementError.UNREADABLE_DATE.problem();
         }
-        var oldest = today.minusDays(BankTransferRepository.KNOWN_FOR_DAYS);
+        var oldest = today.minusDays(BankTransferRepository.DEDUPLICATION_DAYS);
         var recent = all.stream().filter(it -> !it.line().bookedOn().isBefore(oldest)).toList();
         var named = matcher.byNumber(recent.stream().map(Item::line).toList());
         var lines =
@@ -92,9 +92,9 @@ class UploadStatementHandler {
                         caller.name(),
                         clock.instant(),
                         caller.has(Role.ADMIN) ? null : caller.id());
-        var kept = lines.stream().filter(Line::concernsShop).toList();
-        var uploaded = matched(kept, upload);
-        var stored = store(uploaded, kept);
+        var relevant = lines.stream().filter(Line::concernsShop).toList();
+        var uploaded = matched(relevant, upload);
+        var stored = store(uploaded, relevant);
         var added = stored.added();
 
         return new UploadedStatement(
@@ -108,7 +108,7 @@ class UploadStatementHandler {
                 statement.pending(),
                 statement.otherRows(),
                 all.size() - recent.size(),
-                lines.size() - kept.size(),
+                lines.size() - relevant.size(),
                 lines.stream()
                         .filter(it -> it.obstacle() == Obstacle.OTHER_ACCOUNT)
                         .map(it -> it.item().account())
@@ -148,13 +148,13 @@ class UploadStatementHandler {
 
     /// Returns a transfer for each line, in the same order.
     private List<BankTransfer> matched(List<Line> lines, Upload upload) {
-        Set<OrderId> taken = new HashSet<>();
+        Set<OrderId> matchedOrders = new HashSet<>();
         for (var line : lines) {
             var order = line.named().order();
             if (order != null && line.obstacle() == null) {
-                taken.add(order.id());
+                matchedOrders.add(order.id());
             }
-            line.paidTogether().forEach(it -> taken.add(it.id()));
+            line.paidTogether().forEach(it -> matchedOrders.add(it.id()));
         }
         var proposals =
                 matcher.proposals(
@@ -162,7 +162,7 @@ class UploadStatementHandler {
                                 .filter(Line::needsProposal)
                                 .map(it -> it.item().line().amount())
                                 .collect(Collectors.toSet()),
-                        taken);
+                        matchedOrders);
         List<BankTransfer> matched = new ArrayList<>();
         for (var line : lines) {
             matched.add(
@@ -197,7 +197,7 @@ class UploadStatementHandler {
         Optional<Stored> stored = Optional.empty();
         while (stored.isEmpty()) {
             stored =
-                    batches.changeAndGet(
+                    orderChanges.changeAndGet(
                             Set.copyOf(toLock), it -> tryStore(uploaded, lines, it, toLock));
         }
         return stored.get();
@@ -209,20 +209,20 @@ class UploadStatementHandler {
         transfers.lock();
         var days = uploaded.stream().map(it -> it.line().bookedOn()).collect(Collectors.toSet());
         var ofDays = transfers.bookedOn(days);
-        var known = DuplicateTransferFinder.among(uploaded, ofDays);
+        var duplicates = DuplicateTransferFinder.among(uploaded, ofDays);
         var parts = ofDays.stream().collect(Collectors.groupingBy(BankTransfer::wholeId));
         var changes = new TransferChanges();
         for (int i = 0; i < uploaded.size(); i++) {
             var transfer = uploaded.get(i);
             var line = lines.get(i);
-            var first = known.get(transfer.id());
+            var first = duplicates.get(transfer.id());
             if (first == null) {
                 changes.add(split(transfer, line));
             } else {
                 parts.getOrDefault(first.id(), List.of())
                         .forEach(it ->
                                 changes.update(
-                                        it, it.seenAgain(transfer, line.namesShopAccount())));
+                                        it, it.mergedWith(transfer, line.namesShopAccount())));
             }
         }
 
@@ -271,7 +271,7 @@ class UploadStatementHandler {
         void add(List<BankTransfer> parts) {
             rows.addAll(parts);
             added.add(parts.getFirst());
-            noteReversal(parts.getFirst());
+            addIfReversal(parts.getFirst());
         }
 
         void update(BankTransfer before, BankTransfer after) {
@@ -282,11 +282,11 @@ class UploadStatementHandler {
                 secondTexts++;
             }
             if (after.obstacle() != before.obstacle()) {
-                noteReversal(after);
+                addIfReversal(after);
             }
         }
 
-        private void noteReversal(BankTransfer transfer) {
+        private void addIfReversal(BankTransfer transfer) {
             if (transfer.obstacle() == Obstacle.REVERSAL) {
                 reversals.add(transfer);
             }

@@ -55,7 +55,7 @@ record XmlElement(String name, String currency, String text, List<XmlElement> ch
         /// The parser limits the depth of this recursion.
         XmlElement element() throws XMLStreamException {
             if (++elements > ELEMENTS_MAX) {
-                throw StatementFault.TOO_MANY_TRANSFERS.problem();
+                throw StatementError.TOO_MANY_TRANSFERS.problem();
             }
             var name = xml.getLocalName();
             var currency = Objects.requireNonNullElse(xml.getAttributeValue(null, "Ccy"), "");

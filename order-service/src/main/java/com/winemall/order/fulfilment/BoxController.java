@@ -37,11 +37,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/orders/{id}/box")
 class BoxController {
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderRepository orders;
 
-    BoxController(OrderChangeService batches, OrderRepository orders) {
-        this.batches = batches;
+    BoxController(OrderChangeService orderChanges, OrderRepository orders) {
+        this.orderChanges = orderChanges;
         this.orders = orders;
     }
 
@@ -79,10 +79,10 @@ class BoxController {
         var added = new OrderId(id);
         var first = new OrderId(body.orderId());
         var outcome =
-                batches.changeAndGet(
+                orderChanges.changeAndGet(
                         Set.copyOf(List.of(added, first)),
                         batch -> add(batch, caller, added, first));
-        return OrderView.of(FulfilmentResponseMapper.done(id, outcome));
+        return OrderView.of(FulfilmentResponseMapper.orderOrThrow(id, outcome));
     }
 
     private static Optional<Outcome> add(

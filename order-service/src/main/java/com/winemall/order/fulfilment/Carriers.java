@@ -21,12 +21,12 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
 
     /// @param carrier the carrier name as entered; unknown carriers get no tracking links
     Shipment shipment(String carrier, List<String> numbers) {
-        var known = carriers.values().stream().filter(it -> it.isCalled(carrier)).findFirst();
+        var match = carriers.values().stream().filter(it -> it.hasName(carrier)).findFirst();
         return new Shipment(
                 carrier,
                 numbers.stream()
                         .map(number ->
-                                new Parcel(number, known.map(it -> it.link(number)).orElse(null)))
+                                new Parcel(number, match.map(it -> it.link(number)).orElse(null)))
                         .toList());
     }
 
@@ -34,7 +34,7 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
     boolean areSame(String name, String other) {
         return name.equalsIgnoreCase(other)
                 || carriers.values().stream()
-                        .anyMatch(it -> it.isCalled(name) && it.isCalled(other));
+                        .anyMatch(it -> it.hasName(name) && it.hasName(other));
     }
 
     List<String> namesIn(String country) {
@@ -61,17 +61,17 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
             }
         }
 
-        boolean isCalled(String name) {
-            return names.stream().anyMatch(it -> joined(it).equalsIgnoreCase(joined(name)));
+        boolean hasName(String name) {
+            return names.stream().anyMatch(it -> withoutSeparators(it).equalsIgnoreCase(withoutSeparators(name)));
         }
 
         /// Returns the link to the tracking page. Labels print numbers in groups, but tracking
         /// pages expect them without spaces and hyphens.
         String link(String number) {
-            return url.replace(NUMBER, UriUtils.encode(joined(number), UTF_8));
+            return url.replace(NUMBER, UriUtils.encode(withoutSeparators(number), UTF_8));
         }
 
-        private static String joined(String text) {
+        private static String withoutSeparators(String text) {
             return text.replaceAll("[\\s-]", "");
         }
     }

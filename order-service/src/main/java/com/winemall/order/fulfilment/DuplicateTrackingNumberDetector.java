@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class DuplicateTrackingNumberDetector {
 
     /// Carriers reuse their numbers after some months.
-    private static final Duration REMEMBERED_FOR = Duration.ofDays(90);
+    private static final Duration LOOKBACK = Duration.ofDays(90);
 
     private final Map<String, List<Order>> orders = new HashMap<>();
 
     /// Looks up the orders that were sent under these numbers.
     DuplicateTrackingNumberDetector(
             OrderListRepository list, Collection<String> numbers, Instant now) {
-        var plain = numbers.stream().map(TrackingNumbers::plain).collect(Collectors.toSet());
-        for (var order : list.sentUnder(plain, now.minus(REMEMBERED_FOR))) {
+        var plain = numbers.stream().map(TrackingNumbers::normalize).collect(Collectors.toSet());
+        for (var order : list.findByTrackingNumbers(plain, now.minus(LOOKBACK))) {
             if (order.handover().shipment() != null) {
                 add(order, order.handover().shipment().trackingNumbers());
             }
@@ -38,26 +38,26 @@ final class DuplicateTrackingNumberDetector {
     /// Adds numbers that an order is about to get.
     void add(Order order, List<String> numbers) {
         numbers.forEach(it ->
-                orders.computeIfAbsent(TrackingNumbers.plain(it), _ -> new ArrayList<>())
+                orders.computeIfAbsent(TrackingNumbers.normalize(it), _ -> new ArrayList<>())
                         .add(order));
     }
 
     /// Returns an order that has one of these numbers, and cannot be in the same parcel. The
     /// numbers that this order has already are not checked again.
-    Optional<Order> otherThan(Order order, List<String> numbers) {
-        var own =
+    Optional<Order> findConflict(Order order, List<String> numbers) {
+        var existing =
                 order.handover().shipment() == null
                         ? List.of()
                         : order.handover().shipment().trackingNumbers();
         return numbers.stream()
-                .filter(it -> !own.contains(it))
-                .flatMap(it -> orders.getOrDefault(TrackingNumbers.plain(it), List.of()).stream())
-                .filter(other -> !goToOnePlace(order, other))
+                .filter(it -> !existing.contains(it))
+                .flatMap(it -> orders.getOrDefault(TrackingNumbers.normalize(it), List.of()).stream())
+                .filter(other -> !haveSameDestination(order, other))
                 .findFirst();
     }
 
     /// Staff may put a customer's orders for the same address into one parcel.
-    private static boolean goToOnePlace(Order one, Order other) {
+    private static boolean haveSameDestination(Order one, Order other) {
         return one.customerId().equals(other.customerId())
                 && Objects.equals(addressOf(one), addressOf(other));
     }

@@ -1,6 +1,6 @@
 package com.winemall.order.fulfilment;
 
-import static com.winemall.order.fulfilment.FulfilmentResponseMapper.done;
+import static com.winemall.order.fulfilment.FulfilmentResponseMapper.orderOrThrow;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.CheckoutGroupCommitter;
@@ -43,17 +43,17 @@ class FulfilmentController {
 
     private static final Logger log = LoggerFactory.getLogger(FulfilmentController.class);
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final CheckoutGroupCommitter checkouts;
     private final Supplier<OrderSettings> settings;
     private final CurrentSettings shopSettings;
 
     FulfilmentController(
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             CheckoutGroupCommitter checkouts,
             Supplier<OrderSettings> settings,
             CurrentSettings shopSettings) {
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.checkouts = checkouts;
         this.settings = settings;
         this.shopSettings = shopSettings;
@@ -86,7 +86,7 @@ class FulfilmentController {
     Offered offered() {
         var current = settings.get();
         var fulfilment = current.fulfilment();
-        var rate = current.homeRate();
+        var rate = current.domesticRate();
         return new Offered(
                 fulfilment.pickup(),
                 fulfilment.delivery(),
@@ -116,11 +116,11 @@ class FulfilmentController {
     })
     @PutMapping("/api/orders/{id}/fulfilment")
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
-        var wanted = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
+        var requested = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
         var outcome =
                 checkouts.change(
-                        new OrderId(id), caller.id(), it -> it.fulfilment().choose(wanted));
-        return OrderView.of(done(id, outcome));
+                        new OrderId(id), caller.id(), it -> it.fulfilment().choose(requested));
+        return OrderView.of(orderOrThrow(id, outcome));
     }
 
     /// @param id the order ID
@@ -158,17 +158,17 @@ class FulfilmentController {
     OrderView changeAddress(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody AddressChange body) {
         var shop = settings.get();
-        var wanted =
+        var requested =
                 body.address()
                         .delivery(
                                 body.note(), shop.fulfilment().tariff(), shop.law().country(), "");
         Predicate<Order> isOwn = order -> order.customerId().equals(caller.id());
         var outcome =
-                batches.change(
+                orderChanges.change(
                         new OrderId(id),
                         isOwn.or(_ -> caller.has(Role.CELLAR) || caller.has(Role.SUPPORT)),
-                        it -> it.box().changeAddress(wanted, !isOwn.test(it.order())));
-        var order = done(id, outcome);
+                        it -> it.box().changeAddress(requested, !isOwn.test(it.order())));
+        var order = orderOrThrow(id, outcome);
         log.atInfo()
                 .addKeyValue("orderId", id)
                 .addKeyValue("callerId", caller.id())
@@ -201,13 +201,13 @@ class FulfilmentController {
     @PutMapping("/api/orders/{id}/delivery-method")
     OrderView switchMethod(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
-        var wanted = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
+        var requested = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
         var order =
-                done(id, batches.change(new OrderId(id), it -> it.fulfilment().switchTo(wanted)));
+                orderOrThrow(id, orderChanges.change(new OrderId(id), it -> it.fulfilment().switchTo(requested)));
         log.atInfo()
                 .addKeyValue("orderId", id)
                 .addKeyValue("callerId", caller.id())
-                .addKeyValue("type", wanted.type())
+                .addKeyValue("type", requested.type())
                 .log("delivery method changed");
         return OrderView.of(order, caller);
     }

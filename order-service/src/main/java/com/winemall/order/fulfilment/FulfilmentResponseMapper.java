@@ -21,7 +21,7 @@ final class FulfilmentResponseMapper {
     ///
     /// @param outcome the outcome; empty if the order was not found
     /// @throws ProblemException if the rules have rejected the step
-    static Order done(UUID id, Optional<Outcome> outcome) {
+    static Order orderOrThrow(UUID id, Optional<Outcome> outcome) {
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Done(var order) -> order;
             case Outcome.WrongStatus(var order) -> throw OrderProblem.wrongStatus(order);
@@ -47,7 +47,7 @@ final class FulfilmentResponseMapper {
                     throw new ProblemException(
                             OrderProblem.SHIPPING_STOPPED,
                             "A database may have lost changes. Keep the order in the shop, and try again when the audit has run");
-            case Outcome.TooCheap _ -> throw NewFulfilment.tooCheap();
+            case Outcome.BelowMinimumCharge _ -> throw NewFulfilment.belowMinimumCharge();
             case Outcome.NotForPickup(var order) ->
                     throw new ProblemException(
                             OrderProblem.FULFILMENT_NOT_POSSIBLE,

@@ -60,7 +60,7 @@ class MoneyEntryController {
             @RequestParam OrderListRepository.OpenMoney state,
             @RequestParam(required = false) @Nullable PaymentMethod method,
             @Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return PageOf.of(
                 orders.withOfflinePayment(state, method, paging.offset(), paging.size()).stream()
                         .map(OrderView::forStaff)
@@ -153,7 +153,7 @@ class MoneyEntryController {
 
     private OrderView change(UUID id, Function<OfflinePaymentRules, Outcome> rule) {
         return OrderView.forStaff(
-                FulfilmentResponseMapper.done(id, recording.handle(new OrderId(id), rule)));
+                FulfilmentResponseMapper.orderOrThrow(id, recording.handle(new OrderId(id), rule)));
     }
 
     /// A request to record an offline payment or repayment.

@@ -1,6 +1,6 @@
 package com.winemall.order.fulfilment;
 
-import static com.winemall.order.fulfilment.FulfilmentResponseMapper.done;
+import static com.winemall.order.fulfilment.FulfilmentResponseMapper.orderOrThrow;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
@@ -50,15 +50,15 @@ class PickupController {
 
     private static final Logger log = LoggerFactory.getLogger(PickupController.class);
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final RecordMoneyHandler recording;
     private final FindReadyOrdersHandler finding;
 
     PickupController(
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             RecordMoneyHandler recording,
             FindReadyOrdersHandler finding) {
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.recording = recording;
         this.finding = finding;
     }
@@ -73,7 +73,7 @@ class PickupController {
                     """)
     @RolesAllowed("CELLAR")
     @GetMapping("/api/pickups")
-    List<OrderView> under(Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
+    List<OrderView> findByPickupCode(Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
         return finding
                 .handle(digitsOf(code), caller.id())
                 .orElseThrow(() ->
@@ -109,7 +109,7 @@ class PickupController {
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
         var store = body == null || body.storeId() == null ? null : new StoreId(body.storeId());
         var code = PickupCodeGenerator.next();
-        return byStaff(id, it -> it.pickup().ready(store, code));
+        return changeAsStaff(id, it -> it.pickup().ready(store, code));
     }
 
     /// @param id the order ID
@@ -125,7 +125,7 @@ class PickupController {
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @DeleteMapping("/api/orders/{id}/readiness")
     OrderView withdrawReadiness(@PathVariable UUID id) {
-        return byStaff(id, it -> it.pickup().withdrawReadiness());
+        return changeAsStaff(id, it -> it.pickup().withdrawReadiness());
     }
 
     /// @param id the order ID
@@ -162,22 +162,22 @@ class PickupController {
     @PostMapping("/api/orders/{id}/collection")
     OrderView collect(Caller caller, @PathVariable UUID id, @Valid @RequestBody HandOver body) {
         if (body.payment() != null) {
-            takeMoney(id, digitsOf(body.code()), body.payment().by(caller));
+            recordPayment(id, digitsOf(body.code()), body.payment().by(caller));
         }
-        return byStaff(
+        return changeAsStaff(
                 id, it -> it.pickup().collect(digitsOf(body.code()), caller.id(), caller.name()));
     }
 
-    private void takeMoney(UUID id, String code, NewEntry entry) {
-        var order = done(id, recording.handle(new OrderId(id), it -> it.payAtPickup(code, entry)));
+    private void recordPayment(UUID id, String code, NewEntry entry) {
+        var order = orderOrThrow(id, recording.handle(new OrderId(id), it -> it.payAtPickup(code, entry)));
         if (order.status() == OrderStatus.PAYING) {
-            throw OrderProblem.refused(
+            throw OrderProblem.rejected(
                     CommonProblem.SERVICE_UNAVAILABLE,
                     "The payment is recorded, but the stock is not committed yet. Retry the request",
                     order);
         }
         if (order.status().isEnded()) {
-            throw OrderProblem.refused(
+            throw OrderProblem.rejected(
                     OrderProblem.STOCK_LOST,
                     "The order ended after its payment was recorded. Refund the customer, and record the refund",
                     order);
@@ -189,12 +189,12 @@ class PickupController {
         return code.replaceAll("[\\s-]", "");
     }
 
-    private OrderView byStaff(UUID id, Function<LockedOrder, Outcome> rule) {
-        var outcome = batches.change(new OrderId(id), rule);
+    private OrderView changeAsStaff(UUID id, Function<LockedOrder, Outcome> rule) {
+        var outcome = orderChanges.change(new OrderId(id), rule);
         if (outcome.orElse(null) instanceof Outcome.WrongCode) {
             log.atWarn().addKeyValue("orderId", id).log("incorrect pick-up code");
         }
-        return OrderView.forStaff(done(id, outcome));
+        return OrderView.forStaff(orderOrThrow(id, outcome));
     }
 
     /// The store where an order is ready for pick-up.

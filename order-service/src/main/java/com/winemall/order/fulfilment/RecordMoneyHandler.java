@@ -18,24 +18,24 @@ import org.springframework.stereotype.Component;
 class RecordMoneyHandler {
 
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
 
     RecordMoneyHandler(
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             OrderWatcherRegistry watchers,
             ResponseTimeoutPolicy timeouts) {
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.watchers = watchers;
         this.timeouts = timeouts;
     }
 
     /// @return empty if there is no such order
     Optional<Outcome> handle(OrderId id, Function<OfflinePaymentRules, Outcome> rule) {
-        var outcome = batches.change(id, it -> rule.apply(it.offlinePayment()));
+        var outcome = orderChanges.change(id, it -> rule.apply(it.offlinePayment()));
         if (outcome.orElse(null) instanceof Outcome.Done(var order)
                 && order.status() == OrderStatus.PAYING) {
             watchers.await(order, it -> it.status() != OrderStatus.PAYING, timeouts.payment());

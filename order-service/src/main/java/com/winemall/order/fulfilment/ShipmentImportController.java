@@ -42,7 +42,7 @@ class ShipmentImportController {
     private static final Logger log = LoggerFactory.getLogger(ShipmentImportController.class);
 
     private final OrderListRepository list;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final SeparationOfDuties duties;
     private final Carriers carriers;
     private final ColumnChoiceService choices;
@@ -50,13 +50,13 @@ class ShipmentImportController {
 
     ShipmentImportController(
             OrderListRepository list,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             SeparationOfDuties duties,
             Carriers carriers,
             ColumnChoiceService choices,
             Clock clock) {
         this.list = list;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.duties = duties;
         this.carriers = carriers;
         this.choices = choices;
@@ -100,28 +100,28 @@ class ShipmentImportController {
             @RequestBody byte[] file) {
         var mapped = choices.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), choice);
         var rows = TrackingFile.parcels(mapped, carrier == null ? "" : carrier.strip());
-        choices.remember(mapped);
-        var known =
-                list.named(
+        choices.save(mapped);
+        var orderIdsByKey =
+                list.findIdsByIdOrNumber(
                         rows.stream().map(TrackingFile.Row::orderKey).collect(Collectors.toSet()));
         List<ImportedParcel> results = new ArrayList<>();
-        Map<Consignment, List<TrackingFile.Row>> wanted = new LinkedHashMap<>();
+        Map<Consignment, List<TrackingFile.Row>> consignments = new LinkedHashMap<>();
         for (var row : rows) {
-            var matching = known.getOrDefault(row.orderKey(), List.of());
-            var fault = faultOf(row, matching);
+            var matching = orderIdsByKey.getOrDefault(row.orderKey(), List.of());
+            var error = validationErrorOf(row, matching);
             var id = matching.size() == 1 ? matching.getFirst() : null;
-            if (fault == null) {
-                wanted.computeIfAbsent(
+            if (error == null) {
+                consignments.computeIfAbsent(
                                 new Consignment(matching.getFirst(), row.carrier()),
                                 _ -> new ArrayList<>())
                         .add(row);
             } else {
-                results.add(ImportedParcel.of(row, fault, id, null));
+                results.add(ImportedParcel.of(row, error, id, null));
             }
         }
-        batches.changeAll(
-                wanted.keySet().stream().map(Consignment::orderId).collect(Collectors.toSet()),
-                batch -> results.addAll(ship(batch, wanted)));
+        orderChanges.changeAll(
+                consignments.keySet().stream().map(Consignment::orderId).collect(Collectors.toSet()),
+                batch -> results.addAll(ship(batch, consignments)));
         results.sort(Comparator.comparingInt(ImportedParcel::row));
         long shipped =
                 results.stream()
@@ -137,7 +137,7 @@ class ShipmentImportController {
         return new ImportedShipments(shipped, results, mapped.columnsLeftOut());
     }
 
-    private static @Nullable Result faultOf(TrackingFile.Row row, List<OrderId> matching) {
+    private static @Nullable Result validationErrorOf(TrackingFile.Row row, List<OrderId> matching) {
         if (matching.size() != 1) {
             return matching.isEmpty() ? Result.UNKNOWN_ORDER : Result.AMBIGUOUS_ORDER;
         }
@@ -151,17 +151,17 @@ class ShipmentImportController {
 
     /// If the file gives one number to orders for different places, none of them is shipped.
     private List<ImportedParcel> ship(
-            OrderBatch batch, Map<Consignment, List<TrackingFile.Row>> wanted) {
-        var used =
+            OrderBatch batch, Map<Consignment, List<TrackingFile.Row>> consignments) {
+        var duplicateTrackingNumberDetector =
                 new DuplicateTrackingNumberDetector(
                         list,
-                        numbersIn(wanted.values().stream().flatMap(List::stream).toList()),
+                        numbersIn(consignments.values().stream().flatMap(List::stream).toList()),
                         clock.instant());
-        wanted.forEach((it, rows) -> used.add(batch.get(it.orderId()).order(), numbersIn(rows)));
+        consignments.forEach((it, rows) -> duplicateTrackingNumberDetector.add(batch.get(it.orderId()).order(), numbersIn(rows)));
         List<ImportedParcel> results = new ArrayList<>();
-        wanted.forEach((it, rows) -> {
+        consignments.forEach((it, rows) -> {
             var locked = batch.get(it.orderId());
-            var result = ship(locked, it.carrier(), numbersIn(rows), used);
+            var result = ship(locked, it.carrier(), numbersIn(rows), duplicateTrackingNumberDetector);
             rows.forEach(row ->
                     results.add(
                             ImportedParcel.of(row, result, it.orderId(), locked.order().status())));
@@ -179,14 +179,14 @@ class ShipmentImportController {
             LockedOrder locked,
             String carrier,
             List<String> numbers,
-            DuplicateTrackingNumberDetector used) {
+            DuplicateTrackingNumberDetector duplicateTrackingNumberDetector) {
         var order = locked.order();
         if (duties.barsCallerFrom(order.customerId())) {
             return Result.OWN_ORDER;
         }
         var before = order.handover().shipment();
-        var known = before == null ? List.<String>of() : before.trackingNumbers();
-        var added = numbers.stream().filter(it -> !isAmong(known, it)).toList();
+        var existing = before == null ? List.<String>of() : before.trackingNumbers();
+        var added = numbers.stream().filter(it -> !isAmong(existing, it)).toList();
         if (added.isEmpty()) {
             return Result.UNCHANGED;
         }
@@ -196,21 +196,21 @@ class ShipmentImportController {
         if (added.stream().anyMatch(it -> isAmong(order.handover().withdrawnNumbers(), it))) {
             return Result.WITHDRAWN;
         }
-        if (known.size() + added.size() > NewShipment.PARCELS_MAX) {
+        if (existing.size() + added.size() > NewShipment.PARCELS_MAX) {
             return Result.TOO_MANY_PARCELS;
         }
-        if (used.otherThan(order, added).isPresent()) {
+        if (duplicateTrackingNumberDetector.findConflict(order, added).isPresent()) {
             return Result.NUMBER_IN_USE;
         }
-        var all = Stream.concat(known.stream(), added.stream()).toList();
+        var all = Stream.concat(existing.stream(), added.stream()).toList();
         return resultOf(
                 locked, carriers.shipment(before == null ? carrier : before.carrier(), all));
     }
 
     private static boolean isAmong(List<String> numbers, String number) {
         return numbers.stream()
-                .map(TrackingNumbers::plain)
-                .anyMatch(TrackingNumbers.plain(number)::equals);
+                .map(TrackingNumbers::normalize)
+                .anyMatch(TrackingNumbers.normalize(number)::equals);
     }
 
     private static Result resultOf(LockedOrder locked, Shipment shipment) {
@@ -223,7 +223,7 @@ class ShipmentImportController {
             case Outcome.AddressNotChecked _ -> Result.ADDRESS_CHANGED;
             case Outcome.BoxNotPacked _ -> Result.BOX_NOT_PACKED;
             case Outcome.ContentsNotChecked _ -> Result.CONTENTS_CHANGED;
-            case Outcome.TooCheap _,
+            case Outcome.BelowMinimumCharge _,
                     Outcome.BoxClosed _,
                     Outcome.BoxIsShared _,
                     Outcome.ZoneIsFixed _,

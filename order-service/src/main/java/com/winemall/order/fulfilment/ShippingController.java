@@ -1,6 +1,6 @@
 package com.winemall.order.fulfilment;
 
-import static com.winemall.order.fulfilment.FulfilmentResponseMapper.done;
+import static com.winemall.order.fulfilment.FulfilmentResponseMapper.orderOrThrow;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
@@ -41,19 +41,19 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Fulfilment")
 class ShippingController {
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final Supplier<OrderSettings> settings;
     private final Carriers carriers;
     private final OrderListRepository list;
     private final Clock clock;
 
     ShippingController(
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             Supplier<OrderSettings> settings,
             Carriers carriers,
             OrderListRepository list,
             Clock clock) {
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.settings = settings;
         this.carriers = carriers;
         this.list = list;
@@ -81,7 +81,7 @@ class ShippingController {
     })
     @PostMapping("/api/orders/{id}/packing")
     OrderView pack(@PathVariable UUID id) {
-        return byStaff(id, it -> it.box().pack());
+        return changeAsStaff(id, it -> it.box().pack());
     }
 
     /// @param id the order ID
@@ -93,7 +93,7 @@ class ShippingController {
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @DeleteMapping("/api/orders/{id}/packing")
     OrderView unpack(@PathVariable UUID id) {
-        return byStaff(id, it -> it.box().unpack());
+        return changeAsStaff(id, it -> it.box().unpack());
     }
 
     @Operation(
@@ -148,7 +148,7 @@ class ShippingController {
     @PostMapping("/api/orders/{id}/shipment")
     OrderView ship(@PathVariable UUID id, @Valid @RequestBody NewShipment body) {
         var shipment = carriers.shipment(body.carrier().strip(), body.numbers());
-        return byStaff(
+        return changeAsStaff(
                 id,
                 it -> {
                     if (Boolean.TRUE.equals(body.refuseUsedNumbers())) {
@@ -161,7 +161,7 @@ class ShippingController {
     private void requireUnused(Order order, List<String> numbers) {
         var other =
                 new DuplicateTrackingNumberDetector(list, numbers, clock.instant())
-                        .otherThan(order, numbers)
+                        .findConflict(order, numbers)
                         .orElse(null);
         if (other != null) {
             throw new ProblemException(
@@ -191,7 +191,7 @@ class ShippingController {
     })
     @DeleteMapping("/api/orders/{id}/shipment")
     OrderView withdraw(@PathVariable UUID id) {
-        return byStaff(id, it -> it.box().withdrawShipment());
+        return changeAsStaff(id, it -> it.box().withdrawShipment());
     }
 
     /// @param id the order ID
@@ -206,7 +206,7 @@ class ShippingController {
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/api/orders/{id}/delivery")
     OrderView deliver(@PathVariable UUID id) {
-        return byStaff(id, it -> it.box().deliver());
+        return changeAsStaff(id, it -> it.box().deliver());
     }
 
     /// @param id the order ID
@@ -218,11 +218,11 @@ class ShippingController {
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @DeleteMapping("/api/orders/{id}/delivery")
     OrderView withdrawDelivery(@PathVariable UUID id) {
-        return byStaff(id, it -> it.box().withdrawDelivery());
+        return changeAsStaff(id, it -> it.box().withdrawDelivery());
     }
 
-    private OrderView byStaff(UUID id, Function<LockedOrder, Outcome> rule) {
-        return OrderView.forStaff(done(id, batches.change(new OrderId(id), rule)));
+    private OrderView changeAsStaff(UUID id, Function<LockedOrder, Outcome> rule) {
+        return OrderView.forStaff(orderOrThrow(id, orderChanges.change(new OrderId(id), rule)));
     }
 
     /// A request to create or correct a shipment.

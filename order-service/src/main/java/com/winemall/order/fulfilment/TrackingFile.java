@@ -63,11 +63,11 @@ final class TrackingFile {
     ///   language
     private static String[] titles(String list, String... headings) {
         var texts = Messages.named("workbooks");
-        var own =
+        var packingListHeadings =
                 Stream.of(headings)
                         .flatMap(it ->
                                 texts.inAllLanguages("heading." + it).byCode().values().stream());
-        return Stream.concat(Stream.of(list.split(",", -1)), own).toArray(String[]::new);
+        return Stream.concat(Stream.of(list.split(",", -1)), packingListHeadings).toArray(String[]::new);
     }
 
     /// @param carrier the default carrier for rows without one; may be empty
@@ -81,7 +81,7 @@ final class TrackingFile {
                                                 new Row(
                                                         row.number(),
                                                         row.get(ORDER),
-                                                        joined(number),
+                                                        withoutSeparators(number),
                                                         row.get(CARRIER).isEmpty()
                                                                 ? carrier
                                                                 : row.get(CARRIER))))
@@ -97,7 +97,7 @@ final class TrackingFile {
 
     /// Removes the separators from a number. Files print `6812-3456-7890`, while a scanner reads
     /// only the digits.
-    private static String joined(String number) {
+    private static String withoutSeparators(String number) {
         return number.matches("[\\d -]+") ? number.replaceAll("[ -]", "") : number;
     }
 

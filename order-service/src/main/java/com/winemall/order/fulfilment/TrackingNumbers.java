@@ -22,21 +22,21 @@ final class TrackingNumbers {
                         .filter(it -> !it.isEmpty())
                         .flatMap(TrackingNumbers::splitAtSpaces)
                         .toList();
-        return areWhole(parts) ? parts : List.of(text.strip());
+        return areComplete(parts) ? parts : List.of(text.strip());
     }
 
     private static Stream<String> splitAtSpaces(String text) {
         var words = List.of(text.split("\\s+"));
-        return areWhole(words) ? words.stream() : Stream.of(text);
+        return areComplete(words) ? words.stream() : Stream.of(text);
     }
 
-    private static boolean areWhole(List<String> numbers) {
+    private static boolean areComplete(List<String> numbers) {
         return !numbers.isEmpty()
-                && numbers.stream().allMatch(it -> plain(it).length() >= LENGTH_MIN);
+                && numbers.stream().allMatch(it -> normalize(it).length() >= LENGTH_MIN);
     }
 
     /// Returns the form in which numbers are compared: in capitals, without spaces and hyphens.
-    static String plain(String number) {
+    static String normalize(String number) {
         return number.replaceAll("[ -]", "").toUpperCase(Locale.ROOT);
     }
 }

@@ -4,7 +4,7 @@ import com.winemall.order.orders.changes.ChangeNumberRepository;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.Worker;
 import com.winemall.starter.jobs.GaugePoller;
-import com.winemall.starter.messaging.outbox.RushDetector;
+import com.winemall.starter.messaging.outbox.TrafficSpikeDetector;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import java.time.Clock;
@@ -36,12 +36,12 @@ class InvoiceJob extends Worker {
     private static final Duration INTERVAL_WHILE_OFF = Duration.ofMinutes(1);
 
     private final Semaphore stopping = new Semaphore(0);
-    private final LowLoadDetector quiet = new LowLoadDetector();
+    private final LowLoadDetector lowLoad = new LowLoadDetector();
     private final InvoiceIssuer issuer;
     private final InvoiceStateReader states;
     private final InvoiceTaskRepository tasks;
     private final ChangeNumberRepository changes;
-    private final RushDetector rush;
+    private final TrafficSpikeDetector spikeDetector;
     private final CurrentSettings settings;
     private final TransactionOperations transaction;
     private final Clock clock;
@@ -53,7 +53,7 @@ class InvoiceJob extends Worker {
             InvoiceStateReader states,
             InvoiceTaskRepository tasks,
             ChangeNumberRepository changes,
-            RushDetector rush,
+            TrafficSpikeDetector spikeDetector,
             CurrentSettings settings,
             TransactionOperations transaction,
             Clock clock,
@@ -64,7 +64,7 @@ class InvoiceJob extends Worker {
         this.states = states;
         this.tasks = tasks;
         this.changes = changes;
-        this.rush = rush;
+        this.spikeDetector = spikeDetector;
         this.settings = settings;
         this.transaction = transaction;
         this.clock = clock;
@@ -120,7 +120,7 @@ class InvoiceJob extends Worker {
 
     /// @return whether nothing is left to do
     private boolean catchUp() {
-        while (isRunning() && quiet.isAt(clock.instant(), changes.last(), rush.isOn())) {
+        while (isRunning() && lowLoad.isAt(clock.instant(), changes.last(), spikeDetector.isActive())) {
             var task = tasks.claimNext(clock.instant()).orElse(null);
             if (task == null && !transaction.execute(_ -> readChanges())) {
                 return true;

@@ -76,6 +76,6 @@ class InvoiceRetention implements RetentionPolicyProvider {
     private @Nullable String[] former(JdbcClient.StatementSpec customers) {
         var among =
                 customers.query((row, _) -> new CustomerId(row.getObject(1, UUID.class))).list();
-        return texts(buyers.whoLeft(among), CustomerId::value);
+        return texts(buyers.findDeleted(among), CustomerId::value);
     }
 }

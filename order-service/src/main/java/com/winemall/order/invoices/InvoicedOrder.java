@@ -128,13 +128,13 @@ public record InvoicedOrder(
             order.bookings().stream()
                     .flatMap(it -> it.lines().stream())
                     .forEach(it -> sums.merge(it.subject(), it, Writer::sum));
-            var kept =
+            var charged =
                     sums.values().stream()
                             .filter(it -> it.units() != 0 || it.amount() != 0 || it.vat() != 0)
                             .toList();
             var last = order.bookings().getLast();
-            add(Invoice.Kind.CREDIT_NOTE, Invoice.Reason.BUYER_CHANGE, last, kept, 1);
-            add(Invoice.Kind.INVOICE, Invoice.Reason.BUYER_CHANGE, last, kept, 1);
+            add(Invoice.Kind.CREDIT_NOTE, Invoice.Reason.BUYER_CHANGE, last, charged, 1);
+            add(Invoice.Kind.INVOICE, Invoice.Reason.BUYER_CHANGE, last, charged, 1);
         }
 
         private static Booking.Line sum(Booking.Line a, Booking.Line b) {
@@ -246,8 +246,8 @@ public record InvoicedOrder(
         }
 
         private @Nullable String closingText(Language language) {
-            var own = shop.invoices().closingText();
-            var text = own == null ? null : own.in(language);
+            var configured = shop.invoices().closingText();
+            var text = configured == null ? null : configured.in(language);
             return order.test()
                     ? TEXTS.get(language, "invoice.test") + (text == null ? "" : "\n" + text)
                     : text;

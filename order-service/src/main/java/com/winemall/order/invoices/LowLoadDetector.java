@@ -11,7 +11,7 @@ final class LowLoadDetector {
     private static final long CHANGES_PER_SECOND_MAX = 30;
 
     private static final Duration SAMPLE = Duration.ofSeconds(1);
-    private static final Duration CALM = Duration.ofSeconds(5);
+    private static final Duration COOLDOWN = Duration.ofSeconds(5);
 
     /// Load that lasts longer counts as normal.
     private static final Duration WAIT_MAX = Duration.ofMinutes(10);
@@ -22,10 +22,10 @@ final class LowLoadDetector {
     private Instant busyUntil = Instant.EPOCH;
 
     /// @param lastChange the number of the newest change of any order
-    /// @param isRush whether this instance is under peak load from visitors who may not have
+    /// @param isPeakLoad whether this instance is under peak load from visitors who may not have
     ///   ordered yet
-    boolean isAt(Instant now, long lastChange, boolean isRush) {
-        boolean isBusy = isRush;
+    boolean isAt(Instant now, long lastChange, boolean isPeakLoad) {
+        boolean isBusy = isPeakLoad;
         var passed = Duration.between(sampledAt, now);
         if (passed.compareTo(SAMPLE) >= 0) {
             isBusy |= lastChange - sampledChange > CHANGES_PER_SECOND_MAX * passed.toSeconds();
@@ -34,7 +34,7 @@ final class LowLoadDetector {
         }
         if (isBusy) {
             busySince = now.isBefore(busyUntil) ? busySince : now;
-            busyUntil = now.plus(CALM);
+            busyUntil = now.plus(COOLDOWN);
         }
         return !now.isBefore(busyUntil) || now.isAfter(busySince.plus(WAIT_MAX));
     }

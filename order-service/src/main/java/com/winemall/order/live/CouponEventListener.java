@@ -28,7 +28,7 @@ class CouponEventListener extends BatchListener<CouponEvent> {
     @Override
     protected void handle(List<CouponEvent> events) {
         var since = clock.instant().minus(FeedRegistry.RECENT);
-        broadcast.announce(
+        broadcast.publish(
                 events.stream()
                         .map(CouponEventListener::update)
                         .filter(update -> update.frame().at().isAfter(since))

@@ -31,7 +31,7 @@ final class Feed {
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
     private static final int BATCH_MAX = 200;
-    private static final int WAITING_MAX = 100_000;
+    private static final int PENDING_MAX = 100_000;
 
     private final WebSocketSession socket;
     private final JsonMapper json;
@@ -39,7 +39,7 @@ final class Feed {
     /// When the newest token of each customer expires.
     private final Map<CustomerId, Instant> subscribers = new ConcurrentHashMap<>();
 
-    private final SequencedMap<Subject, CustomerUpdate> waiting = new LinkedHashMap<>();
+    private final SequencedMap<Subject, CustomerUpdate> pending = new LinkedHashMap<>();
     private boolean isClosed;
 
     Feed(WebSocketSession socket, JsonMapper json) {
@@ -72,11 +72,11 @@ final class Feed {
         if (isClosed) {
             return;
         }
-        waiting.merge(
+        pending.merge(
                 new Subject(update.customerId(), update.subject()),
                 update,
                 (earlier, later) -> later.version() > earlier.version() ? later : earlier);
-        if (waiting.size() > WAITING_MAX) {
+        if (pending.size() > PENDING_MAX) {
             log.warn("live feed buffer full; closing the gateway connection");
             close();
         }
@@ -87,7 +87,7 @@ final class Feed {
     /// current state.
     synchronized void close() {
         isClosed = true;
-        waiting.clear();
+        pending.clear();
         notifyAll();
     }
 
@@ -108,12 +108,12 @@ final class Feed {
     /// Returns null once the feed is closed.
     @SuppressWarnings("WaitNotInLoop") // waking up early only sends a heartbeat early
     private synchronized @Nullable List<CustomerUpdate> next() throws InterruptedException {
-        if (waiting.isEmpty() && !isClosed) {
+        if (pending.isEmpty() && !isClosed) {
             wait(HEARTBEAT.toMillis());
         }
         List<CustomerUpdate> batch = new ArrayList<>();
-        while (!waiting.isEmpty() && batch.size() < BATCH_MAX) {
-            batch.add(waiting.pollFirstEntry().getValue());
+        while (!pending.isEmpty() && batch.size() < BATCH_MAX) {
+            batch.add(pending.pollFirstEntry().getValue());
         }
         return isClosed ? null : batch;
     }

@@ -91,14 +91,14 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
     /// Each line of a message is a request. The orders of all new subscribers are read together.
     private void handleAll(Feed feed, String message) {
         List<CustomerId> subscribed = new ArrayList<>();
-        message.lines().forEach(line -> handleAlone(feed, line, subscribed));
+        message.lines().forEach(line -> handleIsolated(feed, line, subscribed));
         feeds.sendCurrentOrders(subscribed);
     }
 
     /// A failed request does not affect the others. Only if the keys for verifying tokens cannot be
     /// fetched, which concerns all customers, does the exception close the connection. The gateway
     /// then reconnects, and subscribes all its customers again.
-    private void handleAlone(Feed feed, String text, List<CustomerId> subscribed) {
+    private void handleIsolated(Feed feed, String text, List<CustomerId> subscribed) {
         try {
             handle(feed, json.readValue(text, Request.class), subscribed);
         } catch (BadJwtException _) {

@@ -26,7 +26,7 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     /// When a client connects, it is also sent the changes of this recent period.
     static final Duration RECENT = Duration.ofMinutes(5);
 
-    private final Set<Feed> open = new CopyOnWriteArraySet<>();
+    private final Set<Feed> feeds = new CopyOnWriteArraySet<>();
     private final Clock clock;
     private final OrderReader reader;
 
@@ -35,13 +35,13 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
         this.reader = new OrderReader(orders, meters, clock, this);
         Gauge.builder(
                         "winemall.live.subscribers",
-                        () -> open.stream().mapToInt(Feed::subscriberCount).sum())
+                        () -> feeds.stream().mapToInt(Feed::subscriberCount).sum())
                 .description("customers whose changes are sent to a gateway")
                 .register(meters);
     }
 
     void add(Feed feed) {
-        open.add(feed);
+        feeds.add(feed);
         feed.start();
         if (!isRunning()) {
             feed.close();
@@ -49,7 +49,7 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     }
 
     void remove(Feed feed) {
-        open.remove(feed);
+        feeds.remove(feed);
         feed.close();
     }
 
@@ -59,24 +59,24 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     }
 
     void send(CustomerUpdate update) {
-        of(update.customerId()).forEach(feed -> feed.offer(update));
+        feedsOf(update.customerId()).forEach(feed -> feed.offer(update));
     }
 
-    private List<Feed> of(CustomerId customer) {
+    private List<Feed> feedsOf(CustomerId customer) {
         var now = clock.instant();
-        return open.stream().filter(feed -> feed.has(customer, now)).toList();
+        return feeds.stream().filter(feed -> feed.has(customer, now)).toList();
     }
 
     @Override
     public void changed(Order order) {
-        if (!of(order.customerId()).isEmpty()) {
+        if (!feedsOf(order.customerId()).isEmpty()) {
             send(CustomerUpdate.of(order));
         }
     }
 
     @Override
     public void changedElsewhere(OrderId id, CustomerId customer, long version) {
-        if (!of(customer).isEmpty()) {
+        if (!feedsOf(customer).isEmpty()) {
             reader.request(id);
         }
     }
@@ -85,7 +85,7 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     /// clients to refetch their waitlist positions and coupons, which this class cannot read.
     @Override
     public void resync() {
-        open.forEach(Feed::close);
+        feeds.forEach(Feed::close);
     }
 
     @Override
@@ -98,7 +98,7 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     @Override
     public void stop() {
         reader.stop();
-        open.forEach(Feed::close);
+        feeds.forEach(Feed::close);
     }
 
     @Override

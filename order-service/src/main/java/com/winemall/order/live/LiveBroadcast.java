@@ -23,7 +23,7 @@ public class LiveBroadcast implements ChannelListener {
     }
 
     /// Sends the updates after the current transaction has committed.
-    public void announce(Collection<CustomerUpdate> updates) {
+    public void publish(Collection<CustomerUpdate> updates) {
         notifications.sendAfterCommit(
                 CHANNEL, updates.stream().map(json::writeValueAsString).toList());
     }
@@ -34,7 +34,7 @@ public class LiveBroadcast implements ChannelListener {
     }
 
     @Override
-    public void received(String notice) {
-        feeds.send(json.readValue(notice, CustomerUpdate.class));
+    public void received(String payload) {
+        feeds.send(json.readValue(payload, CustomerUpdate.class));
     }
 }

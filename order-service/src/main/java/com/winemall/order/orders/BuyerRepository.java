@@ -11,10 +11,10 @@ public interface BuyerRepository {
 
     /// Returns those of the customers who paid for an order before this time. The order must not be
     /// on hold, and the shop must have kept some of its money, counted as in [#bySpending].
-    Set<CustomerId> whoBoughtBefore(Instant time, Collection<CustomerId> among);
+    Set<CustomerId> findBuyersBefore(Instant time, Collection<CustomerId> among);
 
     /// Returns those of the customers who have deleted their accounts.
-    Set<CustomerId> whoLeft(Collection<CustomerId> among);
+    Set<CustomerId> findDeleted(Collection<CustomerId> among);
 
     /// Returns whether the customer's account has been blocked at any moment since this time.
     boolean wasBlockedSince(CustomerId customer, Instant time);

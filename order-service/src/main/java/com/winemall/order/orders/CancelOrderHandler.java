@@ -19,15 +19,15 @@ public class CancelOrderHandler {
 
     private static final Logger log = LoggerFactory.getLogger(CancelOrderHandler.class);
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
 
     CancelOrderHandler(
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             OrderWatcherRegistry watchers,
             ResponseTimeoutPolicy timeouts) {
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.watchers = watchers;
         this.timeouts = timeouts;
     }
@@ -36,18 +36,18 @@ public class CancelOrderHandler {
     /// end.
     ///
     /// @param isAllowed whether the caller may cancel this order
-    /// @param wanted the function that creates the cancellation, with its reason and notes, from
+    /// @param cancellationOf the function that creates the cancellation, with its reason and notes, from
     ///   the locked order
     /// @return empty if there is no such order, or the caller may not cancel it
     public Optional<CancellationOutcome> handle(
-            OrderId id, Predicate<Order> isAllowed, Function<Order, Order.Cancellation> wanted) {
+            OrderId id, Predicate<Order> isAllowed, Function<Order, Order.Cancellation> cancellationOf) {
         Function<LockedOrder, CancellationOutcome> cancel =
-                it -> it.cancel(wanted.apply(it.order()));
-        var outcome = batches.change(id, isAllowed, cancel);
+                it -> it.cancel(cancellationOf.apply(it.order()));
+        var outcome = orderChanges.change(id, isAllowed, cancel);
         if (outcome.orElse(null) instanceof CancellationOutcome.NotPossible(var order, _)
                 && order.status() == OrderStatus.PAYING) {
             awaitPayment(order);
-            outcome = batches.change(id, isAllowed, cancel);
+            outcome = orderChanges.change(id, isAllowed, cancel);
         }
         if (outcome.orElse(null) instanceof CancellationOutcome.Done) {
             log.atInfo().addKeyValue("orderId", id).log("order cancellation requested");

@@ -29,14 +29,14 @@ public class CheckoutGroupCommitter implements CommitOwner {
     private static final Linger LINGER = new Linger(Duration.ofMillis(5), Duration.ofMillis(100));
     private static final int QUEUE_MAX = 5_000;
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final GroupCommit<Step, Optional<?>> commits;
 
-    CheckoutGroupCommitter(OrderChangeService batches, TransactionOperations transaction) {
-        this.batches = batches;
+    CheckoutGroupCommitter(OrderChangeService orderChanges, TransactionOperations transaction) {
+        this.orderChanges = orderChanges;
         this.commits =
                 new GroupCommit<>(
-                        "checkouts", transaction, this::takeAll, BATCH_MAX, LINGER, QUEUE_MAX);
+                        "checkouts", transaction, this::applyAll, BATCH_MAX, LINGER, QUEUE_MAX);
     }
 
     /// Applies a rule to a customer's own order, and waits for the commit. If two steps of a commit
@@ -56,24 +56,24 @@ public class CheckoutGroupCommitter implements CommitOwner {
     ///
     /// @throws IllegalStateException if there is no such order
     @SuppressWarnings("unchecked") // each step gets the result of its own rule
-    public <R> R applyAnswer(OrderId id, Function<LockedOrder, R> rule) {
+    public <R> R applyResponse(OrderId id, Function<LockedOrder, R> rule) {
         var result = (Optional<R>) commits.commit(new Step(id, null, rule));
         return result.orElseThrow(() -> new IllegalStateException("no order " + id));
     }
 
-    private List<Optional<?>> takeAll(List<Step> steps) {
+    private List<Optional<?>> applyAll(List<Step> steps) {
         var ids = steps.stream().map(Step::id).collect(Collectors.toSet());
-        return batches.changeAndGet(ids, batch -> takeInOrder(steps, batch));
+        return orderChanges.changeAndGet(ids, batch -> applyInOrder(steps, batch));
     }
 
     /// Provider responses are applied last. Otherwise one commit could end an attempt to pay and
     /// start the next one, and the caller of the failed attempt would find its order PAYING.
-    static List<Optional<?>> takeInOrder(List<Step> steps, OrderBatch batch) {
+    static List<Optional<?>> applyInOrder(List<Step> steps, OrderBatch batch) {
         var results = new Optional<?>[steps.size()];
         IntStream.range(0, steps.size())
                 .boxed()
-                .sorted(Comparator.comparing(i -> steps.get(i).isAnswer()))
-                .forEachOrdered(i -> results[i] = steps.get(i).takeIn(batch));
+                .sorted(Comparator.comparing(i -> steps.get(i).isProviderResponse()))
+                .forEachOrdered(i -> results[i] = steps.get(i).applyTo(batch));
         return List.of(results);
     }
 
@@ -85,13 +85,13 @@ public class CheckoutGroupCommitter implements CommitOwner {
     /// @param customer the customer ID, or null for a provider response
     record Step(OrderId id, @Nullable CustomerId customer, Function<LockedOrder, ?> rule) {
 
-        boolean isAnswer() {
+        boolean isProviderResponse() {
             return customer == null;
         }
 
-        Optional<?> takeIn(OrderBatch batch) {
+        Optional<?> applyTo(OrderBatch batch) {
             return batch.find(id)
-                    .filter(it -> isAnswer() || it.order().customerId().equals(customer))
+                    .filter(it -> isProviderResponse() || it.order().customerId().equals(customer))
                     .map(rule);
         }
     }

@@ -1,7 +1,7 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.reply.ExtensionReply;
-import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,26 +16,26 @@ public class ExtensionReplyHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ExtensionReplyHandler.class);
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
 
-    ExtensionReplyHandler(OrderChangeService batches) {
-        this.batches = batches;
+    ExtensionReplyHandler(OrderChangeService orderChanges) {
+        this.orderChanges = orderChanges;
     }
 
     public void handle(List<ExtensionReply> replies) {
         var ids = replies.stream().map(ExtensionReply::orderId).collect(Collectors.toSet());
-        batches.changeAll(ids, batch -> replies.forEach(reply -> apply(batch, reply)));
+        orderChanges.changeAll(ids, batch -> replies.forEach(reply -> apply(batch, reply)));
     }
 
-    public void told(List<WinnerTold> reports) {
-        var ids = reports.stream().map(WinnerTold::orderId).collect(Collectors.toSet());
-        batches.changeAll(
+    public void handleWinnersNotified(List<WinnerNotified> reports) {
+        var ids = reports.stream().map(WinnerNotified::orderId).collect(Collectors.toSet());
+        orderChanges.changeAll(
                 ids,
-                batch -> reports.forEach(it -> batch.get(it.orderId()).deadlines().told(it.at())));
+                batch -> reports.forEach(it -> batch.get(it.orderId()).deadlines().winnerNotified(it.at())));
     }
 
     private static void apply(OrderBatch batch, ExtensionReply reply) {
-        boolean isApplied = batch.get(reply.orderId()).extension().answered(reply);
+        boolean isApplied = batch.get(reply.orderId()).extension().applyReply(reply);
         log.atInfo()
                 .addKeyValue("orderId", reply.orderId())
                 .addKeyValue("reply", reply)

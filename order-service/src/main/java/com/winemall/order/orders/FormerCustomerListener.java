@@ -7,5 +7,5 @@ import java.util.Collection;
 public interface FormerCustomerListener {
 
     /// Must be idempotent, because a deletion can be delivered again.
-    void customersLeft(Collection<CustomerId> customers);
+    void customersDeleted(Collection<CustomerId> customers);
 }

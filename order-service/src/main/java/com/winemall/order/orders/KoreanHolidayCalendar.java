@@ -29,14 +29,14 @@ final class KoreanHolidayCalendar {
         days.add(LocalDate.of(year, 1, 1));
         days.add(LocalDate.of(year, 6, 6));
 
-        List<LocalDate> lost = new ArrayList<>();
+        List<LocalDate> toSubstitute = new ArrayList<>();
         for (var holiday : withSubstitute(year)) {
             boolean overlaps = !days.add(holiday.day());
-            if (overlaps || holiday.lostOn().contains(holiday.day().getDayOfWeek())) {
-                lost.add(holiday.day());
+            if (overlaps || holiday.substitutedOn().contains(holiday.day().getDayOfWeek())) {
+                toSubstitute.add(holiday.day());
             }
         }
-        for (var day : lost) {
+        for (var day : toSubstitute) {
             var substitute = day;
             while (days.contains(substitute) || WEEKEND.contains(substitute.getDayOfWeek())) {
                 substitute = substitute.plusDays(1);
@@ -78,6 +78,6 @@ final class KoreanHolidayCalendar {
                 .toTemporalAccessor();
     }
 
-    /// @param lostOn the days of the week on which the holiday gets a substitute
-    private record Holiday(LocalDate day, Set<DayOfWeek> lostOn) {}
+    /// @param substitutedOn the days of the week on which the holiday gets a substitute
+    private record Holiday(LocalDate day, Set<DayOfWeek> substitutedOn) {}
 }

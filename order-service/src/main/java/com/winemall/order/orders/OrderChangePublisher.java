@@ -23,27 +23,27 @@ class OrderChangePublisher implements ChannelListener {
     private final List<OrderChangeListener> listeners;
 
     /// Marks this instance's own notifications.
-    private final String self;
+    private final String instanceId;
 
     OrderChangePublisher(
             PostgresPubSub notifications, List<OrderChangeListener> listeners, IdGenerator ids) {
         this.notifications = notifications;
         this.listeners = listeners;
-        this.self = ids.next().toString();
+        this.instanceId = ids.next().toString();
     }
 
     /// Publishes the changed orders after the current transaction has committed.
-    void announce(Collection<Order> changed) {
+    void publish(Collection<Order> changed) {
         if (changed.isEmpty()) {
             return;
         }
         List<Order> orders = List.copyOf(changed);
-        notifications.sendAfterCommit(CHANNEL, orders.stream().map(this::notice).toList());
+        notifications.sendAfterCommit(CHANNEL, orders.stream().map(this::payloadOf).toList());
         AfterCommit.run(() -> listeners.forEach(listener -> orders.forEach(listener::changed)));
     }
 
-    private String notice(Order order) {
-        return order.id() + " " + order.customerId() + " " + order.version() + " " + self;
+    private String payloadOf(Order order) {
+        return order.id() + " " + order.customerId() + " " + order.version() + " " + instanceId;
     }
 
     @Override
@@ -52,14 +52,14 @@ class OrderChangePublisher implements ChannelListener {
     }
 
     @Override
-    public void received(String notice) {
-        var words = notice.split(" ", -1);
-        if (words[words.length - 1].equals(self)) {
+    public void received(String payload) {
+        var fields = payload.split(" ", -1);
+        if (fields[fields.length - 1].equals(instanceId)) {
             return;
         }
-        var id = new OrderId(UUID.fromString(words[0]));
-        var customer = new CustomerId(UUID.fromString(words[1]));
-        long version = Long.parseLong(words[2]);
+        var id = new OrderId(UUID.fromString(fields[0]));
+        var customer = new CustomerId(UUID.fromString(fields[1]));
+        long version = Long.parseLong(fields[2]);
         listeners.forEach(listener -> listener.changedElsewhere(id, customer, version));
     }
 

@@ -209,7 +209,7 @@ public class OrderChangeService {
     private void notifyListeners(OrderBatch batch) {
         // This comes before the listeners' slower work, because requests on this instance are
         // waiting for the notification.
-        changes.announce(batch.visiblyChangedOrders());
+        changes.publish(batch.visiblyChangedOrders());
         listeners.get().forEach(listener -> listener.stored(batch));
         AfterCommit.run(() -> log(batch));
     }

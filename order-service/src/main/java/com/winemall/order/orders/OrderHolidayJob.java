@@ -12,12 +12,12 @@ class OrderHolidayJob implements PollingJob {
 
     private final ShopCalendar calendar;
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
 
-    OrderHolidayJob(ShopCalendar calendar, OrderRepository orders, OrderChangeService batches) {
+    OrderHolidayJob(ShopCalendar calendar, OrderRepository orders, OrderChangeService orderChanges) {
         this.calendar = calendar;
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
     }
 
     @Override
@@ -42,7 +42,7 @@ class OrderHolidayJob implements PollingJob {
                         .map(until -> orders.withDeadlineCountingBefore(until, max))
                         .orElse(Set.of());
         if (!running.isEmpty()) {
-            batches.changeAll(
+            orderChanges.changeAll(
                     running, batch -> batch.all().forEach(it -> it.deadlines().skipClosedDays()));
         }
         return running.size();

@@ -37,25 +37,25 @@ public class OrderLimitPolicy {
 
     /// Offline payments lapse days apart, so the merchant's pause alone would never see two of
     /// them.
-    private static final Duration OFFLINE_LAPSES_COUNT_FOR = Duration.ofDays(30);
+    private static final Duration OFFLINE_LAPSE_WINDOW = Duration.ofDays(30);
 
     private static final Set<OrderOrigin> GRANTED =
             Set.of(OrderOrigin.STAFF, OrderOrigin.ALLOCATION_REQUEST, OrderOrigin.BALLOT);
 
     private final UnpaidOrderRepository unpaidOrders;
-    private final RaisedLimitRepository raised;
+    private final RaisedLimitRepository raisedLimits;
     private final PackSizeRepository packSizes;
     private final CurrentSettings settings;
     private final Clock clock;
 
     OrderLimitPolicy(
             UnpaidOrderRepository unpaidOrders,
-            RaisedLimitRepository raised,
+            RaisedLimitRepository raisedLimits,
             PackSizeRepository packSizes,
             CurrentSettings settings,
             Clock clock) {
         this.unpaidOrders = unpaidOrders;
-        this.raised = raised;
+        this.raisedLimits = raisedLimits;
         this.packSizes = packSizes;
         this.settings = settings;
         this.clock = clock;
@@ -72,7 +72,7 @@ public class OrderLimitPolicy {
     ///
     /// @param isByStaff whether staff have decided about an order
     /// @return the rejected orders
-    Map<OrderId, Outcome> refuse(Collection<Order> placed, Predicate<Order> isByStaff) {
+    Map<OrderId, Outcome> check(Collection<Order> placed, Predicate<Order> isByStaff) {
         var limits = settings.get().limits();
         var backordering = customersOf(placed.stream().filter(OrderLimitPolicy::isBackorder));
         var limited = limits.limitUnpaidOrders() ? customersOf(placed.stream()) : backordering;
@@ -88,7 +88,7 @@ public class OrderLimitPolicy {
             var since = clock.instant().minus(limits.pause());
             unpaid.putAll(unpaidOrders.of(limited, limits.lapsedOrdersMax(), since));
         }
-        Map<OrderId, Outcome> refused = new HashMap<>();
+        Map<OrderId, Outcome> rejections = new HashMap<>();
         for (var order : placed) {
             var line = order.lines().getFirst();
             var key = new CustomerAndProduct(order.customerId(), line.productId());
@@ -101,13 +101,13 @@ public class OrderLimitPolicy {
                             ? Optional.<Bottles>empty()
                             : limitExceededBy(bottles, order.customerId());
             if (isBackorder(order) && units + line.quantity() > limits.backorderUnitsMax()) {
-                refused.put(
+                rejections.put(
                         order.id(),
                         new Outcome.TooManyBackordered(units, limits.backorderUnitsMax()));
             } else if (lapsedAt != null) {
-                refused.put(order.id(), new Outcome.Paused(lapsedAt.plus(limits.pause())));
+                rejections.put(order.id(), new Outcome.Paused(lapsedAt.plus(limits.pause())));
             } else if (exceeded.isPresent()) {
-                refused.put(
+                rejections.put(
                         order.id(), new Outcome.TooManyUnpaid(before.bottles(), exceeded.get()));
             } else {
                 unpaid.put(order.customerId(), new Unpaid(bottles, null));
@@ -116,13 +116,13 @@ public class OrderLimitPolicy {
                 }
             }
         }
-        return Collections.unmodifiableMap(refused);
+        return Collections.unmodifiableMap(rejections);
     }
 
     /// Checks an order whose customer wants to pay at pick-up or by transfer. The orders of sales
     /// count here, because they would hold their bottles for days. Call it in the transaction that
     /// has locked the order.
-    public Optional<Outcome.Refusal> refuseOfflinePayment(Order order) {
+    public Optional<Outcome.Rejection> checkOfflinePayment(Order order) {
         var limits = settings.get().limits();
         if (!limits.limitUnpaidOrders()
                 || order.offlinePayment() != null
@@ -135,10 +135,10 @@ public class OrderLimitPolicy {
                 unpaidOrders.withOfflinePayment(
                         customer,
                         limits.lapsedOrdersMax(),
-                        clock.instant().minus(OFFLINE_LAPSES_COUNT_FOR));
+                        clock.instant().minus(OFFLINE_LAPSE_WINDOW));
         if (before.lapsedAt() != null) {
             return Optional.of(
-                    new Outcome.Paused(before.lapsedAt().plus(OFFLINE_LAPSES_COUNT_FOR)));
+                    new Outcome.Paused(before.lapsedAt().plus(OFFLINE_LAPSE_WINDOW)));
         }
         if (GRANTED.contains(order.origin())) {
             return Optional.empty();
@@ -156,7 +156,7 @@ public class OrderLimitPolicy {
         }
         var limit =
                 new Bottles(
-                        raised.of(customer)
+                        raisedLimits.of(customer)
                                 .map(it -> Math.max(ofShop, it.bottlesMax()))
                                 .orElse(ofShop));
         return Optional.of(limit).filter(bottles::exceeds);
@@ -167,9 +167,9 @@ public class OrderLimitPolicy {
     }
 
     /// Returns the most units that an order of one wine could have without this rejection.
-    Units unitsWithin(Outcome.TooManyUnpaid refusal, Order order) {
-        var left = new Bottles(Math.max(0, refusal.limit().count() - refusal.bottles().count()));
-        return left.toUnits(packSizes.of(order.lines().getFirst().productId()));
+    Units unitsWithin(Outcome.TooManyUnpaid rejection, Order order) {
+        var remaining = new Bottles(Math.max(0, rejection.limit().count() - rejection.bottles().count()));
+        return remaining.toUnits(packSizes.of(order.lines().getFirst().productId()));
     }
 
     private static Set<CustomerId> customersOf(Stream<Order> orders) {

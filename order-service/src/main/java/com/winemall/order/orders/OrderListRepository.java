@@ -32,7 +32,7 @@ public interface OrderListRepository {
 
     /// Returns the orders that wait in a store under this code. That is usually one order, but
     /// codes are not unique.
-    List<Order> readyUnder(String pickupCode);
+    List<Order> findByPickupCode(String pickupCode);
 
     /// Returns the orders in the order in which they were stored.
     ///
@@ -46,12 +46,12 @@ public interface OrderListRepository {
     /// since a time.
     ///
     /// @param numbers the tracking numbers, in upper case without spaces or hyphens
-    List<Order> sentUnder(Set<String> numbers, Instant since);
+    List<Order> findByTrackingNumbers(Set<String> numbers, Instant since);
 
     /// Returns the orders that match each name. Names that match no order are left out.
     ///
     /// @param names the order IDs or their last eight characters, in lower case
-    Map<String, List<OrderId>> named(Set<String> names);
+    Map<String, List<OrderId>> findIdsByIdOrNumber(Set<String> names);
 
     /// @param status the status filter, or null for all statuses
     /// @param text the id of an order or its last eight characters, the id of a customer, a product

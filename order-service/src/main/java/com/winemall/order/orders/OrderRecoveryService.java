@@ -22,12 +22,12 @@ import org.springframework.transaction.annotation.Transactional;
 public class OrderRecoveryService {
 
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final Clock clock;
 
-    OrderRecoveryService(OrderRepository orders, OrderChangeService batches, Clock clock) {
+    OrderRecoveryService(OrderRepository orders, OrderChangeService orderChanges, Clock clock) {
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.clock = clock;
     }
 
@@ -50,7 +50,7 @@ public class OrderRecoveryService {
                 lines.stream()
                         .map(it -> LineItem.ordered(it.productId(), it.quantity(), null))
                         .toList();
-        batches.insertWithOutboxEvents(
+        orderChanges.insertWithOutboxEvents(
                 List.of(
                         Order.placed(
                                 id,
@@ -61,6 +61,6 @@ public class OrderRecoveryService {
                                 null,
                                 OrderTimes.STANDARD,
                                 clock.instant())));
-        return batches.change(id, it -> it.repairs().end(intent, message)).orElseThrow();
+        return orderChanges.change(id, it -> it.repairs().end(intent, message)).orElseThrow();
     }
 }

@@ -77,7 +77,7 @@ public interface OrderRepository {
     Optional<Order> newest();
 
     /// Returns the unfinished orders that are to be collected in these stores.
-    Set<OrderId> waitingIn(Collection<StoreId> stores);
+    Set<OrderId> awaitingPickupIn(Collection<StoreId> stores);
 
     /// Returns the orders that are paid by transfer, and are unpaid or lack money.
     Set<OrderId> awaitingTransfer();

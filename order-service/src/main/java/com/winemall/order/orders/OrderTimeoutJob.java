@@ -26,11 +26,11 @@ class OrderTimeoutJob implements PollingJob {
     private static final List<SagaConsumer> ROUTE =
             List.of(EVENTS, STOCK, REPLIES, COUPONS, REPLIES, OUTCOMES);
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final ResendWatermark watermark;
 
-    OrderTimeoutJob(OrderChangeService batches, ResendWatermarkFactory watermarks) {
-        this.batches = batches;
+    OrderTimeoutJob(OrderChangeService orderChanges, ResendWatermarkFactory watermarks) {
+        this.orderChanges = orderChanges;
         this.watermark = watermarks.along(ROUTE);
     }
 
@@ -46,7 +46,7 @@ class OrderTimeoutJob implements PollingJob {
 
     @Override
     public int handleDue(int max) {
-        var due = batches.handleDue(watermark.poll(), max);
+        var due = orderChanges.handleDue(watermark.poll(), max);
         for (var order : due) {
             // An order that still waits for its customer has got more time.
             boolean waitsForCustomer =

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 public class OrderWatcherRegistry implements OrderChangeListener {
 
     private final OrderRepository orders;
-    private final Map<OrderId, Set<Watch>> watched = new ConcurrentHashMap<>();
+    private final Map<OrderId, Set<Watch>> watchesByOrder = new ConcurrentHashMap<>();
 
     OrderWatcherRegistry(OrderRepository orders) {
         this.orders = orders;
@@ -34,23 +34,23 @@ public class OrderWatcherRegistry implements OrderChangeListener {
     /// Watches for a newer version of the order that matches the predicate. Older versions are
     /// ignored, because their notifications may still arrive.
     ///
-    /// @param now the current state of the order
-    public Watch watch(Order now, Predicate<Order> awaited) {
-        return watch(now.id(), order -> order.version() > now.version() && awaited.test(order));
+    /// @param current the current state of the order
+    public Watch watch(Order current, Predicate<Order> awaited) {
+        return watch(current.id(), order -> order.version() > current.version() && awaited.test(order));
     }
 
     /// Waits for a newer version of the order that matches the predicate. It returns at once if
     /// such a version is already stored.
-    public void await(Order now, Predicate<Order> awaited, Duration atMost) {
-        try (var watch = watch(now, awaited)) {
-            lookAt(now.id());
-            watch.await(atMost, now);
+    public void await(Order current, Predicate<Order> awaited, Duration atMost) {
+        try (var watch = watch(current, awaited)) {
+            recheck(current.id());
+            watch.await(atMost, current);
         }
     }
 
     private Watch watch(OrderId id, Predicate<Order> awaited) {
         var watch = new Watch(id, awaited);
-        watched.compute(
+        watchesByOrder.compute(
                 id,
                 (_, others) -> {
                     Set<Watch> all = others == null ? new HashSet<>() : others;
@@ -62,28 +62,28 @@ public class OrderWatcherRegistry implements OrderChangeListener {
 
     @Override
     public void changed(Order order) {
-        watched.computeIfPresent(
+        watchesByOrder.computeIfPresent(
                 order.id(),
                 (_, watches) -> {
-                    watches.forEach(watch -> watch.see(order));
+                    watches.forEach(watch -> watch.completeIfMatching(order));
                     return watches;
                 });
     }
 
     @Override
     public void changedElsewhere(OrderId id, CustomerId customer, long version) {
-        lookAt(id);
+        recheck(id);
     }
 
-    private void lookAt(OrderId id) {
-        if (watched.containsKey(id)) {
+    private void recheck(OrderId id) {
+        if (watchesByOrder.containsKey(id)) {
             orders.find(id).ifPresent(this::changed);
         }
     }
 
     @Override
     public void resync() {
-        watched.keySet().forEach(this::lookAt);
+        watchesByOrder.keySet().forEach(this::recheck);
     }
 
     /// One request's watch.
@@ -98,7 +98,7 @@ public class OrderWatcherRegistry implements OrderChangeListener {
             this.awaited = awaited;
         }
 
-        private void see(Order order) {
+        private void completeIfMatching(Order order) {
             if (awaited.test(order)) {
                 future.complete(order);
             }
@@ -112,7 +112,7 @@ public class OrderWatcherRegistry implements OrderChangeListener {
 
         @Override
         public void close() {
-            watched.computeIfPresent(
+            watchesByOrder.computeIfPresent(
                     id,
                     (_, watches) -> {
                         watches.remove(this);

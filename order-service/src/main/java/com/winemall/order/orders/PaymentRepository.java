@@ -34,10 +34,10 @@ public interface PaymentRepository extends PaymentSteps.Attempts {
     boolean anyCaptured(boolean test);
 
     /// Makes a payment due now if it is waiting for a retry after a failed request.
-    void askNow(OrderId order, Instant now);
+    void retryNow(OrderId order, Instant now);
 
     /// Counts the payments that await a provider request, by status.
-    List<UnderWay> underWay();
+    List<UnderWay> countInFlight();
 
     /// @param unanswered the number of payments whose last provider request got no response
     /// @param oldest the earliest time at which one of them last changed

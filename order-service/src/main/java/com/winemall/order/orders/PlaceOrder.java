@@ -3,12 +3,12 @@ package com.winemall.order.orders;
 import com.winemall.contracts.Bottles;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.shop.Holiday;
-import com.winemall.starter.web.idempotency.StoredAnswer;
+import com.winemall.starter.web.idempotency.StoredResponse;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// @param answer the response to store for retries, if the request has an idempotency key
-public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
+/// @param response the response to store for retries, if the request has an idempotency key
+public record PlaceOrder(Order order, @Nullable StoredResponse response) {
 
     public sealed interface Outcome {
 
@@ -16,27 +16,27 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
         record Placed(Order order) implements Outcome {}
 
         /// The request is a retry, and gets the stored response.
-        record Repeated(StoredAnswer answer) implements Outcome {}
+        record Replayed(StoredResponse response) implements Outcome {}
 
         /// Nothing was placed.
-        sealed interface Refusal extends Outcome {}
+        sealed interface Rejection extends Outcome {}
 
         /// The customer may not backorder so many units of this product.
         ///
         /// @param backordered the units in the customer's other backorders
-        record TooManyBackordered(int backordered, int max) implements Refusal {}
+        record TooManyBackordered(int backordered, int max) implements Rejection {}
 
         /// The customer has to pay or cancel other orders first.
         ///
         /// @param bottles the bottles in unpaid orders
-        record TooManyUnpaid(Bottles bottles, Bottles limit) implements Refusal {}
+        record TooManyUnpaid(Bottles bottles, Bottles limit) implements Rejection {}
 
         /// Too many orders of the customer have ended unpaid.
-        record Paused(Instant until) implements Refusal {}
+        record Paused(Instant until) implements Rejection {}
 
-        record Closed(Holiday holiday) implements Refusal {}
+        record OnHoliday(Holiday holiday) implements Rejection {}
 
         /// The first request with this key is in progress.
-        record InProgress() implements Refusal {}
+        record InProgress() implements Rejection {}
     }
 }

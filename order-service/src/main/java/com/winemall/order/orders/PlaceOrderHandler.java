@@ -11,7 +11,7 @@ import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
 import com.winemall.starter.web.idempotency.IdempotencyKeyRepository;
-import com.winemall.starter.web.idempotency.StoredAnswer;
+import com.winemall.starter.web.idempotency.StoredResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,23 +42,23 @@ public class PlaceOrderHandler implements CommitOwner {
 
     private static final int QUEUE_MAX = 5_000;
 
-    private final OrderChangeService batches;
-    private final IdempotencyKeyRepository answers;
+    private final OrderChangeService orderChanges;
+    private final IdempotencyKeyRepository idempotencyKeyRepository;
 
     private final OrderLimitPolicy limits;
     private final GroupCommit<PlaceOrder, Outcome> commits;
-    private final Set<IdempotencyKey> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<IdempotencyKey> keysInFlight = ConcurrentHashMap.newKeySet();
     private final HolidayCache holidays;
 
     PlaceOrderHandler(
-            OrderChangeService batches,
-            IdempotencyKeyRepository answers,
+            OrderChangeService orderChanges,
+            IdempotencyKeyRepository idempotencyKeyRepository,
             OrderLimitPolicy limits,
             TransactionOperations transaction,
             HolidayCache holidays) {
         this.holidays = holidays;
-        this.batches = batches;
-        this.answers = answers;
+        this.orderChanges = orderChanges;
+        this.idempotencyKeyRepository = idempotencyKeyRepository;
 
         this.limits = limits;
         this.commits =
@@ -71,44 +71,44 @@ public class PlaceOrderHandler implements CommitOwner {
     ///
     /// @throws GroupCommit.OverloadedException if too many orders are waiting to be placed
     public Outcome handle(PlaceOrder command) {
-        var answer = command.answer();
+        var response = command.response();
         var holiday = holidays.inForce().orElse(null);
         if (holiday != null) {
-            return whileClosed(answer, holiday);
+            return handleDuringHoliday(response, holiday);
         }
-        if (answer == null) {
+        if (response == null) {
             return commits.commit(command);
         }
-        if (!underWay.add(answer.key())) {
+        if (!keysInFlight.add(response.key())) {
             return new Outcome.InProgress();
         }
         try {
             return commits.commit(command);
         } finally {
-            underWay.remove(answer.key());
+            keysInFlight.remove(response.key());
         }
     }
 
     /// Rejects a new order during a holiday. A retry of an earlier order still gets its stored
     /// response.
-    private Outcome whileClosed(@Nullable StoredAnswer answer, Holiday holiday) {
-        return Optional.ofNullable(answer)
-                .flatMap(it -> answers.find(it.key()))
-                .<Outcome>map(Outcome.Repeated::new)
-                .orElse(new Outcome.Closed(holiday));
+    private Outcome handleDuringHoliday(@Nullable StoredResponse response, Holiday holiday) {
+        return Optional.ofNullable(response)
+                .flatMap(it -> idempotencyKeyRepository.find(it.key()))
+                .<Outcome>map(Outcome.Replayed::new)
+                .orElse(new Outcome.OnHoliday(holiday));
     }
 
     private List<Outcome> placeAll(List<PlaceOrder> commands) {
         var newKeys =
-                answers.addNew(
+                idempotencyKeyRepository.addNew(
                         commands.stream()
-                                .map(PlaceOrder::answer)
+                                .map(PlaceOrder::response)
                                 .filter(Objects::nonNull)
                                 .toList());
-        var refused =
-                limits.refuse(
+        var rejections =
+                limits.check(
                         commands.stream()
-                                .filter(command -> isFresh(command, newKeys))
+                                .filter(command -> isFirstAttempt(command, newKeys))
                                 .map(PlaceOrder::order)
                                 .toList(),
                         order -> order.origin() == OrderOrigin.STAFF);
@@ -116,62 +116,62 @@ public class PlaceOrderHandler implements CommitOwner {
         List<Order> placed = new ArrayList<>(commands.size());
         List<IdempotencyKey> unused = new ArrayList<>();
         for (var command : commands) {
-            var answer = command.answer();
-            var refusal = refused.get(command.order().id());
-            if (refusal != null) {
-                outcomes.add(refusal);
-                if (answer != null) {
-                    unused.add(answer.key());
+            var response = command.response();
+            var rejection = rejections.get(command.order().id());
+            if (rejection != null) {
+                outcomes.add(rejection);
+                if (response != null) {
+                    unused.add(response.key());
                 }
-            } else if (isFresh(command, newKeys)) {
+            } else if (isFirstAttempt(command, newKeys)) {
                 placed.add(command.order());
                 outcomes.add(new Outcome.Placed(command.order()));
             } else {
-                outcomes.add(new Outcome.Repeated(earlier(Objects.requireNonNull(answer))));
+                outcomes.add(new Outcome.Replayed(findStored(Objects.requireNonNull(response))));
             }
         }
-        answers.remove(unused);
-        batches.insertWithOutboxEvents(placed);
+        idempotencyKeyRepository.remove(unused);
+        orderChanges.insertWithOutboxEvents(placed);
         return outcomes;
     }
 
-    private static boolean isFresh(PlaceOrder command, Set<IdempotencyKey> newKeys) {
-        var answer = command.answer();
-        return answer == null || newKeys.contains(answer.key());
+    private static boolean isFirstAttempt(PlaceOrder command, Set<IdempotencyKey> newKeys) {
+        var response = command.response();
+        return response == null || newKeys.contains(response.key());
     }
 
     /// Places a staff-granted order in the caller's transaction. It may exceed the customer's limit
     /// of unpaid bottles, but is rejected while the customer's ordering is paused.
     public Outcome placeGranted(Order order) {
-        var refusal = limits.refuse(List.of(order), _ -> true).get(order.id());
-        if (refusal != null) {
-            return refusal;
+        var rejection = limits.check(List.of(order), _ -> true).get(order.id());
+        if (rejection != null) {
+            return rejection;
         }
-        batches.insertWithOutboxEvents(List.of(order));
+        orderChanges.insertWithOutboxEvents(List.of(order));
         return new Outcome.Placed(order);
     }
 
     /// Returns, for each order, the most units that it could have within its customer's limit of
     /// unpaid orders. Other orders of these customers wait until the transaction ends.
     public Map<OrderId, Integer> unitsAllowed(Collection<Order> orders) {
-        var refused = limits.refuse(orders, _ -> false);
+        var rejections = limits.check(orders, _ -> false);
         return orders.stream()
                 .collect(
                         Collectors.toMap(
                                 Order::id,
                                 order ->
-                                        switch (refused.get(order.id())) {
+                                        switch (rejections.get(order.id())) {
                                             case null -> order.units();
-                                            case Outcome.TooManyUnpaid refusal ->
-                                                    limits.unitsWithin(refusal, order).count();
+                                            case Outcome.TooManyUnpaid rejection ->
+                                                    limits.unitsWithin(rejection, order).count();
                                             default -> 0;
                                         }));
     }
 
-    private StoredAnswer earlier(StoredAnswer answer) {
-        return answers.find(answer.key())
+    private StoredResponse findStored(StoredResponse response) {
+        return idempotencyKeyRepository.find(response.key())
                 .orElseThrow(
-                        () -> new IllegalStateException("no stored response for " + answer.key()));
+                        () -> new IllegalStateException("no stored response for " + response.key()));
     }
 
     @Override

@@ -19,7 +19,7 @@ public interface RefundRepository extends OrderChildRepository<Refund> {
     Optional<Refund> find(UUID id);
 
     /// Makes an order's refunds due now, if their state may have changed at the provider.
-    void lookNow(OrderId order, Instant now);
+    void pollNow(OrderId order, Instant now);
 
     /// Leases refunds that are due, skipping those that another transaction has locked.
     List<Refund> lease(Instant now, Instant until, int max);
@@ -32,8 +32,8 @@ public interface RefundRepository extends OrderChildRepository<Refund> {
     long countOpen(@Nullable RefundState state);
 
     /// Counts the open refunds by their state.
-    List<Waiting> waiting();
+    List<OpenRefunds> countOpenByState();
 
     /// @param oldest the earliest time at which one of them got this state
-    record Waiting(RefundState state, long refunds, Instant oldest) {}
+    record OpenRefunds(RefundState state, long refunds, Instant oldest) {}
 }

@@ -19,10 +19,10 @@ public class SagaOutcomeListener implements PollListener<OrderOutcome> {
 
     private static final Logger log = LoggerFactory.getLogger(SagaOutcomeListener.class);
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
 
-    SagaOutcomeListener(OrderChangeService batches) {
-        this.batches = batches;
+    SagaOutcomeListener(OrderChangeService orderChanges) {
+        this.orderChanges = orderChanges;
     }
 
     @Override
@@ -43,7 +43,7 @@ public class SagaOutcomeListener implements PollListener<OrderOutcome> {
 
     public void handle(List<? extends OrderOutcome> outcomes) {
         var ids = outcomes.stream().map(OrderOutcome::orderId).collect(Collectors.toSet());
-        batches.changeAll(ids, batch -> outcomes.forEach(it -> apply(batch, it)));
+        orderChanges.changeAll(ids, batch -> outcomes.forEach(it -> apply(batch, it)));
     }
 
     /// An order is unknown only if the database has lost it. A dead letter would not help, and the

@@ -14,17 +14,17 @@ import org.springframework.transaction.annotation.Transactional;
 public class ShortageHandler {
 
     private final ShortOrderRepository shortOrders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
 
-    ShortageHandler(ShortOrderRepository shortOrders, OrderChangeService batches) {
+    ShortageHandler(ShortOrderRepository shortOrders, OrderChangeService orderChanges) {
         this.shortOrders = shortOrders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
     }
 
     public void handle(List<ShortageChanged> reports) {
         Set<OrderId> concerned = new HashSet<>();
         reports.forEach(report -> concerned.addAll(shortOrders.store(report)));
-        batches.changeAll(
+        orderChanges.changeAll(
                 concerned,
                 batch -> {
                     // This is read under the locks of the orders, because another instance may have

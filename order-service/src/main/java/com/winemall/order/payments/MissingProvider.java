@@ -31,18 +31,18 @@ class MissingProvider implements PaymentProvider {
     }
 
     @Override
-    public boolean isSetUp() {
+    public boolean isConfigured() {
         return false;
     }
 
     @Override
-    public Begun begin(Charge charge, URI returnTo) {
-        return new NotDone(REASON);
+    public BeginResponse begin(Charge charge, URI returnTo) {
+        return new NotProcessed(REASON);
     }
 
     @Override
     public Authorization authorize(Charge charge, PaymentToken token) {
-        return new NotDone(REASON);
+        return new NotProcessed(REASON);
     }
 
     @Override
@@ -56,12 +56,12 @@ class MissingProvider implements PaymentProvider {
     }
 
     @Override
-    public RefundAnswer refund(Charge charge, RefundRequest request) {
+    public RefundResponse refund(Charge charge, RefundRequest request) {
         return new Unknown(REASON);
     }
 
     @Override
-    public Found find(Charge charge) {
+    public IntentLookup find(Charge charge) {
         return new Unknown(REASON);
     }
 
@@ -72,7 +72,7 @@ class MissingProvider implements PaymentProvider {
     }
 
     @Override
-    public Notice read(Map<String, String> headers, byte[] body) {
+    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
         return new Unknown(REASON);
     }
 }

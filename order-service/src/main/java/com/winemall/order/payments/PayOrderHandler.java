@@ -12,7 +12,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.rules.LockedOrder;
@@ -37,19 +37,19 @@ public class PayOrderHandler {
     private final CheckoutGroupCommitter checkouts;
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
-    private final PaymentJob calls;
-    private final PaymentAnswerHandler answerHandler;
+    private final PaymentJob paymentJob;
+    private final PaymentResponseHandler responseHandler;
     private final Supplier<OrderSettings> settings;
     private final TermsVersionResolver termsVersions;
     private final Clock clock;
-    private final Bulkhead turns;
+    private final Bulkhead bulkhead;
 
     PayOrderHandler(
             CheckoutGroupCommitter checkouts,
             OrderWatcherRegistry watchers,
             ResponseTimeoutPolicy timeouts,
-            PaymentJob calls,
-            PaymentAnswerHandler answerHandler,
+            PaymentJob paymentJob,
+            PaymentResponseHandler responseHandler,
             Supplier<OrderSettings> settings,
             TermsVersionResolver termsVersions,
             BulkheadRegistry bulkheads,
@@ -57,12 +57,12 @@ public class PayOrderHandler {
         this.checkouts = checkouts;
         this.watchers = watchers;
         this.timeouts = timeouts;
-        this.calls = calls;
-        this.answerHandler = answerHandler;
+        this.paymentJob = paymentJob;
+        this.responseHandler = responseHandler;
         this.settings = settings;
         this.termsVersions = termsVersions;
         this.clock = clock;
-        this.turns = bulkheads.bulkhead("payments");
+        this.bulkhead = bulkheads.bulkhead("payments");
     }
 
     /// Handles a customer's own request, whose response waits a few seconds for the capture.
@@ -76,7 +76,7 @@ public class PayOrderHandler {
     ///
     /// @param captureWait how long to wait for the capture once the money is authorised
     public Outcome handle(PayOrder command, Duration captureWait) {
-        if (!turns.tryAcquirePermission()) {
+        if (!bulkhead.tryAcquirePermission()) {
             return new Outcome.Busy();
         }
         try (var permit = new Permit()) {
@@ -103,35 +103,35 @@ public class PayOrderHandler {
     private Outcome pay(PayOrder command, Attempt attempt, Permit permit, Duration captureWait) {
         var payment = attempt.payment();
         if (payment == null) {
-            return refusal(attempt.order())
-                    .or(() -> PaymentRules.totalRose(attempt.order(), command.shownTotal()))
+            return rejection(attempt.order())
+                    .or(() -> PaymentRules.totalIncreaseRejection(attempt.order(), command.shownTotal()))
                     .map(Outcome.class::cast)
                     .orElseGet(Outcome.Busy::new);
         }
         try (var watch =
                 watchers.watch(attempt.order(), order -> order.status() != OrderStatus.PAYING)) {
-            var answer = calls.steps().pay(payment);
-            var order = answerHandler.handle(payment, answer).orElse(attempt.order());
+            var response = paymentJob.steps().pay(payment);
+            var order = responseHandler.handle(payment, response).orElse(attempt.order());
             // The wait for the capture uses neither the provider nor a database connection.
             permit.release();
-            return switch (answer) {
+            return switch (response) {
                 case Declined(var reason) -> new Outcome.Declined(order, reason);
                 case Rejected(var reason) -> new Outcome.Rejected(order, reason);
                 case ActionRequired(var url) ->
                         order.status() == OrderStatus.NOTPAYED
                                 ? new Outcome.ActionRequired(order, url)
                                 : new Outcome.WindowClosed(order);
-                case NotDone _ -> new Outcome.Unavailable(order);
-                case Authorized _, Charged _ -> new Outcome.Taken(watch.await(captureWait, order));
+                case NotProcessed _ -> new Outcome.Unavailable(order);
+                case Authorized _, Charged _ -> new Outcome.Accepted(watch.await(captureWait, order));
                 // PaymentJob queries the provider again later.
-                case Unknown _ -> new Outcome.Taken(order);
+                case Unknown _ -> new Outcome.Accepted(order);
             };
         }
     }
 
     /// Returns why an order cannot be paid now, or empty if it can.
-    private Optional<Outcome.Refusal> refusal(Order order) {
-        return PaymentRules.refusal(order, settings.get().fulfilment(), clock.instant());
+    private Optional<Outcome.Rejection> rejection(Order order) {
+        return PaymentRules.rejection(order, settings.get().fulfilment(), clock.instant());
     }
 
     /// @param payment the payment, or null if the order is not payable, as when a double click's
@@ -146,7 +146,7 @@ public class PayOrderHandler {
         void release() {
             if (isHeld) {
                 isHeld = false;
-                turns.onComplete();
+                bulkhead.onComplete();
             }
         }
 

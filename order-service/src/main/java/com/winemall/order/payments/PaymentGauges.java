@@ -29,7 +29,7 @@ class PaymentGauges {
 
     PaymentGauges(
             PaymentRepository payments, Clock clock, GaugePoller gauges, MeterRegistry meters) {
-        this.latest = gauges.poll(Duration.ofSeconds(5), List.of(), payments::underWay);
+        this.latest = gauges.poll(Duration.ofSeconds(5), List.of(), payments::countInFlight);
         this.clock = clock;
         for (var status : AT_THE_PROVIDER) {
             Gauge.builder("winemall.payment.under.way", () -> of(status, UnderWay::payments))
@@ -52,7 +52,7 @@ class PaymentGauges {
         return latest.get().stream().filter(it -> it.status() == status).mapToDouble(value).sum();
     }
 
-    private double age(UnderWay underWay) {
-        return Duration.between(underWay.oldest(), clock.instant()).toMillis() / 1000.0;
+    private double age(UnderWay inFlight) {
+        return Duration.between(inFlight.oldest(), clock.instant()).toMillis() / 1000.0;
     }
 }

@@ -24,18 +24,18 @@ class PaymentJob extends LeasedJob<Payment> implements PaymentStepExecutor {
 
     private final PaymentRepository payments;
     private final Supplier<PaymentSteps> steps;
-    private final PaymentAnswerHandler answerHandler;
+    private final PaymentResponseHandler responseHandler;
 
     PaymentJob(
             PaymentRepository payments,
             PaymentProvider provider,
-            PaymentAnswerHandler answerHandler,
+            PaymentResponseHandler responseHandler,
             Supplier<PaymentMode> mode,
             Clock clock) {
         super("payments", CALLS_MAX, Payment.LEASE, clock);
         this.payments = payments;
         this.steps = () -> new PaymentSteps(provider, payments, mode.get(), clock);
-        this.answerHandler = answerHandler;
+        this.responseHandler = responseHandler;
     }
 
     PaymentSteps steps() {
@@ -59,7 +59,7 @@ class PaymentJob extends LeasedJob<Payment> implements PaymentStepExecutor {
 
     @Override
     protected void call(Payment payment) {
-        answerHandler.handle(payment, steps().next(payment));
+        responseHandler.handle(payment, steps().next(payment));
     }
 
     @Override

@@ -27,7 +27,7 @@ public class ProviderGuard {
     private final Duration timeLimit;
     private final Bulkhead bulkhead;
     private final CircuitBreaker breaker;
-    private final Counter keyRefused;
+    private final Counter keyRejected;
 
     @Autowired
     ProviderGuard(
@@ -43,7 +43,7 @@ public class ProviderGuard {
         this.timeLimit = timeLimit;
         this.bulkhead = bulkheads.bulkhead(NAME);
         this.breaker = breakers.circuitBreaker(NAME);
-        this.keyRefused =
+        this.keyRejected =
                 Counter.builder("winemall.payment.key.refused")
                         .description("requests that the provider rejected because of the API key")
                         .register(meters);
@@ -64,8 +64,8 @@ public class ProviderGuard {
     }
 
     /// Alerts the operator: no customer can pay until the key is corrected.
-    public void keyRefused(int status) {
-        keyRefused.increment();
+    public void keyRejected(int status) {
+        keyRejected.increment();
         log.atError().addKeyValue("status", status).log("payment provider rejected the API key");
     }
 }

@@ -7,5 +7,5 @@ public interface RefundTrigger {
 
     /// Makes the order's refunds due for a check at the provider, because its payment has changed.
     /// A refund that is waiting for a retry after a rejection keeps its delay.
-    void lookNow(OrderId order);
+    void pollNow(OrderId order);
 }

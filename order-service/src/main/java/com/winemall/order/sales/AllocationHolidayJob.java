@@ -13,12 +13,12 @@ class AllocationHolidayJob implements PollingJob {
 
     private final ShopCalendar calendar;
     private final SaleRepository sales;
-    private final SaleChangeService changes;
+    private final SaleChangeService saleChanges;
 
-    AllocationHolidayJob(ShopCalendar calendar, SaleRepository sales, SaleChangeService changes) {
+    AllocationHolidayJob(ShopCalendar calendar, SaleRepository sales, SaleChangeService saleChanges) {
         this.calendar = calendar;
         this.sales = sales;
-        this.changes = changes;
+        this.saleChanges = saleChanges;
     }
 
     @Override
@@ -49,7 +49,7 @@ class AllocationHolidayJob implements PollingJob {
                         .map(until -> sales.withOffersCountingBefore(until, max))
                         .orElse(List.of());
         for (var id : open) {
-            changes.change(
+            saleChanges.change(
                     id,
                     sale -> {
                         sale.skipClosedDays();

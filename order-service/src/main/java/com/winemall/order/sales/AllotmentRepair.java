@@ -13,10 +13,10 @@ class AllotmentRepair implements Repair {
 
     private static final Messages TEXTS = Messages.named("allotment-repair");
 
-    private final SaleChangeService changes;
+    private final SaleChangeService saleChanges;
 
-    AllotmentRepair(SaleChangeService changes) {
-        this.changes = changes;
+    AllotmentRepair(SaleChangeService saleChanges) {
+        this.saleChanges = saleChanges;
     }
 
     @Override
@@ -35,6 +35,6 @@ class AllotmentRepair implements Repair {
                 "REPEAT_ALLOTMENT",
                 TEXTS.inAllLanguages("title"),
                 List.of(step),
-                () -> changes.repeatRequest(sale));
+                () -> saleChanges.resendRequest(sale));
     }
 }

@@ -30,7 +30,7 @@ class BallotJob implements PollingJob {
             new LockedBallot.PageSizes(100_000, 1_000, 100, 500);
 
     private final BallotRepository ballots;
-    private final SaleChangeService changes;
+    private final SaleChangeService saleChanges;
     private final Beacon beacon;
     private final BallotReceiptSigner receipts;
     private final DataLossGate dataLossGate;
@@ -39,14 +39,14 @@ class BallotJob implements PollingJob {
 
     BallotJob(
             BallotRepository ballots,
-            SaleChangeService changes,
+            SaleChangeService saleChanges,
             Beacon beacon,
             BallotReceiptSigner receipts,
             DataLossGate dataLossGate,
             Clock clock,
             MeterRegistry meters) {
         this.ballots = ballots;
-        this.changes = changes;
+        this.saleChanges = saleChanges;
         this.beacon = beacon;
         this.receipts = receipts;
         this.dataLossGate = dataLossGate;
@@ -107,7 +107,7 @@ class BallotJob implements PollingJob {
 
     private void change(SaleId id, Function<LockedBallot, Ballot> rule) {
         var before = ballots.recordsOf(id).progress().step();
-        changes.changeOffer(
+        saleChanges.changeOffer(
                         id,
                         offer ->
                                 rule.apply(new LockedBallot(offer, SIZES, receipts::ofList)).step())

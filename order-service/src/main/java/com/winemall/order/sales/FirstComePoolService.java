@@ -41,7 +41,7 @@ class FirstComePoolService implements ReleasePoolService {
                         release.id().value(),
                         release.item().position(),
                         plan.quantity(),
-                        release.waves().perCustomerMax(),
+                        release.tierSchedule().perCustomerMax(),
                         plan.hasWaitlist(),
                         Objects.requireNonNullElse(plan.arrivalsPerSecond(), ARRIVALS_PER_SECOND),
                         release.opensAt(),

@@ -29,28 +29,28 @@ public class GrantRequestHandler {
 
     private static final Logger log = LoggerFactory.getLogger(GrantRequestHandler.class);
 
-    private final SaleChangeService changes;
+    private final SaleChangeService saleChanges;
     private final AllocationRequestRepository requests;
 
-    private final PlaceOrderHandler placing;
+    private final PlaceOrderHandler placeHandler;
     private final Clock clock;
 
     GrantRequestHandler(
-            SaleChangeService changes,
+            SaleChangeService saleChanges,
             AllocationRequestRepository requests,
-            PlaceOrderHandler placing,
+            PlaceOrderHandler placeHandler,
             Clock clock) {
-        this.changes = changes;
+        this.saleChanges = saleChanges;
         this.requests = requests;
 
-        this.placing = placing;
+        this.placeHandler = placeHandler;
         this.clock = clock;
     }
 
     /// @param orderId the ID for the new order
     public Outcome handle(SaleId saleId, UUID requestId, int quantity, OrderId orderId) {
         // The release is locked, so that its cancellation either sees the order or prevents it.
-        return changes.change(
+        return saleChanges.change(
                         saleId, locked -> grant(locked.current(), requestId, quantity, orderId))
                 .orElseGet(Outcome.NotFound::new);
     }
@@ -65,7 +65,7 @@ public class GrantRequestHandler {
             return new Outcome.NotFound();
         }
         if (request.orderId() != null) {
-            return new Outcome.GrantedBefore(request.orderId());
+            return new Outcome.AlreadyGranted(request.orderId());
         }
         if (quantity > request.quantity()) {
             return new Outcome.TooMany(request.quantity());
@@ -75,7 +75,7 @@ public class GrantRequestHandler {
             return new Outcome.NotClosed();
         }
         var order = order(orderId, request, quantity, release);
-        if (!(placing.placeGranted(order) instanceof PlaceOrder.Outcome.Placed)) {
+        if (!(placeHandler.placeGranted(order) instanceof PlaceOrder.Outcome.Placed)) {
             return new Outcome.Paused();
         }
         var granted = request.granted(quantity, orderId);
@@ -114,7 +114,7 @@ public class GrantRequestHandler {
         /// The customer has withdrawn the request or deleted the account, or there was none.
         record NotFound() implements Outcome {}
 
-        record GrantedBefore(OrderId orderId) implements Outcome {}
+        record AlreadyGranted(OrderId orderId) implements Outcome {}
 
         record TooMany(int requested) implements Outcome {}
 

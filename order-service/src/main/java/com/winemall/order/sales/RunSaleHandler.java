@@ -10,7 +10,7 @@ import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,19 +40,19 @@ public class RunSaleHandler {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    private final SaleChangeService changes;
+    private final SaleChangeService saleChanges;
     private final SaleRepository sales;
     private final PoolService pools;
     private final ResponseTimeoutPolicy timeouts;
     private final Clock clock;
 
     RunSaleHandler(
-            SaleChangeService changes,
+            SaleChangeService saleChanges,
             SaleRepository sales,
             PoolService pools,
             ResponseTimeoutPolicy timeouts,
             Clock clock) {
-        this.changes = changes;
+        this.saleChanges = saleChanges;
         this.sales = sales;
         this.pools = pools;
         this.timeouts = timeouts;
@@ -80,34 +80,34 @@ public class RunSaleHandler {
             Function<Offer, List<SalePlan>> change,
             Function<SalePlan, Leftover> leftover,
             String staff) {
-        Map<SaleId, Integer> wanted = new HashMap<>();
-        Function<LockedOffer, Optional<SaleRefusal>> rule =
+        Map<SaleId, Integer> requested = new HashMap<>();
+        Function<LockedOffer, Optional<SaleRejection>> rule =
                 locked -> {
                     var plans =
                             locked.items().stream().allMatch(LockedSale::isOver)
                                     ? locked.current().items().stream().map(Sale::plan).toList()
                                     : change.apply(locked.current());
-                    var refusal = locked.rules().replan(plans, leftover, staff);
+                    var rejection = locked.rules().replan(plans, leftover, staff);
                     locked.current().items().stream()
-                            .filter(it -> refusal.isEmpty() && it.growsTo() != null)
+                            .filter(it -> rejection.isEmpty() && it.growsTo() != null)
                             .forEach(it ->
-                                    wanted.put(
+                                    requested.put(
                                             it.id(), plans.get(it.item().position()).quantity()));
-                    return refusal;
+                    return rejection;
                 };
         return offerCommand(id, "sale changed", rule)
-                .map(it -> it instanceof Outcome.Done ? onceAnswered(id, wanted, rule) : it);
+                .map(it -> it instanceof Outcome.Done ? awaitGrowth(id, requested, rule) : it);
     }
 
-    /// @param wanted the quantities of the items that have requested more units
-    private Outcome onceAnswered(
+    /// @param requested the quantities of the items that have requested more units
+    private Outcome awaitGrowth(
             SaleId id,
-            Map<SaleId, Integer> wanted,
-            Function<LockedOffer, Optional<SaleRefusal>> rule) {
-        if (wanted.isEmpty()) {
+            Map<SaleId, Integer> requested,
+            Function<LockedOffer, Optional<SaleRejection>> rule) {
+        if (requested.isEmpty()) {
             return new Outcome.Done(awaitUnits(id).leading());
         }
-        Predicate<Sale> hasGrown = it -> it.plan().quantity() >= wanted.getOrDefault(it.id(), 0);
+        Predicate<Sale> hasGrown = it -> it.plan().quantity() >= requested.getOrDefault(it.id(), 0);
         return await(id, hasGrown.or(it -> it.growsTo() == null), timeouts.units()).items().stream()
                 .filter(it -> !hasGrown.test(it) && !it.status().isOver())
                 .findFirst()
@@ -117,7 +117,7 @@ public class RunSaleHandler {
 
     /// Opens an offer before its planned start, and waits until each item is open or lacks units.
     public Optional<Outcome> open(SaleId id) {
-        Predicate<Sale> isDecided = it -> !(opening(it) instanceof Outcome.NoAnswer);
+        Predicate<Sale> isDecided = it -> !(opening(it) instanceof Outcome.ReplyPending);
         return offerCommand(id, "sale opened by an operator", locked -> locked.rules().open())
                 .map(outcome ->
                         outcome instanceof Outcome.Done
@@ -127,20 +127,20 @@ public class RunSaleHandler {
 
     private Outcome opening(Sale sale) {
         if (sale.status().isOver()) {
-            return new Outcome.Refused(sale, new SaleRefusal.WrongStatus("The sale has ended"));
+            return new Outcome.Rejected(sale, new SaleRejection.WrongStatus("The sale has ended"));
         }
         if (sale.status() != SaleStatus.OPEN) {
             return withoutUnits(sale);
         }
         return clock.instant().isBefore(sale.opensAt())
-                ? new Outcome.NoAnswer()
+                ? new Outcome.ReplyPending()
                 : new Outcome.Done(sale);
     }
 
     private static Outcome withoutUnits(Sale sale) {
         var available = sale.available();
         return available == null || sale.awaitsUnits()
-                ? new Outcome.NoAnswer()
+                ? new Outcome.ReplyPending()
                 : new Outcome.NotEnoughStock(available);
     }
 
@@ -173,7 +173,7 @@ public class RunSaleHandler {
                     return item.isPresent()
                             ? Optional.empty()
                             : Optional.of(
-                                    new SaleRefusal.WrongStatus("The wine has just left the sale"));
+                                    new SaleRejection.WrongStatus("The wine has just left the sale"));
                 });
     }
 
@@ -204,79 +204,79 @@ public class RunSaleHandler {
 
     /// The pool is changed outside a transaction, so that Redis has changed when this returns. If
     /// the release ends meanwhile, its pool stays closed.
-    private Optional<Outcome> whileOpen(SaleId id, String fact, Consumer<UUID> command) {
-        return changes.changeOffer(id, locked -> locked.current().leading())
+    private Optional<Outcome> whileOpen(SaleId id, String logMessage, Consumer<UUID> command) {
+        return saleChanges.changeOffer(id, locked -> locked.current().leading())
                 .filter(Sale::isRelease)
                 .map(release -> {
                     if (release.status() != SaleStatus.OPEN) {
-                        return new Outcome.Refused(
+                        return new Outcome.Rejected(
                                 release,
-                                new SaleRefusal.WrongStatus(
+                                new SaleRejection.WrongStatus(
                                         "Only an open release can be paused and resumed"));
                     }
                     command.accept(id.value());
-                    log.atInfo().addKeyValue("saleId", id).log(fact);
+                    log.atInfo().addKeyValue("saleId", id).log(logMessage);
                     return new Outcome.Done(release);
                 });
     }
 
-    /// @param fact the message to log unless the rule rejects the command
+    /// @param logMessage the message to log unless the rule rejects the command
     private Optional<Outcome> command(
-            SaleId id, String fact, Function<LockedSale, Optional<SaleRefusal>> rule) {
+            SaleId id, String logMessage, Function<LockedSale, Optional<SaleRejection>> rule) {
         Optional<Outcome> outcome =
-                changes.change(
+                saleChanges.change(
                         id,
                         locked -> {
-                            var refusal = rule.apply(locked);
-                            return refusal.isPresent()
-                                    ? new Outcome.Refused(locked.current(), refusal.get())
+                            var rejection = rule.apply(locked);
+                            return rejection.isPresent()
+                                    ? new Outcome.Rejected(locked.current(), rejection.get())
                                     : new Outcome.Done(locked.current());
                         });
         if (outcome.orElse(null) instanceof Outcome.Done) {
-            log.atInfo().addKeyValue("saleId", id).log(fact);
+            log.atInfo().addKeyValue("saleId", id).log(logMessage);
         }
         return outcome;
     }
 
     /// Changes all items or none.
     private Optional<Outcome> offerCommand(
-            SaleId id, String fact, Function<LockedOffer, Optional<SaleRefusal>> rule) {
+            SaleId id, String logMessage, Function<LockedOffer, Optional<SaleRejection>> rule) {
         try {
             Optional<Outcome> outcome =
-                    changes.changeOffer(
+                    saleChanges.changeOffer(
                             id,
                             locked -> {
                                 var before = locked.current().leading();
-                                var refusal = rule.apply(locked);
-                                if (refusal.isPresent()) {
-                                    throw new RefusedException(
-                                            new Outcome.Refused(before, refusal.get()));
+                                var rejection = rule.apply(locked);
+                                if (rejection.isPresent()) {
+                                    throw new RejectedException(
+                                            new Outcome.Rejected(before, rejection.get()));
                                 }
                                 return new Outcome.Done(locked.current().leading());
                             });
-            outcome.ifPresent(_ -> log.atInfo().addKeyValue("saleId", id).log(fact));
+            outcome.ifPresent(_ -> log.atInfo().addKeyValue("saleId", id).log(logMessage));
             return outcome;
-        } catch (RefusedException e) {
+        } catch (RejectedException e) {
             return Optional.of(e.outcome);
         }
     }
 
     /// Rolls back what the items before the rejecting one have done to the pool.
-    private static final class RefusedException extends RuntimeException {
+    private static final class RejectedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         private final transient Outcome outcome;
 
-        RefusedException(Outcome outcome) {
+        RejectedException(Outcome outcome) {
             this.outcome = outcome;
         }
     }
 
     /// Waits until all items of the offer meet the condition.
-    private Offer await(SaleId id, Predicate<Sale> wanted, Duration timeout) {
+    private Offer await(SaleId id, Predicate<Sale> condition, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var offer = sales.findOffer(id).orElseThrow();
-        while (!offer.items().stream().allMatch(wanted)
+        while (!offer.items().stream().allMatch(condition)
                 && System.nanoTime() < deadline
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -292,12 +292,12 @@ public class RunSaleHandler {
         /// command.
         record Done(Sale sale) implements Outcome {}
 
-        record Refused(Sale sale, SaleRefusal why) implements Outcome {}
+        record Rejected(Sale sale, SaleRejection rejection) implements Outcome {}
 
         /// @param available the units that the sale could have in all
         record NotEnoughStock(int available) implements Outcome {}
 
         /// product-service has not replied yet. The sale opens or grows when it does.
-        record NoAnswer() implements Outcome {}
+        record ReplyPending() implements Outcome {}
     }
 }

@@ -23,12 +23,12 @@ public class SaleCache implements ChannelListener, SalePaymentMethodLookup {
 
     private static final String CHANNEL = "sale_changed";
     private static final int SALES_MAX = 10_000;
-    private static final Duration REMEMBERED = Duration.ofSeconds(2);
+    private static final Duration TTL = Duration.ofSeconds(2);
 
     private final SaleRepository sales;
     private final PostgresPubSub notifications;
-    private final Cache<SaleId, Optional<Offer>> known =
-            Caffeine.newBuilder().maximumSize(SALES_MAX).expireAfterWrite(REMEMBERED).build();
+    private final Cache<SaleId, Optional<Offer>> offers =
+            Caffeine.newBuilder().maximumSize(SALES_MAX).expireAfterWrite(TTL).build();
 
     SaleCache(SaleRepository sales, PostgresPubSub notifications) {
         this.sales = sales;
@@ -42,7 +42,7 @@ public class SaleCache implements ChannelListener, SalePaymentMethodLookup {
 
     /// Returns empty if there is no such offer, or it was deleted.
     public Optional<Offer> findOffer(SaleId id) {
-        return known.get(id, _ -> sales.findOffer(id).filter(it -> it.first().deletedAt() == null));
+        return offers.get(id, _ -> sales.findOffer(id).filter(it -> it.first().deletedAt() == null));
     }
 
     @Override
@@ -51,9 +51,9 @@ public class SaleCache implements ChannelListener, SalePaymentMethodLookup {
     }
 
     /// Notifies all instances that a sale has changed, after the current transaction has committed.
-    void announce(SaleId changed) {
+    void publishChange(SaleId changed) {
         notifications.sendAfterCommit(CHANNEL, List.of(changed.toString()));
-        AfterCommit.run(() -> known.invalidate(changed));
+        AfterCommit.run(() -> offers.invalidate(changed));
     }
 
     @Override
@@ -63,11 +63,11 @@ public class SaleCache implements ChannelListener, SalePaymentMethodLookup {
 
     @Override
     public void received(String notice) {
-        known.invalidate(new SaleId(UUID.fromString(notice)));
+        offers.invalidate(new SaleId(UUID.fromString(notice)));
     }
 
     @Override
     public void resync() {
-        known.invalidateAll();
+        offers.invalidateAll();
     }
 }

@@ -53,8 +53,8 @@ public class SaleChangeService {
     private final SaleRepository sales;
     private final SaleCache cache;
     private final ReleasePoolService pools;
-    private final OrderChangeService orders;
-    private final PlaceOrderHandler placing;
+    private final OrderChangeService orderChanges;
+    private final PlaceOrderHandler placeHandler;
     private final PackSizeRepository packSizes;
     private final Outbox outbox;
     private final ShopCalendar calendar;
@@ -66,8 +66,8 @@ public class SaleChangeService {
             SaleRepository sales,
             SaleCache cache,
             ReleasePoolService pools,
-            OrderChangeService orders,
-            PlaceOrderHandler placing,
+            OrderChangeService orderChanges,
+            PlaceOrderHandler placeHandler,
             PackSizeRepository packSizes,
             Outbox outbox,
             ShopCalendar calendar,
@@ -77,8 +77,8 @@ public class SaleChangeService {
         this.sales = sales;
         this.cache = cache;
         this.pools = pools;
-        this.orders = orders;
-        this.placing = placing;
+        this.orderChanges = orderChanges;
+        this.placeHandler = placeHandler;
         this.packSizes = packSizes;
         this.outbox = outbox;
         this.calendar = calendar;
@@ -146,7 +146,7 @@ public class SaleChangeService {
                 .map(offer -> {
                     var shares =
                             new LockedShares(
-                                    offer, item -> sales.holdingsOf(item, customers), context());
+                                    offer, item -> sales.balancesOf(item, customers), context());
                     var result = rules.apply(shares);
                     place(offer.items().stream().map(shares::effectsOf).toList());
                     offer.items().forEach(item -> store(item, shares.effectsOf(item)));
@@ -207,8 +207,8 @@ public class SaleChangeService {
 
     /// This also works for a sale that was deleted.
     @Transactional
-    public void repeatRequest(SaleId id) {
-        apply(lock(id), offer -> offer.item(id).allotment().repeatRequest());
+    public void resendRequest(SaleId id) {
+        apply(lock(id), offer -> offer.item(id).allotment().resendRequest());
     }
 
     /// Locks a release before its pool is locked to be settled.
@@ -257,7 +257,7 @@ public class SaleChangeService {
             item.allotment().promise().ifPresent(item.effects().commands()::add);
         }
         if (items.stream().anyMatch(SaleChangeService::outdatesCache)) {
-            cache.announce(before.id());
+            cache.publishChange(before.id());
         }
         place(items.stream().map(LockedSale::effects).toList());
         items.forEach(this::cancelOrders);
@@ -272,7 +272,7 @@ public class SaleChangeService {
     private void cancelOrders(LockedSale item) {
         var cancelled = item.effects().cancelledOrders();
         if (!cancelled.isEmpty()) {
-            orders.changeAll(cancelled, batch -> batch.all().forEach(item.cancelling()::applyTo));
+            orderChanges.changeAll(cancelled, batch -> batch.all().forEach(item.cancelling()::applyTo));
         }
     }
 
@@ -295,7 +295,7 @@ public class SaleChangeService {
                 ids::next,
                 OrderTimes.STANDARD,
                 pools,
-                placing::unitsAllowed,
+                placeHandler::unitsAllowed,
                 packSizes::of,
                 calendar.closedDays(),
                 settings.get().timesToPay().unattendedPaymentWindow());
@@ -304,7 +304,7 @@ public class SaleChangeService {
     private void place(List<SaleEffects> effects) {
         var placed = effects.stream().flatMap(it -> it.placedOrders().stream()).toList();
         if (!placed.isEmpty()) {
-            orders.insertWithOutboxEvents(placed);
+            orderChanges.insertWithOutboxEvents(placed);
         }
     }
 

@@ -7,10 +7,10 @@ import org.springframework.stereotype.Component;
 @Component
 class SaleLifecycleJob implements PollingJob {
 
-    private final SaleChangeService changes;
+    private final SaleChangeService saleChanges;
 
-    SaleLifecycleJob(SaleChangeService changes) {
-        this.changes = changes;
+    SaleLifecycleJob(SaleChangeService saleChanges) {
+        this.saleChanges = saleChanges;
     }
 
     @Override
@@ -32,6 +32,6 @@ class SaleLifecycleJob implements PollingJob {
 
     @Override
     public int handleDue(int max) {
-        return changes.handleNextDue();
+        return saleChanges.handleNextDue();
     }
 }

@@ -36,7 +36,7 @@ public interface SaleRepository {
     Optional<Offer> lockShares(SaleId id, Set<CustomerId> customers);
 
     /// Returns these customers' part of the list of an allocation.
-    AllocationBalances holdingsOf(SaleId id, Set<CustomerId> customers);
+    AllocationBalances balancesOf(SaleId id, Set<CustomerId> customers);
 
     /// Also finds an offer that was deleted.
     Optional<Offer> findOffer(SaleId id);

@@ -24,7 +24,7 @@ class AccountNumberValidator {
 
     /// Returns whether the number begins like an IBAN (ISO 13616), with two letters and two digits,
     /// but is none. Domestic numbers, such as those of Korea, have no common check.
-    static boolean isWrongIban(String number) {
+    static boolean isInvalidIban(String number) {
         var plain = BankAccount.electronic(number);
         if (!plain.matches("[A-Z]{2}\\d{2}.*")) {
             return false;
@@ -39,9 +39,9 @@ class AccountNumberValidator {
     /// A number from the properties has not passed the form. It does not stop the start, because
     /// the merchant needs the console to correct it.
     @EventListener(ApplicationReadyEvent.class)
-    void warnOfWrongIban() {
+    void warnOfInvalidIban() {
         var account = settings.get().paymentMethods().account();
-        if (account != null && isWrongIban(account.number())) {
+        if (account != null && isInvalidIban(account.number())) {
             log.warn("the IBAN for transfers is not valid; correct it in the console's settings");
         }
     }

@@ -89,7 +89,7 @@ class OpeningChecklist {
 
     /// Returns whether a customer who is in no group has a payment method.
     boolean canAllPay(ShopSettings shop) {
-        return !shop.paymentMethodsFor(Set.of(), List.of(), provider.isSetUp()).isEmpty();
+        return !shop.paymentMethodsFor(Set.of(), List.of(), provider.isConfigured()).isEmpty();
     }
 
     private boolean hasBeenOpen(ShopSettings shop) {

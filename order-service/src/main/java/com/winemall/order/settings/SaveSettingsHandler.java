@@ -44,7 +44,7 @@ class SaveSettingsHandler {
     private static final String NOTHING_SAVED = "{\"version\":0}";
 
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final DataLossService dataLosses;
     private final SettingsReadModel readModel;
     private final SettingsHistoryRepository history;
@@ -56,7 +56,7 @@ class SaveSettingsHandler {
 
     SaveSettingsHandler(
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             DataLossService dataLosses,
             SettingsReadModel readModel,
             SettingsHistoryRepository history,
@@ -65,7 +65,7 @@ class SaveSettingsHandler {
             TransactionOperations transaction,
             Clock clock) {
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.dataLosses = dataLosses;
         this.readModel = readModel;
         this.history = history;
@@ -132,7 +132,7 @@ class SaveSettingsHandler {
                                     account.holder(),
                                     editor.name(),
                                     now));
-            tellPayingCustomers(
+            notifyOfBankAccountChange(
                     new TransferAccount(account.bank(), account.number(), account.holder()));
         }
 
@@ -140,7 +140,7 @@ class SaveSettingsHandler {
         history.add(
                 version, name, name.valueIn(before), name.valueIn(after), editor, clock.instant());
         publish(message);
-        tellWaitingCustomers(
+        notifyOfMovedStores(
                 after.pickup().storesMovedSince(before.pickup(), after.offeredLanguages()));
         log.atInfo()
                 .addKeyValue("callerId", editor.id())
@@ -149,16 +149,16 @@ class SaveSettingsHandler {
                 .log("shop settings changed");
     }
 
-    private void tellPayingCustomers(TransferAccount account) {
-        batches.changeAll(
+    private void notifyOfBankAccountChange(TransferAccount account) {
+        orderChanges.changeAll(
                 orders.awaitingTransfer(),
                 batch -> batch.all().forEach(it -> it.paymentRequest().accountChanged(account)));
     }
 
-    private void tellWaitingCustomers(List<PickupStore> moved) {
-        var waiting = orders.waitingIn(moved.stream().map(it -> new StoreId(it.id())).toList());
+    private void notifyOfMovedStores(List<PickupStore> moved) {
+        var waiting = orders.awaitingPickupIn(moved.stream().map(it -> new StoreId(it.id())).toList());
         if (!waiting.isEmpty()) {
-            batches.changeAll(
+            orderChanges.changeAll(
                     waiting,
                     batch -> batch.all().forEach(it -> moved.forEach(it.pickup()::storeMoved)));
         }
@@ -173,15 +173,15 @@ class SaveSettingsHandler {
     /// The read models may have a change that this database has lost. The stored settings therefore
     /// get a new version, which puts them in force everywhere.
     @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
-    void renewAfterDataLoss() {
+    void republishAfterDataLoss() {
         var loss = dataLosses.lastNoticedAt().orElse(null);
         if (loss != null && !loss.equals(handledDataLoss)) {
-            transaction.executeWithoutResult(_ -> renewIfOlderThan(loss));
+            transaction.executeWithoutResult(_ -> republishIfOlderThan(loss));
             handledDataLoss = loss;
         }
     }
 
-    private void renewIfOlderThan(Instant loss) {
+    private void republishIfOlderThan(Instant loss) {
         history.lock();
         var stored = readModel.stored().orElse(NOTHING_SAVED);
         long lostAtMost = Math.max(loss.toEpochMilli(), readModel.get().version());
@@ -212,7 +212,7 @@ class SaveSettingsHandler {
     /// has lost the last change.
     @EventListener(ApplicationReadyEvent.class)
     @Scheduled(fixedDelay = 15, initialDelay = 15, timeUnit = TimeUnit.MINUTES)
-    void publishAgain() {
+    void republish() {
         transaction.executeWithoutResult(_ ->
                 readModel
                         .stored()

@@ -56,7 +56,7 @@ class SettingsController {
 
     private final DataLossService dataLosses;
     private final SettingsReadModel readModel;
-    private final SaveSettingsHandler saving;
+    private final SaveSettingsHandler saveSettingsHandler;
     private final SettingsHistoryRepository history;
     private final SettingsRules rules;
     private final JsonMapper json;
@@ -65,14 +65,14 @@ class SettingsController {
     SettingsController(
             DataLossService dataLosses,
             SettingsReadModel readModel,
-            SaveSettingsHandler saving,
+            SaveSettingsHandler saveSettingsHandler,
             SettingsHistoryRepository history,
             SettingsRules rules,
             JsonMapper json,
             Clock clock) {
         this.dataLosses = dataLosses;
         this.readModel = readModel;
-        this.saving = saving;
+        this.saveSettingsHandler = saveSettingsHandler;
         this.history = history;
         this.rules = rules;
         this.json = json;
@@ -109,7 +109,7 @@ class SettingsController {
     @RolesAllowed("ADMIN")
     @GetMapping("/api/settings/changes")
     PageOf<SettingsChange> changes(@Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return history.newestFirst(paging);
     }
 
@@ -172,20 +172,20 @@ class SettingsController {
     SettingsView saveRegion(Caller caller, @Valid @RequestBody Edit<RegionForm> edit) {
         var form = edit.value();
         Map<SectionName, Function<ShopSettings, Section>> edits = new EnumMap<>(SectionName.class);
-        edits.put(SectionName.REGION, now -> form.applyTo(now.region(), json));
+        edits.put(SectionName.REGION, current -> form.applyTo(current.region(), json));
         if (form.vatPercent() != null) {
             edits.put(
                     SectionName.VAT,
-                    now ->
+                    current ->
                             new Vat(
                                     form.vatPercent(),
-                                    VatRateChangeForm.kept(
+                                    VatRateChangeForm.savedChanges(
                                             "value.vatPercent",
                                             form.vatPercent(),
-                                            now.vat().percent(),
-                                            now.vat().changes())));
+                                            current.vat().percent(),
+                                            current.vat().changes())));
         }
-        saving.handleAll(caller, edit.basedOn(), edits);
+        saveSettingsHandler.handleAll(caller, edit.basedOn(), edits);
         return find();
     }
 
@@ -279,11 +279,11 @@ class SettingsController {
     @ProblemCodes({"409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/invoices")
     SettingsView saveInvoices(Caller caller, @Valid @RequestBody Edit<InvoicingForm> edit) {
-        saving.handle(
+        saveSettingsHandler.handle(
                 caller,
                 edit.basedOn(),
                 SectionName.INVOICES,
-                now -> edit.value().applyTo(now.invoices(), json).savedAt(clock.instant()));
+                current -> edit.value().applyTo(current.invoices(), json).savedAt(clock.instant()));
         return find();
     }
 
@@ -363,14 +363,14 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/terms")
     SettingsView publishTerms(Caller caller, @Valid @RequestBody Edit<LegalTextForm> edit) {
-        saving.handle(
+        saveSettingsHandler.handle(
                 caller,
                 edit.basedOn(),
                 SectionName.TERMS,
-                now ->
+                current ->
                         new LegalTexts(
-                                nextVersion(edit.value(), now.texts().terms(), now.zone()),
-                                now.texts().privacy()));
+                                nextVersion(edit.value(), current.texts().terms(), current.zone()),
+                                current.texts().privacy()));
         return find();
     }
 
@@ -385,14 +385,14 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/privacy")
     SettingsView publishPrivacy(Caller caller, @Valid @RequestBody Edit<LegalTextForm> edit) {
-        saving.handle(
+        saveSettingsHandler.handle(
                 caller,
                 edit.basedOn(),
                 SectionName.PRIVACY,
-                now ->
+                current ->
                         new LegalTexts(
-                                now.texts().terms(),
-                                nextVersion(edit.value(), now.texts().privacy(), now.zone())));
+                                current.texts().terms(),
+                                nextVersion(edit.value(), current.texts().privacy(), current.zone())));
         return find();
     }
 
@@ -435,11 +435,11 @@ class SettingsController {
             Edit<? extends SectionForm<S>> edit,
             SectionName name,
             Function<ShopSettings, S> section) {
-        saving.handle(
+        saveSettingsHandler.handle(
                 caller,
                 edit.basedOn(),
                 name,
-                now -> edit.value().applyTo(section.apply(now), json));
+                current -> edit.value().applyTo(section.apply(current), json));
         return find();
     }
 

@@ -91,7 +91,7 @@ final class SettingsForms {
             section.set(
                     "changes",
                     changes == null
-                            ? VatRateChangeForm.kept(
+                            ? VatRateChangeForm.savedChanges(
                                     "value.percent",
                                     section.build().percent(),
                                     before.percent(),
@@ -354,8 +354,8 @@ final class SettingsForms {
 
         @Override
         public void fill(SectionBuilder<DeliveryOffer> section, DeliveryOffer before) {
-            var known = countries.stream().map(it -> requireCountry("value.countries", it));
-            section.set("countries", known.distinct().sorted().toList())
+            var codes = countries.stream().map(it -> requireCountry("value.countries", it));
+            section.set("countries", codes.distinct().sorted().toList())
                     .set("zones", zones == null ? List.of() : ZoneForm.zones(zones));
         }
     }
@@ -435,7 +435,7 @@ final class SettingsForms {
                     String holder) {
 
         BankAccount account() {
-            if (AccountNumberValidator.isWrongIban(number)) {
+            if (AccountNumberValidator.isInvalidIban(number)) {
                 throw ProblemException.invalid(
                         "value.account.number", "must be a valid IBAN, with nothing after it");
             }

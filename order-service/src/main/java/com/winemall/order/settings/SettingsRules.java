@@ -168,7 +168,7 @@ class SettingsRules {
             throw ProblemException.invalid(
                     "value.currency", "cannot be charged by the payment provider");
         }
-        if (exportZoneAtHome(after).isPresent()) {
+        if (domesticExportZone(after).isPresent()) {
             throw ProblemException.invalid(
                     "value.country", "must not be in a delivery zone that is an export");
         }
@@ -191,7 +191,7 @@ class SettingsRules {
                 requireChargeable("value.zones[" + i + "].prices", price.cost());
             }
         }
-        var export = exportZoneAtHome(after).orElse(null);
+        var export = domesticExportZone(after).orElse(null);
         if (export != null) {
             throw ProblemException.invalid(
                     "value.zones[" + zones.indexOf(export) + "].vat",
@@ -200,7 +200,7 @@ class SettingsRules {
     }
 
     /// Single postal codes of the shop's country can be an export, as the Canary Islands are.
-    private static Optional<DeliveryZone> exportZoneAtHome(ShopSettings shop) {
+    private static Optional<DeliveryZone> domesticExportZone(ShopSettings shop) {
         return shop.delivery()
                 .tariff()
                 .zoneAt(shop.region().country(), "")
@@ -229,7 +229,7 @@ class SettingsRules {
         }
         var removed = new HashSet<>(idsOf(before));
         removed.removeAll(idsOf(pickup));
-        if (!orders.waitingIn(removed).isEmpty()) {
+        if (!orders.awaitingPickupIn(removed).isEmpty()) {
             throw new ProblemException(
                     SettingsProblem.STORE_IN_USE,
                     "Mark the store as closed, and remove it when its orders have been collected");

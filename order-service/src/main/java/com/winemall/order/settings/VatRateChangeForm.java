@@ -44,13 +44,13 @@ record VatRateChangeForm(
     /// apply from now on, so a saved change would override that rate unnoticed.
     ///
     /// @throws ProblemException if there are saved changes and the rate is a new one
-    static List<VatRateChange> kept(
+    static List<VatRateChange> savedChanges(
             String field,
-            @Nullable BigDecimal wanted,
+            @Nullable BigDecimal requested,
             @Nullable BigDecimal saved,
             List<VatRateChange> changes) {
         if (!changes.isEmpty()
-                && (wanted == null || saved == null || wanted.compareTo(saved) != 0)) {
+                && (requested == null || saved == null || requested.compareTo(saved) != 0)) {
             throw ProblemException.invalid(
                     field,
                     "has rates with a start date, so it must be changed together with its changes");

@@ -160,14 +160,14 @@ record ZoneForm(
         }
     }
 
-    private String entry(String field, String typed) {
+    private String entry(String field, String input) {
         return PostalCodeFormat.of(countries.getFirst())
-                .range(typed)
+                .range(input)
                 .map(PostalCodeRange::entry)
                 .orElseThrow(() ->
                         ProblemException.invalid(
                                 field,
                                 "must be postal code prefixes such as 63, or ranges such as 63000..63644, which %s is not"
-                                        .formatted(typed)));
+                                        .formatted(input)));
     }
 }

@@ -103,10 +103,10 @@ class ZonePreviewController {
             return postalCodes.stream().map(this::reading).toList();
         }
 
-        private PostalCodeReading reading(String typed) {
-            var range = format().range(typed).orElse(null);
+        private PostalCodeReading reading(String input) {
+            var range = format().range(input).orElse(null);
             return new PostalCodeReading(
-                    typed, range, range == null ? null : format().levelOf(range));
+                    input, range, range == null ? null : format().levelOf(range));
         }
 
         private PostalCodeFormat format() {
@@ -122,12 +122,12 @@ class ZonePreviewController {
             @NotNull @Size(max = 2) String country, @Nullable @Size(max = 20) String postalCode) {
 
         private PlacePreview in(Tariff tariff, List<DeliveryZone> zones) {
-            var typed = Objects.requireNonNullElse(postalCode, "");
-            if (tariff.validPostalCode(country, typed).isEmpty()) {
+            var input = Objects.requireNonNullElse(postalCode, "");
+            if (tariff.validPostalCode(country, input).isEmpty()) {
                 return new PlacePreview(false, null);
             }
             return new PlacePreview(
-                    true, tariff.zoneAt(country, typed).map(zones::indexOf).orElse(null));
+                    true, tariff.zoneAt(country, input).map(zones::indexOf).orElse(null));
         }
     }
 

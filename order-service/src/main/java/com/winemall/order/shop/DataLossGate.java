@@ -30,20 +30,20 @@ public class DataLossGate extends LoadedAtStart {
     private static final String SAGAS = "order-orchestrator";
     private static final String COUPONS = "coupon-service";
 
-    private final DataLossService own;
-    private final HeartbeatTopicClient published;
-    private final Map<String, DataLossState> others = new ConcurrentHashMap<>();
+    private final DataLossService dataLossService;
+    private final HeartbeatTopicClient heartbeats;
+    private final Map<String, DataLossState> statesByService = new ConcurrentHashMap<>();
     private volatile boolean isFailing;
-    private volatile boolean hasReadOthers;
+    private volatile boolean hasReadOtherServices;
 
-    DataLossGate(DataLossService own, HeartbeatTopicClient published) {
-        this.own = own;
-        this.published = published;
+    DataLossGate(DataLossService dataLossService, HeartbeatTopicClient heartbeats) {
+        this.dataLossService = dataLossService;
+        this.heartbeats = heartbeats;
     }
 
     /// Returns whether the database of orders, of stock or of sagas has an open data loss.
     public boolean isSellingStopped() {
-        return own.open().isPresent() || hasOpenLoss(PRODUCTS) || hasOpenLoss(SAGAS);
+        return dataLossService.open().isPresent() || hasOpenLoss(PRODUCTS) || hasOpenLoss(SAGAS);
     }
 
     /// @throws ProblemException `SELLING_STOPPED`
@@ -66,21 +66,21 @@ public class DataLossGate extends LoadedAtStart {
     }
 
     private boolean hasOpenLoss(String service) {
-        var state = others.get(service);
+        var state = statesByService.get(service);
         return state != null && state.isOpen();
     }
 
     /// Returns whether [#lastDataLosses] may lack one.
     boolean mayHaveUnnoticedLoss() {
-        return !hasReadOthers || own.mayHaveUnnoticedLoss();
+        return !hasReadOtherServices || dataLossService.mayHaveUnnoticedLoss();
     }
 
     /// Returns the last data loss of each database that orders rely on, even if it is resolved.
     /// That of this service is read from its database.
     Set<NoticedDataLoss> lastDataLosses() {
         Set<NoticedDataLoss> last = new HashSet<>();
-        own.readLastNoticedAt().ifPresent(at -> last.add(new NoticedDataLoss(ORDERS, at)));
-        others.forEach((service, state) -> {
+        dataLossService.readLastNoticedAt().ifPresent(at -> last.add(new NoticedDataLoss(ORDERS, at)));
+        statesByService.forEach((service, state) -> {
             if (state.lastNoticedAt() != null) {
                 last.add(new NoticedDataLoss(service, state.lastNoticedAt()));
             }
@@ -91,10 +91,10 @@ public class DataLossGate extends LoadedAtStart {
     /// A service that has published nothing keeps its last state, so that an emptied Kafka does not
     /// open the gate.
     @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
-    void readOthers() {
+    void refreshOtherServices() {
         try {
-            others.putAll(published.dataLossesOf(List.of(PRODUCTS, SAGAS, COUPONS)));
-            hasReadOthers = true;
+            statesByService.putAll(heartbeats.dataLossesOf(List.of(PRODUCTS, SAGAS, COUPONS)));
+            hasReadOtherServices = true;
             isFailing = false;
         } catch (KafkaException e) {
             if (!isFailing) {
@@ -113,6 +113,6 @@ public class DataLossGate extends LoadedAtStart {
     /// The service also starts while Kafka is down. Shipping is then suspended until Kafka is back.
     @Override
     protected void load() {
-        readOthers();
+        refreshOtherServices();
     }
 }

@@ -21,7 +21,7 @@ public record Holiday(Instant from, Instant until, LocalizedText message) {
     }
 
     /// The rejection of a request that would lead to a new order.
-    public ProblemException refusal() {
+    public ProblemException rejection() {
         return new ProblemException(
                 SHOP_ON_HOLIDAY,
                 "The shop takes new orders again at " + until,

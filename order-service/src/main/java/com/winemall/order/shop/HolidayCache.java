@@ -23,7 +23,7 @@ public class HolidayCache implements ChannelListener {
     private static final String CHANNEL = "holiday_changed";
 
     /// No deadline runs for longer than this.
-    private static final Duration REMEMBERED = Duration.ofDays(366);
+    private static final Duration LOOKBACK = Duration.ofDays(366);
 
     private final HolidayPlanRepository plans;
     private final PastHolidayRepository past;
@@ -32,9 +32,9 @@ public class HolidayCache implements ChannelListener {
     private final TransactionOperations transaction;
     private final Clock clock;
 
-    private volatile @Nullable Holiday known;
-    private volatile List<HolidayPeriod> earlier = List.of();
-    private volatile boolean isRead;
+    private volatile @Nullable Holiday plannedHoliday;
+    private volatile List<HolidayPeriod> pastPeriods = List.of();
+    private volatile boolean isLoaded;
 
     HolidayCache(
             HolidayPlanRepository plans,
@@ -51,12 +51,12 @@ public class HolidayCache implements ChannelListener {
 
     /// Returns empty while the shop is open.
     public Optional<Holiday> inForce() {
-        return notOver().filter(it -> it.includes(clock.instant()));
+        return currentOrNext().filter(it -> it.includes(clock.instant()));
     }
 
     /// Returns whether the present or the planned holiday includes this time.
     public boolean includes(Instant time) {
-        return notOver().filter(it -> it.includes(time)).isPresent();
+        return currentOrNext().filter(it -> it.includes(time)).isPresent();
     }
 
     /// Rejects a request that would lead to a new order during a holiday.
@@ -65,31 +65,31 @@ public class HolidayCache implements ChannelListener {
     public void requireOpen() {
         var holiday = inForce();
         if (holiday.isPresent()) {
-            throw holiday.get().refusal();
+            throw holiday.get().rejection();
         }
     }
 
     /// Returns the holidays of the last year that have begun, the earliest first. One that was
     /// ended early is listed as long as it lasted.
     public List<HolidayPeriod> begun() {
-        if (!isRead) {
+        if (!isLoaded) {
             resync();
         }
-        var last = known;
+        var last = plannedHoliday;
         return last == null || last.from().isAfter(clock.instant())
-                ? earlier
+                ? pastPeriods
                 : Stream.concat(
-                                earlier.stream(),
+                                pastPeriods.stream(),
                                 Stream.of(new HolidayPeriod(last.from(), last.until())))
                         .toList();
     }
 
     /// Returns the present holiday, or one that has not begun yet.
-    Optional<Holiday> notOver() {
-        if (!isRead) {
+    Optional<Holiday> currentOrNext() {
+        if (!isLoaded) {
             resync();
         }
-        return Optional.ofNullable(known).filter(it -> it.until().isAfter(clock.instant()));
+        return Optional.ofNullable(plannedHoliday).filter(it -> it.until().isAfter(clock.instant()));
     }
 
     void set(Holiday holiday) {
@@ -102,8 +102,8 @@ public class HolidayCache implements ChannelListener {
 
     private void change(Consumer<HolidayPlan> change) {
         transaction.executeWithoutResult(_ -> {
-            var plan = plans.findLockedById(HolidayPlan.THE_ONE);
-            keep(plan.holiday());
+            var plan = plans.findLockedById(HolidayPlan.SINGLETON_ID);
+            archive(plan.holiday());
             change.accept(plan);
             notifications.sendWithCommit(CHANNEL, List.of("changed"));
         });
@@ -111,7 +111,7 @@ public class HolidayCache implements ChannelListener {
     }
 
     /// Keeps as much of a holiday that is replaced or removed as has passed.
-    private void keep(@Nullable Holiday replaced) {
+    private void archive(@Nullable Holiday replaced) {
         var now = clock.instant();
         if (replaced != null && replaced.from().isBefore(now)) {
             past.save(
@@ -126,7 +126,7 @@ public class HolidayCache implements ChannelListener {
     }
 
     @Override
-    public void received(String notice) {
+    public void received(String payload) {
         resync();
     }
 
@@ -140,12 +140,12 @@ public class HolidayCache implements ChannelListener {
     private void reload() {
         // The plan is read first and set last, so that a holiday that has just been replaced is
         // never missing.
-        var planned = plans.findOneById(HolidayPlan.THE_ONE).holiday();
-        earlier =
-                past.findByOpenAtAfterOrderByClosedAt(clock.instant().minus(REMEMBERED)).stream()
+        var planned = plans.findOneById(HolidayPlan.SINGLETON_ID).holiday();
+        pastPeriods =
+                past.findByOpenAtAfterOrderByClosedAt(clock.instant().minus(LOOKBACK)).stream()
                         .map(PastHoliday::period)
                         .toList();
-        known = planned;
-        isRead = true;
+        plannedHoliday = planned;
+        isLoaded = true;
     }
 }

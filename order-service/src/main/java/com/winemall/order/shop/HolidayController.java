@@ -60,7 +60,7 @@ class HolidayController {
     @PermitAll
     @GetMapping
     HolidayView find() {
-        return holidays.notOver()
+        return holidays.currentOrNext()
                 .map(it -> new HolidayView(it.includes(clock.instant()), it))
                 .orElse(new HolidayView(false, null));
     }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 @Entity
 public final class HolidayPlan {
 
-    static final boolean THE_ONE = true;
+    static final boolean SINGLETON_ID = true;
 
     @SuppressWarnings({"UnusedVariable", "FieldCanBeFinal"}) // JPA reads and sets it.
     @Id
-    private boolean id = THE_ONE;
+    private boolean id = SINGLETON_ID;
 
     private @Nullable Instant closedAt;
     private @Nullable Instant openAt;

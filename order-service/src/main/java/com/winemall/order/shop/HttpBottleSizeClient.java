@@ -37,7 +37,7 @@ class HttpBottleSizeClient implements BottleSizeClient {
                     .distinct()
                     .map(ProductId::value)
                     .gather(Gatherers.windowFixed(BottleSizeLookupApi.IDS_MAX))
-                    .flatMap(some -> products.sizes(new BottleSizeLookup(some)).stream())
+                    .flatMap(chunk -> products.sizes(new BottleSizeLookup(chunk)).stream())
                     .collect(Collectors.toMap(it -> new ProductId(it.id()), BottleSize::bottleMl));
         } catch (RestClientException e) {
             log.atWarn()

@@ -36,7 +36,7 @@ class HttpSkuClient implements SkuClient {
                     .distinct()
                     .map(ProductId::value)
                     .gather(Gatherers.windowFixed(SkuApi.IDS_MAX))
-                    .flatMap(some -> products.skus(new SkuApi.SkuLookup(some)).stream())
+                    .flatMap(chunk -> products.skus(new SkuApi.SkuLookup(chunk)).stream())
                     .collect(Collectors.toMap(it -> new ProductId(it.id()), SkuApi.WineSku::sku));
         } catch (RestClientException e) {
             log.atWarn()

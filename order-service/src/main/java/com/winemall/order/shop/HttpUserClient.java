@@ -37,7 +37,7 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
 
     /// Lookups are split into requests of this size, so that even the longest addresses stay within
     /// the size limit of a request's body.
-    private static final int ASKED_AT_ONCE = 500;
+    private static final int LOOKUP_BATCH_SIZE = 500;
 
     private final ServiceClientFactory clients;
 
@@ -47,18 +47,18 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
 
     @Override
     public List<User> withEmails(Collection<String> emails, String authorization) {
-        return ask(emails, some -> new Lookup(some, null), authorization);
+        return lookUpInBatches(emails, chunk -> new Lookup(chunk, null), authorization);
     }
 
     @Override
     public List<User> withIds(Collection<CustomerId> ids, String authorization) {
-        return ask(uuids(ids), some -> new Lookup(null, some), authorization);
+        return lookUpInBatches(uuids(ids), chunk -> new Lookup(null, chunk), authorization);
     }
 
     @Override
     public Optional<User> withId(CustomerId id, String authorization) {
         var api = clients.withToken(ProfileApi.class, ShopService.USERS, authorization);
-        return call(() -> {
+        return execute(() -> {
             try {
                 return Optional.of(user(api.profile(id.value())));
             } catch (HttpClientErrorException.NotFound _) {
@@ -70,20 +70,20 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
     @Override
     public Optional<Addressee> addressee(CustomerId id) {
         var api = clients.withServiceKey(AddresseeLookupApi.class, ShopService.USERS);
-        return call(() -> api.addressees(Set.of(id.value()))).stream().findAny();
+        return execute(() -> api.addressees(Set.of(id.value()))).stream().findAny();
     }
 
     @Override
     public Matches matching(UserFilter filter, String authorization) {
 
-        var found = call(() -> directory(authorization).matchingUsers(filter));
+        var found = execute(() -> directory(authorization).matchingUsers(filter));
         return new Matches(found.ids().stream().map(CustomerId::new).toList(), found.total());
     }
 
     @Override
     public List<Account> accounts(List<CustomerId> ids, String authorization) {
-        var wanted = new DirectoryApi.WantedEntries(uuids(ids));
-        return call(() -> directory(authorization).directoryEntries(wanted)).stream()
+        var request = new DirectoryApi.WantedEntries(uuids(ids));
+        return execute(() -> directory(authorization).directoryEntries(request)).stream()
                 .map(HttpUserClient::account)
                 .toList();
     }
@@ -92,12 +92,12 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
         return clients.withToken(DirectoryApi.class, ShopService.USERS, authorization);
     }
 
-    private <T> List<User> ask(
+    private <T> List<User> lookUpInBatches(
             Collection<T> values, Function<List<T>, Lookup> lookup, String authorization) {
         var api = clients.withToken(UserLookupApi.class, ShopService.USERS, authorization);
         return values.stream()
-                .gather(Gatherers.windowFixed(ASKED_AT_ONCE))
-                .flatMap(some -> call(() -> api.lookUp(lookup.apply(some))).stream())
+                .gather(Gatherers.windowFixed(LOOKUP_BATCH_SIZE))
+                .flatMap(chunk -> execute(() -> api.lookUp(lookup.apply(chunk))).stream())
                 .map(HttpUserClient::user)
                 .toList();
     }
@@ -122,7 +122,7 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
         return ids.stream().map(CustomerId::value).toList();
     }
 
-    private static <T> T call(Supplier<T> request) {
+    private static <T> T execute(Supplier<T> request) {
         try {
             return request.get();
         } catch (RestClientException e) {

@@ -28,13 +28,13 @@ public class ShippingStop {
     /// steps that are still in progress.
     private static final Duration GRACE = AuditRule.PAYMENT_MATCHES_PROVIDER.grace();
 
-    private final DataLossService own;
+    private final DataLossService dataLossService;
     private final DataLossGate gate;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    ShippingStop(DataLossService own, DataLossGate gate, JdbcClient jdbc, Clock clock) {
-        this.own = own;
+    ShippingStop(DataLossService dataLossService, DataLossGate gate, JdbcClient jdbc, Clock clock) {
+        this.dataLossService = dataLossService;
         this.gate = gate;
         this.jdbc = jdbc;
         this.clock = clock;
@@ -59,7 +59,7 @@ public class ShippingStop {
 
     /// Returns the data losses of this service's database that no audit has followed yet.
     public List<DataLoss> ownUnaudited() {
-        return own.readNewestFirst().stream()
+        return dataLossService.readNewestFirst().stream()
                 .takeWhile(
                         it -> !isAudited(new NoticedDataLoss(DataLossGate.ORDERS, it.noticedAt())))
                 .toList();

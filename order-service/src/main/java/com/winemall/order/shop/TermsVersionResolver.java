@@ -17,13 +17,13 @@ public class TermsVersionResolver {
 
     private final SettingsReadModel settings;
     private final @Nullable Path directory;
-    private volatile List<String> inFiles;
+    private volatile List<String> fileVersions;
 
     TermsVersionResolver(SettingsReadModel settings, Environment environment) {
         this.settings = settings;
         this.directory =
                 Binder.get(environment).bind(LegalDirectory.SETTING, Path.class).orElse(null);
-        this.inFiles = LegalDirectory.versions("terms", directory);
+        this.fileVersions = LegalDirectory.versions("terms", directory);
     }
 
     /// Returns the version that an order stores: the one that its request names, or else the one in
@@ -40,7 +40,7 @@ public class TermsVersionResolver {
         }
         // A gateway may have received a new version before this instance.
         settings.refresh();
-        inFiles = LegalDirectory.versions("terms", directory);
+        fileVersions = LegalDirectory.versions("terms", directory);
         if (!isKnown(version)) {
             throw ProblemException.invalid(
                     "termsVersion", "must be one of the versions in GET /api/shop/terms");
@@ -54,13 +54,13 @@ public class TermsVersionResolver {
         if (published != null) {
             return published.version();
         }
-        var files = inFiles;
+        var files = fileVersions;
         return files.isEmpty() ? null : files.getLast();
     }
 
     private boolean isKnown(String version) {
         var published = settings.get().texts().terms();
-        return inFiles.contains(version)
+        return fileVersions.contains(version)
                 || (published != null
                         && (published.version().equals(version)
                                 || published.earlierVersions().contains(version)));

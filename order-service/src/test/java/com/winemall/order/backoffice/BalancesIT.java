@@ -11,7 +11,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
@@ -19,7 +19,7 @@ import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
 import java.time.Instant;
 import java.util.List;
@@ -42,18 +42,18 @@ class BalancesIT {
             """;
 
     private final JdbcClient jdbc;
-    private final RememberingProvider provider;
-    private final OrderChangeService batches;
+    private final InMemoryPaymentProvider provider;
+    private final OrderChangeService orderChanges;
     @AutoClose private final Shop shop;
 
     BalancesIT(
             JdbcClient jdbc,
-            RememberingProvider provider,
-            OrderChangeService batches,
+            InMemoryPaymentProvider provider,
+            OrderChangeService orderChanges,
             @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.provider = provider;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.shop = new Shop(port);
     }
 
@@ -69,7 +69,7 @@ class BalancesIT {
     }
 
     @Test
-    void a_delivery_that_the_terms_do_not_ask_for_shows_although_bill_and_payment_agree() {
+    void a_delivery_that_the_terms_do_not_require_shows_although_bill_and_payment_agree() {
         var order = paidWithFreeDeliveryFrom(50_000);
 
         assertThat(balanceOf(order)).isEqualTo(new Balance(82_000, 0, 79_000));
@@ -101,7 +101,7 @@ class BalancesIT {
         var lost =
                 new Dispute("dp_1", DisputeStatus.LOST, 82_000, "unknown", null, TestClock.now());
 
-        batches.change(
+        orderChanges.change(
                 order,
                 it -> {
                     it.disputes().update(List.of(lost));
@@ -215,9 +215,9 @@ class BalancesIT {
                                         .at("/lines/0/productId")
                                         .asString());
 
-        var answers = atOnce(16, it -> shop.customer.post(box.get(it % 2), "quotes", body));
+        var responses = atOnce(16, it -> shop.customer.post(box.get(it % 2), "quotes", body));
 
-        assertThat(answers).extracting(Answer::status).containsOnly(200);
+        assertThat(responses).extracting(TestResponse::status).containsOnly(200);
     }
 
     @Test
@@ -281,7 +281,7 @@ class BalancesIT {
         assertThat(jdbc.sql(change).param(order.value()).update()).isOne();
     }
 
-    private Answer balances(String query) {
+    private TestResponse balances(String query) {
         return shop.admin.get("/audit/balances?" + query).expect(200);
     }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
@@ -53,19 +53,19 @@ class VatIT {
 
     private final SettingsReadModel settings;
     private final MoneyMovementRepository movements;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
 
     VatIT(
             SettingsReadModel settings,
             MoneyMovementRepository movements,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             JdbcClient jdbc,
             @LocalServerPort int port) {
         this.settings = settings;
         this.movements = movements;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.jdbc = jdbc;
         this.shop = new Shop(port);
     }
@@ -77,7 +77,7 @@ class VatIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_all_changes() {
+    void reset_all_changes() {
         jdbc.sql("delete from settings_change").update();
         settings.store("{\"version\":%d}".formatted(settings.get().version() + 1));
         settings.refresh();
@@ -106,9 +106,9 @@ class VatIT {
                     :25           | :25,"changes":[{"from":"2027-01-01","percent":101}]    | value.zones[1].vat.changes[0].percent
                     :25           | :25,"changes":[{"from":"2027-01-01","percent":5},{"from":"2027-01-01","percent":6}] | value.zones[1].vat.changes
                     """)
-    void a_faulty_rate_and_an_export_to_the_own_country_are_refused(
-            String right, String wrong, String field) {
-        assertThat(save(ZONES.replace(right, wrong)).expect(400).invalidField()).isEqualTo(field);
+    void an_invalid_rate_and_an_export_to_the_own_country_are_rejected(
+            String right, String invalid, String field) {
+        assertThat(save(ZONES.replace(right, invalid)).expect(400).invalidField()).isEqualTo(field);
     }
 
     @Test
@@ -174,10 +174,10 @@ class VatIT {
                 """);
         assertThat(shop.admin.get("/api/opening").text("invoicing")).isEqualTo("SIREN_MISSING");
 
-        var refused = save("invoices", "{\"enabled\":true,\"vatNumber\":\"12345\"}");
+        var rejected = save("invoices", "{\"enabled\":true,\"vatNumber\":\"12345\"}");
         save("invoices", "{\"enabled\":false,\"vatNumber\":\"12345\"}").expect(200);
 
-        assertThat(refused.invalidField()).isEqualTo("value.vatNumber");
+        assertThat(rejected.invalidField()).isEqualTo("value.vatNumber");
         assertThat(shop.admin.get("/api/opening").text("invoicing")).isEqualTo("OFF");
     }
 
@@ -213,7 +213,7 @@ class VatIT {
                 .expect(200);
         assertThat(shop.get(order).text("/conditions/export")).isEqualTo("true");
         var moved = bookingsOf(order);
-        batches.changeAll(Set.of(order), it -> it.all().forEach(LockedOrder::erasePersonalData));
+        orderChanges.changeAll(Set.of(order), it -> it.all().forEach(LockedOrder::erasePersonalData));
 
         assertThat(bookingsOf(order)).isEqualTo(moved).startsWith(before.toArray(Booking[]::new));
         assertThat(sheet("/api/payments/statement", "Payments and refunds", 1, 5, 6, 9, 12, 13))
@@ -349,13 +349,13 @@ class VatIT {
         return movements.bookingsOf(Set.of(order));
     }
 
-    private Answer save(String zones) {
+    private TestResponse save(String zones) {
         return save(
                 "delivery",
                 "{\"offered\":true,\"cost\":0,\"countries\":[],\"zones\":[%s]}".formatted(zones));
     }
 
-    private Answer save(String section, String value) {
+    private TestResponse save(String section, String value) {
         return shop.admin.put(
                 "/api/settings/" + section,
                 "{\"basedOn\":%d,\"value\":%s}".formatted(settings.get().version(), value));
@@ -366,7 +366,7 @@ class VatIT {
         return "?from=%s&until=%s".formatted(today.minusDays(1), today.plusDays(1));
     }
 
-    private Answer report(String name) {
+    private TestResponse report(String name) {
         return shop.admin.get("/api/reports/" + name + aroundToday()).expect(200);
     }
 

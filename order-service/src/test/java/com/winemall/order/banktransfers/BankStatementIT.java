@@ -19,8 +19,8 @@ import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.order.Answer;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -82,7 +82,7 @@ class BankStatementIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_all_changes() {
+    void reset_all_changes() {
         jdbc.sql("delete from bank_transfer").update();
         jdbc.sql("delete from bank_statement_answer").update();
         jdbc.sql("delete from settings_change").update();
@@ -367,10 +367,10 @@ class BankStatementIT {
 
         assertThat(confirm(clerk, stale, true)).containsExactly("CHANGED");
         var freed = listed("UNMATCHED").getFirst();
-        var refused = assign(clerk, freed, right, "PAYS");
-        refused.assertProblem(409, "EFFECT_NOT_ACCEPTED");
+        var rejected = assign(clerk, freed, right, "PAYS");
+        rejected.assertProblem(409, "EFFECT_NOT_ACCEPTED");
         assertThat(
-                        assign(clerk, freed, right, refused.text("effect"))
+                        assign(clerk, freed, right, rejected.text("effect"))
                                 .expect(200)
                                 .text("matchedBy"))
                 .isEqualTo("STAFF");
@@ -492,11 +492,11 @@ class BankStatementIT {
 
     @Test
     void a_file_with_one_unreadable_row_stores_nothing() {
-        var refused = upload(clerk, sheet("Kim;1000", "Lee;much"));
+        var rejected = upload(clerk, sheet("Kim;1000", "Lee;much"));
         var future = "Date;Description;Amount;Debit\n%s;Kim;1".formatted(today.plusDays(30));
 
-        refused.assertProblem(400, "INVALID_REQUEST");
-        assertThat(fields(refused.body(), "fileFault", "fileRow")).isEqualTo("UNREADABLE_AMOUNT 3");
+        rejected.assertProblem(400, "INVALID_REQUEST");
+        assertThat(fields(rejected.body(), "fileFault", "fileRow")).isEqualTo("UNREADABLE_AMOUNT 3");
         assertThat(upload(clerk, future.getBytes(UTF_8)).text("fileFault"))
                 .isEqualTo("UNREADABLE_DATE");
         assertThat(listed("OPEN")).isEmpty();
@@ -510,11 +510,11 @@ class BankStatementIT {
         upload(clerk, sheet("Kim;" + TOTAL));
         assertThat(counts(upload(clerk, file))).isEqualTo("unmatched 1, known 1, secondTexts 1");
         try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
-            users.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
+            users.send(new CustomerDeleted(shop.customer.id(), 3, TestClock.now()));
         }
 
         await().untilAsserted(() -> {
-            housekeeping.tidy(transfers);
+            housekeeping.purge(transfers);
             assertThat(listed("OPEN"))
                     .extracting(it -> fields(it, "payer", "remittance", "secondText").strip())
                     .containsExactlyInAnyOrder("", "Lee");
@@ -527,7 +527,7 @@ class BankStatementIT {
                         set booked_on = booked_on - 93, uploaded_at = uploaded_at - interval '93 days'
                         """)
                 .update();
-        housekeeping.tidy(transfers);
+        housekeeping.purge(transfers);
         var old = new ProwideStatement(IBAN, today.minusDays(93)).credit(withText("Lee", 5));
         assertThat(counts(upload(clerk, old.inVersion("02")))).isEqualTo("tooOld 1");
         assertThat(listed("OPEN")).isEmpty();
@@ -559,7 +559,7 @@ class BankStatementIT {
         var choice =
                 "{\"method\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(customer.get("/api/stores").at("/0/id"));
-        var answer =
+        var response =
                 inBackground(
                         () -> customer.put("/api/orders/" + order + "/payment-method", choice));
         var command =
@@ -567,7 +567,7 @@ class BankStatementIT {
                         commands.await(it ->
                                 it instanceof ExtendHold extend && extend.orderId().equals(order));
         replies.send(new HoldExtended(command.commandId(), order, command.until()));
-        answer.join().expect(200);
+        response.join().expect(200);
         return order;
     }
 
@@ -592,11 +592,11 @@ class BankStatementIT {
         return withText("Kim", TOTAL, reference(order));
     }
 
-    private static Answer upload(Client by, byte[] file) {
+    private static TestResponse upload(Client by, byte[] file) {
         return send(by, "", file);
     }
 
-    private static Answer send(Client by, String suffix, byte[] file) {
+    private static TestResponse send(Client by, String suffix, byte[] file) {
         return by.with("Content-Type", "application/octet-stream")
                 .send("POST", "/api/bank-statements" + suffix, file);
     }
@@ -622,7 +622,7 @@ class BankStatementIT {
     }
 
     /// Returns the numbers of an upload that are not 0.
-    private static String counts(Answer uploaded) {
+    private static String counts(TestResponse uploaded) {
         return uploaded.expect(200).body().properties().stream()
                 .filter(it -> it.getValue().isNumber() && it.getValue().asInt() > 0)
                 .map(it -> it.getKey() + " " + it.getValue())
@@ -660,7 +660,7 @@ class BankStatementIT {
                 .values("result");
     }
 
-    private static Answer assign(Client by, JsonNode transfer, OrderId order, String accepted) {
+    private static TestResponse assign(Client by, JsonNode transfer, OrderId order, String accepted) {
         return by.post(
                 pathOf(transfer) + "/assignment",
                 "{\"orderId\":\"%s\",\"accept\":\"%s\"}".formatted(order, accepted));

@@ -27,7 +27,7 @@ class BankTransferTest {
     @Test
     void a_later_line_that_leads_to_an_order_is_a_second_text_and_only_a_proposal() {
         for (var later : List.of(named, proposed)) {
-            var result = bare.seenAgain(later, true);
+            var result = bare.mergedWith(later, true);
 
             assertThat(result.line()).isEqualTo(bare.line());
             assertThat(result.secondText())
@@ -42,7 +42,7 @@ class BankTransferTest {
 
     @Test
     void a_second_text_does_not_take_a_transfer_from_its_order() {
-        var result = proposed.seenAgain(named, true);
+        var result = proposed.mergedWith(named, true);
 
         assertThat(result.match()).isEqualTo(proposed.match());
         assertThat(result.secondText()).isNotNull();
@@ -50,12 +50,12 @@ class BankTransferTest {
 
     @Test
     void only_a_colleague_who_uploads_the_second_text_vouches_for_it() {
-        var result = bare.seenAgain(proposed, true);
+        var result = bare.mergedWith(proposed, true);
 
-        assertThat(result.seenAgain(bare, true).upload().onlyBy())
+        assertThat(result.mergedWith(bare, true).upload().onlyBy())
                 .isEqualTo(proposed.upload().onlyBy());
         assertThat(
-                        result.seenAgain(transfer("vin", MatchedBy.NAME_AND_AMOUNT), true)
+                        result.mergedWith(transfer("vin", MatchedBy.NAME_AND_AMOUNT), true)
                                 .upload()
                                 .onlyBy())
                 .isNull();
@@ -63,9 +63,9 @@ class BankTransferTest {
 
     @Test
     void a_later_line_that_says_no_more_changes_nothing() {
-        assertThat(named.seenAgain(bare, true)).isEqualTo(named);
-        assertThat(named.seenAgain(proposed, true)).isEqualTo(named);
-        assertThat(proposed.seenAgain(bare, true)).isEqualTo(proposed);
+        assertThat(named.mergedWith(bare, true)).isEqualTo(named);
+        assertThat(named.mergedWith(proposed, true)).isEqualTo(named);
+        assertThat(proposed.mergedWith(bare, true)).isEqualTo(proposed);
     }
 
     @Test
@@ -73,8 +73,8 @@ class BankTransferTest {
         var dismissed = bare.dismissed(new Decision("Staff", Instant.EPOCH, null));
         var proposedAgain = transfer("merci", MatchedBy.NAME_AND_AMOUNT);
 
-        assertThat(dismissed.seenAgain(named, true)).isEqualTo(dismissed);
-        assertThat(proposed.withdrawn().seenAgain(proposedAgain, true).match()).isNull();
+        assertThat(dismissed.mergedWith(named, true)).isEqualTo(dismissed);
+        assertThat(proposed.withdrawn().mergedWith(proposedAgain, true).match()).isNull();
     }
 
     /// Each transfer has an order, a customer and an uploader of its own.

@@ -82,7 +82,7 @@ class CamtFileTest {
                         "CREDIT 2027-01-05 100 Kim: ",
                         "CREDIT 2027-01-05 100 Kim: ",
                         "CREDIT 2027-01-05 200 Lee: ");
-        assertRefused(Arrays.copyOf(archive, archive.length - 30), "DAMAGED_STATEMENT");
+        assertRejected(Arrays.copyOf(archive, archive.length - 30), "DAMAGED_STATEMENT");
     }
 
     @ParameterizedTest
@@ -156,24 +156,24 @@ class CamtFileTest {
     }
 
     @Test
-    void a_file_with_any_fault_is_refused_whole() {
+    void a_file_with_any_error_is_rejected_whole() {
         var good = entry("1", CREDIT, "");
         var whole = statement(good);
 
-        assertRefused(whole.substring(0, whole.length() - 20), "DAMAGED_STATEMENT");
-        assertRefused(statement(good + good.replace("01-05", "13-05")), "DAMAGED_STATEMENT");
-        assertRefused(statement(good + entry("1", "", "")), "DAMAGED_STATEMENT");
-        assertRefused(statement(good + entry("1,50", CREDIT, "")), "UNREADABLE_AMOUNT");
-        assertRefused(statement(good + entry("1.505", CREDIT, "")), "UNREADABLE_AMOUNT");
-        assertRefused(whole.replace("camt.053", "camt.086"), "NOT_A_STATEMENT");
-        assertRefused(statement(good.repeat(BankStatement.ITEMS_MAX + 1)), "TOO_MANY_TRANSFERS");
+        assertRejected(whole.substring(0, whole.length() - 20), "DAMAGED_STATEMENT");
+        assertRejected(statement(good + good.replace("01-05", "13-05")), "DAMAGED_STATEMENT");
+        assertRejected(statement(good + entry("1", "", "")), "DAMAGED_STATEMENT");
+        assertRejected(statement(good + entry("1,50", CREDIT, "")), "UNREADABLE_AMOUNT");
+        assertRejected(statement(good + entry("1.505", CREDIT, "")), "UNREADABLE_AMOUNT");
+        assertRejected(whole.replace("camt.053", "camt.086"), "NOT_A_STATEMENT");
+        assertRejected(statement(good.repeat(BankStatement.ITEMS_MAX + 1)), "TOO_MANY_TRANSFERS");
     }
 
     @Test
-    void a_document_type_is_refused_so_that_no_entity_is_resolved() {
+    void a_document_type_is_rejected_so_that_no_entity_is_resolved() {
         var declared = "?><!DOCTYPE Document [<!ENTITY payer \"Kim\">]>";
 
-        assertRefused(
+        assertRejected(
                 statement(entry("1", CREDIT, part("1", "&payer;"))).replace("?>", declared),
                 "NOT_A_STATEMENT");
     }
@@ -239,11 +239,11 @@ class CamtFileTest {
                 .toList();
     }
 
-    private static void assertRefused(String file, String fault) {
-        assertRefused(file.getBytes(UTF_8), fault);
+    private static void assertRejected(String file, String fault) {
+        assertRejected(file.getBytes(UTF_8), fault);
     }
 
-    private static void assertRefused(byte[] file, String fault) {
+    private static void assertRejected(byte[] file, String fault) {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> CamtFile.read(file))
                 .satisfies(it -> assertThat(it.members()).containsEntry("fileFault", fault));

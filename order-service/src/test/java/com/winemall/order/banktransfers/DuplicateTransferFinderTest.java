@@ -24,7 +24,7 @@ class DuplicateTransferFinderTest {
     }
 
     @Test
-    void the_banks_reference_or_the_time_tells_equal_transfers_of_two_files_apart() {
+    void the_banks_reference_or_the_time_distinguishes_equal_transfers_of_two_files() {
         assertThat(newAmong(List.of(marked("b", null)), List.of(marked("a", null)))).hasSize(1);
         assertThat(newAmong(List.of(marked(null, 10)), List.of(marked(null, 9)))).hasSize(1);
     }

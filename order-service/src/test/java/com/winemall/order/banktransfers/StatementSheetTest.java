@@ -292,7 +292,7 @@ class StatementSheetTest {
                     05/13/2027;a;5       | UNREADABLE_DATE
                     46392;a;5            | UNREADABLE_DATE
                     """)
-    void one_unreadable_credit_refuses_the_file(String row, String fault) {
+    void one_unreadable_credit_rejects_the_file(String row, String fault) {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(
                         () -> read("FR", "Date;Libellé;Montant\n05/01/2027;a;5\n" + row, "=CREDIT"))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -53,7 +53,7 @@ class BoxIT {
     }
 
     @Test
-    void a_box_says_that_it_is_full_when_it_takes_no_further_order() {
+    void a_box_reports_that_it_is_full_when_it_takes_no_further_order() {
         var first = shop.pay(unpaid());
         for (int count = 1; count < BoxRules.ORDERS_MAX; count++) {
             assertThat(shop.get(first, "/box").text("/full")).isEqualTo("false");
@@ -67,7 +67,7 @@ class BoxIT {
     }
 
     @Test
-    void two_letters_that_are_no_country_are_refused() {
+    void two_letters_that_are_no_country_are_rejected() {
         shop.order(TO_SEOUL.replace("KR", "ZZ")).assertProblem(409, "COUNTRY_NOT_SERVED");
     }
 
@@ -75,7 +75,7 @@ class BoxIT {
         return shop.accept(shop.order(TO_SEOUL).orderId(), Shop.DISCOUNT, 3_000);
     }
 
-    private static Answer add(Client by, OrderId order, OrderId to) {
+    private static TestResponse add(Client by, OrderId order, OrderId to) {
         return by.put("/api/orders/" + order + "/box", "{\"orderId\":\"%s\"}".formatted(to));
     }
 }

@@ -14,7 +14,7 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -23,7 +23,7 @@ import com.winemall.order.orders.OrderLimitPolicy;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
@@ -75,7 +75,7 @@ class OfflinePaymentIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_all_changes() {
+    void reset_all_changes() {
         jdbc.sql("delete from settings_change").update();
         readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
         readModel.refresh();
@@ -89,11 +89,11 @@ class OfflinePaymentIT {
         assertThat(staff.get("/api/pickups?code=" + code).values("id")).contains(order.toString());
         var body = handOver(code);
 
-        var answer = inBackground(() -> staff.post(order, "collection", body));
+        var response = inBackground(() -> staff.post(order, "collection", body));
         shop.saga.await(order, PaymentAuthorized.class);
         shop.saga.commitStock(order);
 
-        assertThat(answer.join().expect(200).text("status")).isEqualTo("COLLECTED");
+        assertThat(response.join().expect(200).text("status")).isEqualTo("COLLECTED");
         staff.post(order, "collection", body).assertProblem(409, "WRONG_STATUS");
         assertThat(
                         jdbc.sql(
@@ -101,12 +101,12 @@ class OfflinePaymentIT {
                                 .param(order.value())
                                 .query(String.class)
                                 .list())
-                .containsExactly(answer.join().text("/pickup/handedOverBy"));
+                .containsExactly(response.join().text("/pickup/handedOverBy"));
         assertThat(shop.get(order).has("/offlinePayment/entries")).isFalse();
     }
 
     @Test
-    void a_refund_of_money_that_staff_have_taken_is_answered_as_due() {
+    void a_refund_of_money_that_staff_have_taken_is_returned_as_due() {
         var order = shop.paymentRequested();
         var body = handOver(chosen(order, "AT_PICKUP", shop.customer).text("pickupCode"));
         var collection = inBackground(() -> staff.post(order, "collection", body));
@@ -145,7 +145,7 @@ class OfflinePaymentIT {
 
     @Test
     void an_attempt_by_card_is_closed_at_the_provider_after_a_transfer(
-            @Autowired RememberingProvider provider) {
+            @Autowired InMemoryPaymentProvider provider) {
         save(
                 "payment-methods",
                 """
@@ -159,10 +159,10 @@ class OfflinePaymentIT {
         var entry =
                 "{\"id\":\"%s\",\"kind\":\"RECEIVED\",\"means\":\"TRANSFER\",\"amount\":%d}"
                         .formatted(UUID.randomUUID(), Shop.TOTAL);
-        var answer = inBackground(() -> staff.post(order, "money-entries", entry));
+        var response = inBackground(() -> staff.post(order, "money-entries", entry));
         shop.saga.await(order, PaymentAuthorized.class);
         shop.saga.commitStock(order);
-        answer.join().expect(200);
+        response.join().expect(200);
         shop.customer.awaitStatus(order, "PREPARING");
 
         TestClock.RUNNING.advanceTo(
@@ -244,9 +244,9 @@ class OfflinePaymentIT {
 
         shop.saga.cancel(first, CancelReason.PAYMENT_TIMEOUT);
         shop.customer.awaitStatus(first, "TIMEOUT");
-        var refused = choose(second, "TRANSFER", shop.customer);
-        refused.assertProblem(409, "ORDERING_PAUSED");
-        assertThat(refused.time("until")).isAfter(TestClock.now().plus(Duration.ofDays(29)));
+        var rejected = choose(second, "TRANSFER", shop.customer);
+        rejected.assertProblem(409, "ORDERING_PAUSED");
+        assertThat(rejected.time("until")).isAfter(TestClock.now().plus(Duration.ofDays(29)));
     }
 
     @Test
@@ -263,12 +263,12 @@ class OfflinePaymentIT {
                 .update();
 
         try {
-            assertThat(orderLimits.refuseOfflinePayment(orders.find(second).orElseThrow()))
+            assertThat(orderLimits.checkOfflinePayment(orders.find(second).orElseThrow()))
                     .containsInstanceOf(Outcome.TooManyUnpaid.class);
             jdbc.sql("update customer_order set origin = 'BALLOT' where id = ?")
                     .param(second.value())
                     .update();
-            assertThat(orderLimits.refuseOfflinePayment(orders.find(second).orElseThrow()))
+            assertThat(orderLimits.checkOfflinePayment(orders.find(second).orElseThrow()))
                     .isEmpty();
         } finally {
             jdbc.sql(
@@ -286,23 +286,23 @@ class OfflinePaymentIT {
                 .expect(200);
     }
 
-    private Answer choose(OrderId order, String method, Client by) {
+    private TestResponse choose(OrderId order, String method, Client by) {
         return by.put(
                 "/api/orders/" + order + "/payment-method",
                 "{\"method\":\"%s\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(method, by.get("/api/stores").at("/0/id")));
     }
 
-    private Answer chosen(OrderId order, String method, Client by) {
-        var answer = inBackground(() -> choose(order, method, by));
+    private TestResponse chosen(OrderId order, String method, Client by) {
+        var response = inBackground(() -> choose(order, method, by));
         var command =
                 (ExtendHold)
                         commands.await(it ->
                                 it instanceof ExtendHold extend && extend.orderId().equals(order));
         replies.send(new HoldExtended(command.commandId(), order, command.until()));
-        assertThat(answer.join().expect(200).time("paymentDueAt"))
+        assertThat(response.join().expect(200).time("paymentDueAt"))
                 .isBetween(TestClock.now().plus(Duration.ofDays(1)), command.until());
-        return answer.join();
+        return response.join();
     }
 
     private static String handOver(String code) {

@@ -9,7 +9,7 @@ import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
@@ -131,8 +131,8 @@ class PickupIT {
         var home = "{\"address\":%s}".formatted(ADDRESS);
         assertThat(shop.get(order).text("/fulfilment/note")).isEqualTo("Call first");
         shop.newCustomer().put(path, OFFICE).expect(404);
-        var refusal = customer.put(path, OFFICE.replace("30128", " ")).expect(400);
-        assertThat(refusal.invalidField()).isEqualTo("address.postalCode");
+        var rejection = customer.put(path, OFFICE.replace("30128", " ")).expect(400);
+        assertThat(rejection.invalidField()).isEqualTo("address.postalCode");
 
         customer.put(path, OFFICE).expect(200);
         var packed = staff.post(order, "packing").expect(200);
@@ -169,7 +169,7 @@ class PickupIT {
     }
 
     @Test
-    void an_address_is_found_in_korea_and_needs_no_post_code_in_hong_kong() {
+    void an_address_is_found_in_korea_and_needs_no_postal_code_in_hong_kong() {
         var rules = customer.get("/api/addresses/rules").expect(200);
         var found = customer.post("/api/addresses/searches", "{\"q\":\"세종대로 110\"}").expect(200);
         var abroad = TO_HOME.replace("\"postalCode\":\"04524\",", "").replace("KR", "HK");
@@ -222,7 +222,7 @@ class PickupIT {
     }
 
     @Test
-    void an_order_with_a_wrong_post_code_or_phone_number_is_refused() {
+    void an_order_with_an_invalid_postal_code_or_phone_number_is_rejected() {
         assertThat(place(TO_HOME.replace("04524", "x")).expect(400).invalidField())
                 .isEqualTo("fulfilment.address.postalCode");
         assertThat(place(TO_HOME.replace("010-1234-5678", "none")).expect(400).invalidField())
@@ -293,9 +293,9 @@ class PickupIT {
         var corrected = ship(order, "KP 2").expect(200);
 
         assertThat(corrected.text("/shipment/trackingNumber")).isEqualTo("KP 2");
-        var told = saga.await(2, order, OrderShipped.class);
-        assertThat(told).extracting(OrderShipped::trackingNumber).containsExactly("KP 1", "KP 2");
-        assertThat(told).extracting(OrderShipped::corrected).containsExactly(false, true);
+        var events = saga.await(2, order, OrderShipped.class);
+        assertThat(events).extracting(OrderShipped::trackingNumber).containsExactly("KP 1", "KP 2");
+        assertThat(events).extracting(OrderShipped::corrected).containsExactly(false, true);
 
         var withdrawn = staff.delete("/api/orders/" + order + "/shipment").expect(200);
 
@@ -328,7 +328,7 @@ class PickupIT {
                 "{\"type\":\"PICKUP\",\"storeId\":\"0199a0b0-0000-7000-8000-000000000099\"}",
                 "{\"type\":\"PICKUP\",\"address\":{\"recipient\":\"a\",\"phone\":\"1\",\"postalCode\":\"1\",\"line1\":\"a\",\"country\":\"KR\"}}"
             })
-    void an_invalid_fulfilment_is_refused(String fulfilment) {
+    void an_invalid_fulfilment_is_rejected(String fulfilment) {
         var problem = place(fulfilment).expect(400);
 
         assertThat(problem.code()).isEqualTo("INVALID_REQUEST");
@@ -339,20 +339,20 @@ class PickupIT {
         return shop.pay(shop.accept(place(fulfilment).expect(202).orderId()));
     }
 
-    private Answer choose(OrderId order, String fulfilment, Client by) {
+    private TestResponse choose(OrderId order, String fulfilment, Client by) {
         return by.put("/api/orders/" + order + "/fulfilment", fulfilment);
     }
 
-    private Answer place(String fulfilment) {
+    private TestResponse place(String fulfilment) {
         return shop.order(",\"fulfilment\":" + fulfilment);
     }
 
-    private Answer ship(OrderId order, String number) {
+    private TestResponse ship(OrderId order, String number) {
         var body = "{\"carrier\":\"Korea Post\",\"trackingNumber\":\"%s\"}".formatted(number);
         return staff.post(order, "shipment", body);
     }
 
-    private Answer collect(OrderId order, String code, boolean checked) {
+    private TestResponse collect(OrderId order, String code, boolean checked) {
         var body = "{\"code\":\"%s\",\"identityChecked\":%s}".formatted(code, checked);
         return staff.post(order, "collection", body);
     }

@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.spreadsheets.XlsxWriter;
@@ -99,18 +99,18 @@ class ShipmentImportIT {
     void the_number_of_another_customers_parcel_is_noticed() {
         var order = shop.paid();
         try (var other = new Shop(shop.customer.port())) {
-            var theirs = other.paid();
-            var twice = "Order,Tracking number\n%s,7201\n%s,7201".formatted(order, theirs);
+            var otherCustomersOrder = other.paid();
+            var twice = "Order,Tracking number\n%s,7201\n%s,7201".formatted(order, otherCustomersOrder);
             assertThat(upload(twice.getBytes(KOREAN), "CJ").values("result"))
                     .containsExactly("NUMBER_IN_USE", "NUMBER_IN_USE");
             var label =
                     "{\"carrier\":\"CJ\",\"trackingNumber\":\"72-02\",\"refuseUsedNumbers\":true}";
-            shop.admin.post(theirs, "shipment", label).expect(200);
+            shop.admin.post(otherCustomersOrder, "shipment", label).expect(200);
 
             assertThat(resultOf(order, "CJ", "7202")).isEqualTo("NUMBER_IN_USE");
-            var refused = shop.admin.post(order, "shipment", label);
-            refused.assertProblem(409, "TRACKING_NUMBER_IN_USE");
-            assertThat(refused.orderId()).isEqualTo(theirs);
+            var rejected = shop.admin.post(order, "shipment", label);
+            rejected.assertProblem(409, "TRACKING_NUMBER_IN_USE");
+            assertThat(rejected.orderId()).isEqualTo(otherCustomersOrder);
             shop.admin.post(order, "shipment", label.replace("true", "false")).expect(200);
         }
     }
@@ -140,7 +140,7 @@ class ShipmentImportIT {
     }
 
     @Test
-    void a_choice_of_columns_is_remembered_for_the_next_file_with_the_same_titles() {
+    void a_choice_of_columns_is_stored_for_the_next_file_with_the_same_titles() {
         var first = shop.paid();
         var second = shop.paid();
         var titles = "Parcels of today\nNr. " + first + ";Label;Ours\n";
@@ -170,7 +170,7 @@ class ShipmentImportIT {
         return shop.get(order).at("/shipment/parcels").findValuesAsString("trackingNumber");
     }
 
-    private Answer upload(byte[] file, String carrier) {
+    private TestResponse upload(byte[] file, String carrier) {
         return shop.admin
                 .with("Content-Type", "application/octet-stream")
                 .send("POST", "/api/shipments/imports?carrier=" + carrier, file)

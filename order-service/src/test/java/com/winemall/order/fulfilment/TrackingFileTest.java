@@ -76,7 +76,7 @@ class TrackingFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "name,phone\nKim,010", "PK\3\4 broken", "order,tracking\n\"7F50,1"})
-    void a_file_without_the_columns_is_refused(String file) {
+    void a_file_without_the_columns_is_rejected(String file) {
         assertThatThrownBy(() -> read(file.getBytes(UTF_8), "CJ"))
                 .isInstanceOf(ProblemException.class);
     }
@@ -106,7 +106,7 @@ class TrackingFileTest {
     }
 
     @Test
-    void a_file_with_too_many_rows_is_refused() {
+    void a_file_with_too_many_rows_is_rejected() {
         var file = "order,tracking\n" + "7F50D1A6,1\n".repeat(TrackingFile.ROWS_MAX + 1);
 
         assertThatThrownBy(() -> read(file.getBytes(UTF_8), "CJ"))

@@ -17,7 +17,7 @@ class TrackingNumbersTest {
             })
     void two_numbers_in_one_cell_are_two_parcels(String cell) {
         assertThat(TrackingNumbers.split(cell))
-                .map(TrackingNumbers::plain)
+                .map(TrackingNumbers::normalize)
                 .containsExactly("681200000001", "681200000002");
     }
 

@@ -10,8 +10,8 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.order.Answer;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -19,7 +19,7 @@ import com.winemall.order.TrialSwitch;
 import com.winemall.order.orders.changes.ChangeNumberRepository;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.ShippingStop;
@@ -93,9 +93,9 @@ class InvoiceIT {
     }
 
     @AfterEach
-    void forget_that_invoices_were_on(@Autowired TrialSwitch trial, @Autowired DataLossGate gate) {
-        users.setAway(false);
-        trial.turn(false);
+    void reset_invoicing(@Autowired TrialSwitch trial, @Autowired DataLossGate gate) {
+        users.setUnavailable(false);
+        trial.set(false);
         jdbc.sql("delete from database_data_loss").update();
         jdbc.sql("delete from settings_change").update();
         // After a data loss, the service stores its settings again by itself.
@@ -159,7 +159,7 @@ class InvoiceIT {
 
     @Test
     void after_invoices_are_turned_off_only_an_invoiced_order_gets_a_document(
-            @Autowired RememberingProvider provider) {
+            @Autowired InMemoryPaymentProvider provider) {
         turn(true);
         var invoiced = shop.paid();
         turn(false);
@@ -181,7 +181,7 @@ class InvoiceIT {
     }
 
     @Test
-    void a_customer_can_mend_the_address_twice_and_staff_at_any_time() {
+    void a_customer_can_correct_the_address_twice_and_staff_at_any_time() {
         turn(true);
         var order = shop.paymentRequested();
         var given = putAddress(shop.customer, order, "Bistro A").expect(200);
@@ -255,7 +255,7 @@ class InvoiceIT {
     @Test
     void a_failure_stops_no_parcel_is_shown_and_leaves_no_gap() {
         turn(true);
-        users.setAway(true);
+        users.setUnavailable(true);
         var order = shop.delivered();
 
         awaitAsTimePasses().until(() -> status().values("orderId").contains(order.toString()));
@@ -266,7 +266,7 @@ class InvoiceIT {
         // The next attempt fails after it has taken its number.
         jdbc.sql("alter table invoice add constraint planted check (false) not valid").update();
         try {
-            users.setAway(false);
+            users.setUnavailable(false);
             awaitAsTimePasses()
                     .atMost(FIRST_RENDERING)
                     .until(() -> status().content().contains("planted"));
@@ -402,7 +402,7 @@ class InvoiceIT {
     }
 
     @Test
-    void the_database_refuses_to_change_a_document_and_the_audit_finds_one_that_is_gone() {
+    void the_database_rejects_to_change_a_document_and_the_audit_finds_one_that_is_gone() {
         turn(true);
         var first = shop.paid();
         awaitDocuments(first, 1);
@@ -446,7 +446,7 @@ class InvoiceIT {
         shop.admin.get(pdf).expect(200);
 
         try (var userEvents = TestTopic.open(Topics.USER_EVENTS)) {
-            userEvents.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
+            userEvents.send(new CustomerDeleted(shop.customer.id(), 3, TestClock.now()));
         }
         await().until(() -> {
             tidy(retention, Duration.ofDays(365 * 10));
@@ -495,7 +495,7 @@ class InvoiceIT {
     @Test
     void a_trial_has_its_own_series_which_the_live_shop_does_not_list(
             @Autowired TrialSwitch trial) {
-        trial.turn(true);
+        trial.set(true);
         turn(true);
         var order = shop.paymentRequested();
         var delivery =
@@ -510,7 +510,7 @@ class InvoiceIT {
         assertThat(shop.get(order, "/invoices").values("number"))
                 .containsExactly("TEST-" + number(1));
 
-        trial.turn(false);
+        trial.set(false);
         assertThat(shop.admin.get("/api/invoices").expect(200).values("number"))
                 .noneMatch(it -> it.contains(prefix));
     }
@@ -526,10 +526,10 @@ class InvoiceIT {
             tasks.add(List.of(order), TestClock.now());
             long cursor = tasks.cursor();
 
-            trial.turn(true);
+            trial.set(true);
             assertThat(tasks.orders()).doesNotContain(order);
             tasks.moveCursor(changes.last());
-            trial.turn(false);
+            trial.set(false);
 
             assertThat(tasks.cursor()).isEqualTo(cursor);
             assertThat(tasks.orders()).contains(order);
@@ -569,7 +569,7 @@ class InvoiceIT {
         save("{\"enabled\":%s,\"prefix\":\"%s\"}".formatted(on, prefix)).expect(200);
     }
 
-    private Answer save(String value) {
+    private TestResponse save(String value) {
         return shop.admin.put(
                 "/api/settings/invoices",
                 "{\"basedOn\":%d,\"value\":%s}".formatted(settings.get().version(), value));
@@ -583,7 +583,7 @@ class InvoiceIT {
         return prefix + TestClock.now().atZone(settings.get().zone()).getYear();
     }
 
-    private Answer awaitDocuments(OrderId order, int count) {
+    private TestResponse awaitDocuments(OrderId order, int count) {
         return awaitAsTimePasses()
                 .atMost(FIRST_RENDERING)
                 .until(
@@ -597,7 +597,7 @@ class InvoiceIT {
                         && !tasks.orders().contains(order));
     }
 
-    private static Answer putAddress(Client by, OrderId order, String company) {
+    private static TestResponse putAddress(Client by, OrderId order, String company) {
         return by.put("/api/orders/" + order + "/billing-address", address(company));
     }
 
@@ -609,7 +609,7 @@ class InvoiceIT {
                 .formatted(company);
     }
 
-    private Answer status() {
+    private TestResponse status() {
         return shop.admin.get("/api/invoices/status").expect(200);
     }
 
@@ -638,7 +638,7 @@ class InvoiceIT {
     /// The clock is not advanced by years, because all tests share it.
     private void tidy(InvoiceRetention retention, Duration later) {
         new HousekeepingJob(List.of(), jdbc, Clock.offset(TestClock.RUNNING, later))
-                .tidy(retention);
+                .purge(retention);
     }
 
     /// In a real shop, the audit between two losses takes at least ten seconds of this clock.

@@ -166,7 +166,7 @@ class InvoicedOrderTest {
     @Test
     void a_parcel_abroad_names_foreign_vat_only_if_its_zone_had_a_rate_when_it_was_booked() {
         var rate = new ZoneVat(ZoneVat.Kind.OWN_RATE, new BigDecimal(20));
-        var prices = shop.delivery().tariff().homeRate("KR").prices();
+        var prices = shop.delivery().tariff().domesticRate("KR").prices();
         var zones =
                 List.of(
                         new DeliveryZone("Austria", List.of("AT"), List.of(), prices, null),

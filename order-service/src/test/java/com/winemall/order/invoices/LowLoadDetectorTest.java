@@ -10,7 +10,7 @@ class LowLoadDetectorTest {
 
     private static final Instant START = Instant.parse("2027-03-01T10:00:00Z");
 
-    private final LowLoadDetector quiet = new LowLoadDetector();
+    private final LowLoadDetector lowLoadDetector = new LowLoadDetector();
 
     @Test
     void a_few_orders_do_not_delay_documents() {
@@ -20,17 +20,17 @@ class LowLoadDetectorTest {
     }
 
     @Test
-    void documents_wait_until_a_crowd_has_been_gone_for_some_seconds() {
+    void documents_wait_until_peak_load_has_been_over_for_some_seconds() {
         at(0, 0);
 
         assertThat(at(1, 500)).isFalse();
         assertThat(at(2, 505)).isFalse();
         assertThat(at(6, 510)).isTrue();
-        assertThat(quiet.isAt(START.plusSeconds(7), 510, true)).isFalse();
+        assertThat(lowLoadDetector.isAt(START.plusSeconds(7), 510, true)).isFalse();
     }
 
     @Test
-    void a_crowd_that_stays_delays_them_for_ten_minutes() {
+    void sustained_load_delays_them_for_ten_minutes() {
         at(0, 0);
 
         assertThat(IntStream.rangeClosed(1, 700).filter(second -> at(second, 500L * second)))
@@ -39,6 +39,6 @@ class LowLoadDetectorTest {
     }
 
     private boolean at(int second, long lastChange) {
-        return quiet.isAt(START.plusSeconds(second), lastChange, false);
+        return lowLoadDetector.isAt(START.plusSeconds(second), lastChange, false);
     }
 }

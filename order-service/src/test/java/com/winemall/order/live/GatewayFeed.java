@@ -44,7 +44,7 @@ public final class GatewayFeed implements AutoCloseable {
 
     public static GatewayFeed at(int port, String token) {
         var feed = new GatewayFeed(port);
-        feed.say("subscribe", token);
+        feed.send("subscribe", token);
         return feed;
     }
 
@@ -76,7 +76,7 @@ public final class GatewayFeed implements AutoCloseable {
     }
 
     /// Sends one message with a request for each value.
-    void say(String request, String... values) {
+    void send(String request, String... values) {
         var lines = Stream.of(values).map(it -> JSON.writeValueAsString(Map.of(request, it)));
         socket.sendText(lines.collect(Collectors.joining("\n")), true).join();
     }

@@ -68,9 +68,9 @@ class LiveIT {
     @Test
     void a_gateway_gets_nothing_for_a_token_that_is_not_valid() {
         var feed = open(port, "not-a-token");
-        feed.say("subscribe", TestTokens.expired(customer));
-        feed.say("subscribe", TestTokens.foreign(customer));
-        feed.say("subscribe", TestTokens.unsigned(customer));
+        feed.send("subscribe", TestTokens.expired(customer));
+        feed.send("subscribe", TestTokens.foreign(customer));
+        feed.send("subscribe", TestTokens.unsigned(customer));
 
         assertGetsNoOrderOfTheCustomer(feed);
     }
@@ -78,7 +78,7 @@ class LiveIT {
     @Test
     void a_bad_request_fails_alone() {
         var feed = open(port, "x".repeat(100_000));
-        feed.say("unsubscribe", "not-an-id");
+        feed.send("unsubscribe", "not-an-id");
 
         assertGetsNoOrderOfTheCustomer(feed);
         assertThat(feed.isOpen()).isTrue();
@@ -89,7 +89,7 @@ class LiveIT {
         var order = shop.paymentRequested();
         var feed = open(port, shop.newCustomer().token());
 
-        feed.say("subscribe", shop.newCustomer().token(), "x".repeat(10_000), token);
+        feed.send("subscribe", shop.newCustomer().token(), "x".repeat(10_000), token);
 
         feed.awaitFrame("order", order, "NOTPAYED");
     }
@@ -107,10 +107,10 @@ class LiveIT {
     }
 
     @Test
-    void a_subscription_ends_when_the_gateway_says_so() {
+    void a_subscription_ends_when_the_gateway_unsubscribes() {
         var feed = open();
 
-        feed.say("unsubscribe", customer.toString());
+        feed.send("unsubscribe", customer.toString());
 
         assertGetsNoOrderOfTheCustomer(feed);
     }
@@ -119,7 +119,7 @@ class LiveIT {
     private void assertGetsNoOrderOfTheCustomer(GatewayFeed feed) {
         var other = shop.newCustomer();
         double before = reads();
-        feed.say("subscribe", other.token());
+        feed.send("subscribe", other.token());
         await().until(() -> reads() > before);
         var order = shop.paymentRequested();
         var campaign = new CampaignId(UUID.randomUUID());
@@ -255,7 +255,7 @@ class LiveIT {
         double before = reads();
 
         for (int i = 0; i < 50; i++) {
-            say("%s %s 2".formatted(UUID.randomUUID(), UUID.randomUUID()));
+            send("%s %s 2".formatted(UUID.randomUUID(), UUID.randomUUID()));
         }
 
         var next = changedElsewhere(shop.placed());
@@ -338,9 +338,9 @@ class LiveIT {
         return order;
     }
 
-    private void say(String notice) {
+    private void send(String payload) {
         jdbc.sql("select pg_notify('order_changed', :notice)")
-                .param("notice", notice)
+                .param("notice", payload)
                 .query((_, _) -> true)
                 .list();
     }

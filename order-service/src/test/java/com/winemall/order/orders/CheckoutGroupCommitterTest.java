@@ -22,10 +22,10 @@ class CheckoutGroupCommitterTest {
         var steps =
                 List.of(
                         new Step(
-                                ID, null, it -> it.payment().applyAnswer(stored.payment, declined)),
+                                ID, null, it -> it.payment().applyResponse(stored.payment, declined)),
                         new Step(ID, CUSTOMER, it -> it.payment().start(CARD).isPresent()));
 
-        var results = stored.change(it -> CheckoutGroupCommitter.takeInOrder(steps, it.batch()));
+        var results = stored.change(it -> CheckoutGroupCommitter.applyInOrder(steps, it.batch()));
 
         assertThat(results).isEqualTo(List.of(Optional.of(true), Optional.of(false)));
         assertThat(stored.order.status()).isEqualTo(OrderStatus.NOTPAYED);

@@ -56,22 +56,22 @@ class OrderLimitPolicyIT {
                         order(second, WhenOutOfStock.BACKORDER));
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var refused =
+            var rejected =
                     transaction.execute(_ -> {
                         lock(first);
                         int pid = jdbc.sql("select pg_backend_pid()").query(Integer.class).single();
-                        var here = CompletableFuture.supplyAsync(() -> refuse(placed), threads);
+                        var here = CompletableFuture.supplyAsync(() -> check(placed), threads);
                         await().until(() -> LockWaits.existFor(jdbc, pid));
                         lock(second);
                         return here;
                     });
 
-            assertThat(refused.join()).isEmpty();
+            assertThat(rejected.join()).isEmpty();
         }
     }
 
-    private Map<OrderId, PlaceOrder.Outcome> refuse(List<Order> placed) {
-        return transaction.execute(_ -> limits.refuse(placed, _ -> false));
+    private Map<OrderId, PlaceOrder.Outcome> check(List<Order> placed) {
+        return transaction.execute(_ -> limits.check(placed, _ -> false));
     }
 
     private void lock(UUID customer) {

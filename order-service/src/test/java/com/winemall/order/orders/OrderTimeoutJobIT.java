@@ -79,14 +79,14 @@ class OrderTimeoutJobIT {
 
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(count("TIMEOUT", 3)).isEqualTo(OVERDUE));
-        Set<String> told = new HashSet<>();
+        Set<String> published = new HashSet<>();
         await().atMost(Duration.ofSeconds(60))
                 .pollInSameThread()
                 .until(() -> {
                     events.messages().stream()
                             .filter(PaymentTimedOut.class::isInstance)
-                            .forEach(event -> told.add(event.orderId().toString()));
-                    return told.size() >= OVERDUE;
+                            .forEach(event -> published.add(event.orderId().toString()));
+                    return published.size() >= OVERDUE;
                 });
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -43,11 +43,11 @@ class OwnOrdersIT {
         var handOver = "{\"code\":\"1\",\"identityChecked\":true,\"payment\":{%s}}".formatted(cash);
         var until = "{\"until\":\"%s\"}".formatted(TestClock.now().plusSeconds(3_600));
 
-        assertRefused(
+        assertRejected(
                 cellar.post(order, "money-entries", "{%s,\"kind\":\"RECEIVED\"}".formatted(cash)),
                 cellar.delete("/api/orders/" + order + "/money-entries/" + id),
                 cellar.post(order, "collection", handOver));
-        assertRefused(
+        assertRejected(
                 cellar.put("/api/orders/" + order + "/deadline", until),
                 support.post("/api/customers/" + support.id() + "/orders", ONE_BOTTLE));
         assertThat(shop.get(order).text("status")).isEqualTo("NOTPAYED");
@@ -57,13 +57,13 @@ class OwnOrdersIT {
     void staff_do_not_let_an_own_order_leave_the_shop() {
         var order = shop.paid();
 
-        assertRefused(
+        assertRejected(
                 cellar.post(order, "packing"),
                 cellar.post(order, "readiness"),
                 cellar.post(order, "collection", "{\"code\":\"1\",\"identityChecked\":true}"),
                 cellar.post(order, "shipment", Shop.PARCEL));
         assertThat(importParcel(cellar, order)).isEqualTo("OWN_ORDER");
-        assertRefused(
+        assertRejected(
                 support.post(order, "clearance"),
                 support.post(
                         "/api/payments/disputes/" + order + "/decision",
@@ -81,7 +81,7 @@ class OwnOrdersIT {
                 "/api/withdrawals/"
                         + support.post(order, "withdrawals", bottle).expect(201).text("id");
 
-        assertRefused(
+        assertRejected(
                 support.post(order, "refunds", Shop.refundOf(Shop.TOTAL - 1_000)),
                 support.post(order, "replacements", ONE_BOTTLE),
                 support.post(withdrawal + "/receipt", "{\"restock\":true}"));
@@ -120,7 +120,7 @@ class OwnOrdersIT {
                 .text("/rows/0/result");
     }
 
-    private static void assertRefused(Answer... answers) {
-        List.of(answers).forEach(it -> it.assertProblem(403, "OWN_ORDER"));
+    private static void assertRejected(TestResponse... responses) {
+        List.of(responses).forEach(it -> it.assertProblem(403, "OWN_ORDER"));
     }
 }

@@ -53,7 +53,7 @@ class PublicHolidayCacheTest {
         var law = new ConsumerLaw(shop, zone, 0);
         var address = new Fulfilment.Address("Kim", "010", "04524", "1 Way", null, destination);
         var it = anOrder(Fulfilment.delivery(address));
-        it.order.agree(
+        it.order.setConditions(
                 new Conditions(
                         DeliveryRate.flat(0, null),
                         new VatRate(null, null, false),

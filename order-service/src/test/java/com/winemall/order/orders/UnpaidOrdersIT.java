@@ -12,7 +12,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.sales.InMemoryUserClient;
@@ -40,10 +40,10 @@ class UnpaidOrdersIT {
 
     @Test
     void of_many_orders_at_once_only_the_limit_is_accepted() {
-        var answers = atOnce(30, _ -> order(100));
+        var responses = atOnce(30, _ -> order(100));
 
-        assertThat(answers.stream().filter(it -> it.status() == 202)).hasSize(10);
-        assertThat(answers.stream().filter(it -> it.status() != 202))
+        assertThat(responses.stream().filter(it -> it.status() == 202)).hasSize(10);
+        assertThat(responses.stream().filter(it -> it.status() != 202))
                 .allMatch(it -> it.code().equals("UNPAID_LIMIT_REACHED"))
                 .allMatch(it -> it.number("limit") == 1000);
     }
@@ -62,13 +62,13 @@ class UnpaidOrdersIT {
 
     @Test
     void a_customer_whose_orders_end_unpaid_has_to_wait() {
-        leaveUnpaid(399);
+        letLapse(399);
         order(1).expect(202);
-        leaveUnpaid(1);
+        letLapse(1);
 
-        var refused = order(1);
+        var rejected = order(1);
 
-        refused.assertProblem(409, "ORDERING_PAUSED");
+        rejected.assertProblem(409, "ORDERING_PAUSED");
         TestClock.RUNNING.advance(Duration.ofHours(1));
         order(1).expect(202);
     }
@@ -125,11 +125,11 @@ class UnpaidOrdersIT {
                 .containsPattern("166 × Margaux\"?,\"?996");
     }
 
-    private Answer order(int bottles) {
+    private TestResponse order(int bottles) {
         return shop.customer.order(ALMAVIVA, bottles);
     }
 
-    private void leaveUnpaid(int orders) {
+    private void letLapse(int orders) {
         jdbc.sql(
                         """
                         insert into customer_order (

@@ -27,11 +27,11 @@ class DisputeIT {
     private static final Instant OPENED = Instant.parse("2026-12-20T09:00:00Z");
     private static final Instant DEADLINE = OPENED.plus(Duration.ofDays(7));
 
-    private final RememberingProvider provider;
+    private final InMemoryPaymentProvider provider;
 
     @AutoClose private final Shop shop;
 
-    DisputeIT(RememberingProvider provider, @LocalServerPort int port) {
+    DisputeIT(InMemoryPaymentProvider provider, @LocalServerPort int port) {
         this.provider = provider;
 
         this.shop = new Shop(port);
@@ -44,8 +44,8 @@ class DisputeIT {
         report(order, DisputeStatus.OPEN);
         shop.report(order);
 
-        var told = shop.saga.await(order, PaymentDisputed.class);
-        assertThat(told.respondBy()).isEqualTo(DEADLINE);
+        var notified = shop.saga.await(order, PaymentDisputed.class);
+        assertThat(notified.respondBy()).isEqualTo(DEADLINE);
         assertThat(shop.admin.get("/api/payments/disputes?size=100").values("orderId"))
                 .containsOnlyOnce(order.toString());
         shop.customer.get("/api/payments/disputes").expect(403);
@@ -100,7 +100,7 @@ class DisputeIT {
     /// As with PortOne, which names no winner, and lists no dispute of a payment that was refunded
     /// in part.
     @Test
-    void staff_record_a_decision_that_the_provider_does_not_tell() {
+    void staff_record_a_decision_that_the_provider_does_not_report() {
         var order = shop.paid();
         var decision = "/api/payments/disputes/" + order + "/decision";
         shop.report(order + " disputed");

@@ -8,13 +8,13 @@ import com.winemall.audit.AuditRule;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.test.TestClock;
 import java.time.Duration;
@@ -30,18 +30,18 @@ class FailedRefundIT {
 
     private static final String BY_TRANSFER = "{\"settlement\":\"Bank transfer\"}";
 
-    private final RememberingProvider provider;
+    private final InMemoryPaymentProvider provider;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
 
-    FailedRefundIT(RememberingProvider provider, JdbcClient jdbc, @LocalServerPort int port) {
+    FailedRefundIT(InMemoryPaymentProvider provider, JdbcClient jdbc, @LocalServerPort int port) {
         this.provider = provider;
         this.jdbc = jdbc;
         this.shop = new Shop(port);
     }
 
     @Test
-    void a_pending_refund_is_on_its_way_until_it_has_succeeded() {
+    void a_pending_refund_is_in_progress_until_it_has_succeeded() {
         var order = cancelledWith(new RefundPending());
         shop.awaitRefunds(order, "ACCEPTED");
         assertThat(shop.get(order, "/refunds?all=true").text("/0/status")).isEqualTo("PENDING");
@@ -75,8 +75,8 @@ class FailedRefundIT {
 
         assertThat(act(order, "settlement", BY_TRANSFER).text("state")).isEqualTo("SETTLED");
 
-        var told = shop.saga.await(2, order, OrderRefunded.class);
-        assertThat(told.getLast().settlement()).isEqualTo("Bank transfer");
+        var notified = shop.saga.await(2, order, OrderRefunded.class);
+        assertThat(notified.getLast().settlement()).isEqualTo("Bank transfer");
         assertThat(act(order, "retry", "{}").code()).isEqualTo("REFUND_NOT_FAILED");
         assertThat(refundCalls(order)).isEqualTo(1);
         // The provider keeps the money, and that is no difference.
@@ -85,9 +85,9 @@ class FailedRefundIT {
     }
 
     @Test
-    void a_refused_refund_is_asked_for_three_times_and_then_only_by_staff() {
+    void a_rejected_refund_is_requested_three_times_and_then_only_by_staff() {
         var order = shop.delivered();
-        provider.answerRefunds(order, new RefundRefused("balance too low"));
+        provider.respondToRefunds(order, new RefundRejected("balance too low"));
 
         var refund = shop.refund(order, 5_000).text("id");
         awaitAttempt(order, 2);
@@ -98,7 +98,7 @@ class FailedRefundIT {
         assertThat(failure(order).amount()).isEqualTo(5_000);
         assertThat(refundCalls(order)).isEqualTo(3);
 
-        provider.answerRefunds(order, new Refunded());
+        provider.respondToRefunds(order, new Refunded());
         act(refund, "retry", "{}").expect(200);
 
         assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(5_000);
@@ -106,7 +106,7 @@ class FailedRefundIT {
     }
 
     @Test
-    void a_refund_that_can_never_work_is_asked_for_once() {
+    void a_refund_that_can_never_work_is_requested_once() {
         var order = cancelledWith(new RefundFailed("MAX_CANCEL_COUNT_REACHED"));
 
         assertThat(failure(order).wasConfirmed()).isFalse();
@@ -117,9 +117,9 @@ class FailedRefundIT {
         assertThat(act(UUID.randomUUID(), "retry", "{}").code()).isEqualTo("REFUND_NOT_FOUND");
     }
 
-    private OrderId cancelledWith(RefundAnswer answer) {
+    private OrderId cancelledWith(RefundResponse response) {
         var order = shop.paid();
-        provider.answerRefunds(order, answer);
+        provider.respondToRefunds(order, response);
         shop.customer.post(order, "cancellation");
         return order;
     }
@@ -131,7 +131,7 @@ class FailedRefundIT {
         await().until(() -> attempt.query(Integer.class).single() == number);
     }
 
-    private Answer act(Object refund, String action, String body) {
+    private TestResponse act(Object refund, String action, String body) {
         return shop.admin.post("/api/payments/refunds/" + refund + "/" + action, body);
     }
 

@@ -34,7 +34,7 @@ import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentToken;
-import com.winemall.order.payments.RememberingProvider.Books;
+import com.winemall.order.payments.InMemoryPaymentProvider.Books;
 import com.winemall.starter.messaging.outbox.ResendWatermark;
 import com.winemall.test.TestClock;
 import io.github.resilience4j.bulkhead.BulkheadConfig;
@@ -67,7 +67,7 @@ import org.springframework.transaction.support.TransactionOperations;
 class PaymentIT {
 
     private final JdbcClient jdbc;
-    private final RememberingProvider provider;
+    private final InMemoryPaymentProvider provider;
     private final ShortenedTimeouts timeouts;
     @AutoClose private final Shop shop;
     private final Saga saga;
@@ -75,7 +75,7 @@ class PaymentIT {
 
     PaymentIT(
             JdbcClient jdbc,
-            RememberingProvider provider,
+            InMemoryPaymentProvider provider,
             ShortenedTimeouts timeouts,
             @LocalServerPort int port) {
         this.jdbc = jdbc;
@@ -87,7 +87,7 @@ class PaymentIT {
     }
 
     @AfterEach
-    void bring_the_provider_back() {
+    void restore_the_provider() {
         provider.down(false);
         provider.setUp(true);
     }
@@ -95,11 +95,11 @@ class PaymentIT {
     // Successful payments.
 
     @Test
-    void a_payment_whose_turn_does_not_come_changes_nothing(@Autowired BulkheadRegistry bulkheads) {
+    void a_payment_that_gets_no_permit_changes_nothing(@Autowired BulkheadRegistry bulkheads) {
         var order = shop.paymentRequested();
-        var turns = bulkheads.bulkhead("payments");
-        var config = turns.getBulkheadConfig();
-        turns.changeConfig(
+        var bulkhead = bulkheads.bulkhead("payments");
+        var config = bulkhead.getBulkheadConfig();
+        bulkhead.changeConfig(
                 BulkheadConfig.custom()
                         .maxConcurrentCalls(0)
                         .maxWaitDuration(Duration.ofMillis(50))
@@ -109,7 +109,7 @@ class PaymentIT {
                     .isEqualTo("SERVICE_UNAVAILABLE");
             assertThat(customer.get("/api/orders/" + order).text("status")).isEqualTo("NOTPAYED");
         } finally {
-            turns.changeConfig(config);
+            bulkhead.changeConfig(config);
         }
 
         shop.pay(order);
@@ -136,14 +136,14 @@ class PaymentIT {
     /// Fails if a new index covers a column that these steps change (ADR 118).
     @Test
     void the_steps_between_the_start_and_the_capture_are_hot_updates(
-            @Autowired OrderChangeService orders, @Autowired TransactionOperations transactions) {
+            @Autowired OrderChangeService orderChanges, @Autowired TransactionOperations transactions) {
         var order = shop.paymentRequested();
         var committed = new OrderStockCommitted(order, 5, customer.id());
 
         transactions.executeWithoutResult(transaction -> {
             transaction.setRollbackOnly();
             var payment =
-                    orders.change(
+                    orderChanges.change(
                                     order,
                                     it ->
                                             it.payment()
@@ -152,8 +152,8 @@ class PaymentIT {
                             .orElseThrow();
             long before = samePageUpdatesWithIndexEntries();
 
-            orders.change(order, it -> it.payment().applyAnswer(payment, new Authorized("pay_1")));
-            orders.changeAll(Set.of(order), batch -> batch.get(order).apply(committed));
+            orderChanges.change(order, it -> it.payment().applyResponse(payment, new Authorized("pay_1")));
+            orderChanges.changeAll(Set.of(order), batch -> batch.get(order).apply(committed));
 
             assertThat(payment(order)).isEqualTo("CAPTURING");
             assertThat(samePageUpdatesWithIndexEntries()).isEqualTo(before);
@@ -171,7 +171,7 @@ class PaymentIT {
     }
 
     @Test
-    void a_total_above_the_one_that_was_shown_is_refused() {
+    void a_total_above_the_one_that_was_shown_is_rejected() {
         var path = "/api/orders/" + shop.paymentRequested();
 
         customer.post(
@@ -186,15 +186,15 @@ class PaymentIT {
     @Test
     void money_is_captured_only_after_the_stock_is_committed() {
         var order = shop.paymentRequested();
-        var answer = shop.startPaying(order, customer);
+        var response = shop.startPaying(order, customer);
         var authorized = saga.await(order, PaymentAuthorized.class);
         assertThat(provider.booksOf(order).money()).isEqualTo(Money.AUTHORIZED);
         assertThat(authorized.version()).isGreaterThan(2);
 
         saga.commitStock(order);
 
-        answer.join().expect(200);
-        assertThat(answer.join().text("status")).isEqualTo("PREPARING");
+        response.join().expect(200);
+        assertThat(response.join().text("status")).isEqualTo("PREPARING");
         assertThat(provider.booksOf(order))
                 .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
         var paid = saga.await(order, OrderPaid.class);
@@ -206,14 +206,14 @@ class PaymentIT {
     }
 
     @Test
-    void a_payment_is_answered_202_while_the_stock_is_not_committed() {
+    void a_payment_returns_202_while_the_stock_is_not_committed() {
         timeouts.shorten();
         var order = shop.paymentRequested();
 
-        var answer = customer.pay(order, "tok_ok");
+        var response = customer.pay(order, "tok_ok");
 
-        answer.expect(202);
-        assertThat(answer.text("status")).isEqualTo("PAYING");
+        response.expect(202);
+        assertThat(response.text("status")).isEqualTo("PAYING");
         saga.commitStock(order);
         customer.awaitStatus(order, "PREPARING");
         saga.send(new OrderStockCommitted(order, 6, customer.id()));
@@ -226,12 +226,12 @@ class PaymentIT {
             @Autowired OrderRepository orders, @Autowired OrderWatcherRegistry watchers) {
         var order = shop.paymentRequested();
         var before = orders.find(order).orElseThrow();
-        var answer = shop.startPaying(order, customer);
+        var response = shop.startPaying(order, customer);
 
         watchers.changed(before);
         saga.commitStock(order);
 
-        answer.join().expect(200);
+        response.join().expect(200);
     }
 
     @Test
@@ -254,10 +254,10 @@ class PaymentIT {
     void a_payment_that_needs_another_step_is_paid_after_it() {
         var order = shop.paymentRequested();
 
-        var answer = customer.pay(order, "tok_action");
+        var response = customer.pay(order, "tok_action");
 
-        answer.assertProblem(402, "PAYMENT_ACTION_REQUIRED");
-        assertThat(answer.text("url")).isEqualTo("https://pay.test/3ds");
+        response.assertProblem(402, "PAYMENT_ACTION_REQUIRED");
+        assertThat(response.text("url")).isEqualTo("https://pay.test/3ds");
         assertThat(status(order)).isEqualTo("NOTPAYED");
         shop.pay(order);
     }
@@ -282,7 +282,7 @@ class PaymentIT {
     }
 
     @Test
-    void the_provider_is_not_asked_about_the_approval_of_an_order_that_is_paid() {
+    void the_provider_is_not_queried_about_the_approval_of_an_order_that_is_paid() {
         var order = shop.pay(shop.paymentRequested());
         provider.down(true);
         try {
@@ -315,10 +315,10 @@ class PaymentIT {
         provider.paysIn(order, new PaymentMode(currency, test));
         provider.chargeLate(order, TOTAL);
 
-        var refused = customer.pay(order, "pay_1");
+        var rejected = customer.pay(order, "pay_1");
 
-        assertThat(refused.code()).isEqualTo("PAYMENT_DECLINED");
-        assertThat(refused.has("noMoneyMoved")).isFalse();
+        assertThat(rejected.code()).isEqualTo("PAYMENT_DECLINED");
+        assertThat(rejected.has("noMoneyMoved")).isFalse();
         assertThat(status(order)).isEqualTo("NOTPAYED");
         customer.post(order, "cancellation");
         saga.await(order, OrderRefunded.class);
@@ -378,7 +378,7 @@ class PaymentIT {
     // Deadlines.
 
     @Test
-    void a_late_payment_is_refused_before_money_moves() {
+    void a_late_payment_is_rejected_before_money_moves() {
         var order = shop.timedOut();
 
         var late = customer.pay(order, "tok_ok");
@@ -430,12 +430,12 @@ class PaymentIT {
         var order = shop.paymentRequested();
 
         // In two of the provider's windows.
-        var answers = atOnce(20, i -> customer.pay(order, "pay_" + i % 2));
+        var responses = atOnce(20, i -> customer.pay(order, "pay_" + i % 2));
 
-        assertThat(answers.stream().filter(answer -> answer.status() == 202)).hasSize(1);
-        assertThat(answers.stream().filter(answer -> answer.status() != 202))
-                .allMatch(answer -> answer.status() == 409)
-                .allMatch(answer -> answer.code().equals("NOT_PAYABLE"));
+        assertThat(responses.stream().filter(response -> response.status() == 202)).hasSize(1);
+        assertThat(responses.stream().filter(response -> response.status() != 202))
+                .allMatch(response -> response.status() == 409)
+                .allMatch(response -> response.code().equals("NOT_PAYABLE"));
         assertThat(provider.callsAbout(order)).hasSize(1);
     }
 
@@ -499,11 +499,11 @@ class PaymentIT {
     @Test
     void the_authorisation_is_released_if_the_stock_is_lost() {
         var order = shop.paymentRequested();
-        var answer = shop.startPaying(order, customer);
+        var response = shop.startPaying(order, customer);
 
         saga.cancel(order, CancelReason.STOCK_LOST);
 
-        answer.join().expect(409);
+        response.join().expect(409);
         assertThat(status(order)).isEqualTo("CANCELLED");
         await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
         assertThat(provider.booksOf(order))
@@ -569,9 +569,9 @@ class PaymentIT {
     }
 
     @Test
-    void a_capture_is_repeated_once_the_provider_is_back() {
+    void a_capture_is_retried_once_the_provider_is_back() {
         var order = shop.paymentRequested();
-        var answer = shop.startPaying(order, customer);
+        var response = shop.startPaying(order, customer);
         provider.down(true);
         saga.commitStock(order);
         await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("CAPTURING"));
@@ -580,7 +580,7 @@ class PaymentIT {
         provider.down(false);
 
         awaitAsTimePasses().until(() -> status(order), "PREPARING"::equals);
-        assertThat(answer.join().status()).isIn(200, 202);
+        assertThat(response.join().status()).isIn(200, 202);
         assertThat(provider.booksOf(order).captured()).isEqualTo(TOTAL);
     }
 
@@ -618,7 +618,7 @@ class PaymentIT {
         jdbc.sql("update payment set test = true where order_id = :id")
                 .param("id", order.value())
                 .update();
-        provider.forget(order);
+        provider.remove(order);
         TestClock.RUNNING.advance(AuditRule.PAYMENT_MATCHES_PROVIDER.grace());
 
         assertThat(shop.brokenChecks()).isEmpty();
@@ -705,9 +705,9 @@ class PaymentIT {
     void a_pending_order_cannot_be_paid() {
         var order = shop.placed();
 
-        var answer = customer.pay(order, "tok_ok");
+        var response = customer.pay(order, "tok_ok");
 
-        answer.assertProblem(409, "NOT_PAYABLE");
+        response.assertProblem(409, "NOT_PAYABLE");
     }
 
     // Helpers.

@@ -39,12 +39,12 @@ class PaymentSessionIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_the_terms() {
+    void reset_the_terms() {
         publish(new LegalTexts(null, null));
     }
 
     @Test
-    void the_browser_is_told_where_to_pay_and_how_much() {
+    void the_session_has_the_payment_url_and_the_amount() {
         var order = shop.paymentRequested();
 
         var session = shop.customer.post(order, "payment-sessions");
@@ -87,7 +87,7 @@ class PaymentSessionIT {
     }
 
     @Test
-    void an_order_that_began_without_a_checkout_remembers_the_terms_shown_at_its_payment() {
+    void an_order_that_began_without_a_checkout_stores_the_terms_shown_at_its_payment() {
         publishTerms("2027-01-01", "2026-12-20");
         var order = withoutTerms(shop.paymentRequested());
         var path = "/api/orders/" + order + "/payment-sessions";

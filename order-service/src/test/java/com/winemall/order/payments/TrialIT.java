@@ -32,7 +32,7 @@ class TrialIT {
 
     @BeforeEach
     void begin_the_trial() {
-        trial.turn(true);
+        trial.set(true);
         var pickup = (ObjectNode) shop.admin.get("/api/settings").at("/settings/pickup");
         shop.admin
                 .put(
@@ -44,8 +44,8 @@ class TrialIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_all_changes() {
-        trial.turn(false);
+    void reset_all_changes() {
+        trial.set(false);
         jdbc.sql("delete from settings_change").update();
         readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
         readModel.refresh();
@@ -59,9 +59,9 @@ class TrialIT {
         shop.pay(order);
 
         assertThat(shop.get(order).text("hold")).isEqualTo("TEST_PAYMENT");
-        var refused = shop.admin.post(order, "shipment", Shop.PARCEL);
-        refused.assertProblem(409, "ORDER_ON_HOLD");
-        assertThat(refused.text("hold")).isEqualTo("TEST_PAYMENT");
+        var rejected = shop.admin.post(order, "shipment", Shop.PARCEL);
+        rejected.assertProblem(409, "ORDER_ON_HOLD");
+        assertThat(rejected.text("hold")).isEqualTo("TEST_PAYMENT");
     }
 
     @Test

@@ -27,13 +27,13 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.redis.WatermarkTracker;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.shop.UserClient.User;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.test.TestClock;
@@ -117,7 +117,7 @@ class AllocationIT {
     }
 
     @Test
-    void a_customer_is_told_and_takes_a_part_and_later_the_rest() {
+    void a_customer_is_notified_and_takes_a_part_and_later_the_rest() {
         plan(5, "");
         list(kim, 3, lee, 2);
 
@@ -255,7 +255,7 @@ class AllocationIT {
     }
 
     @Test
-    void a_stranger_is_refused_without_waiting_for_the_lock(
+    void a_stranger_is_rejected_without_waiting_for_the_lock(
             @Autowired TransactionOperations transaction) {
         plan(3, "");
         list(kim, 3);
@@ -272,13 +272,13 @@ class AllocationIT {
 
     @Test
     void a_customer_does_not_wait_for_another_one_who_is_taking_a_share(
-            @Autowired SaleChangeService changes) {
+            @Autowired SaleChangeService saleChanges) {
         plan(4, "");
         list(kim, 2, lee, 2);
 
-        var answer = changes.changeShare(id, kim.id(), _ -> take(lee, 2, "first"));
+        var response = saleChanges.changeShare(id, kim.id(), _ -> take(lee, 2, "first"));
 
-        assertThat(answer.orElseThrow().status()).isEqualTo(201);
+        assertThat(response.orElseThrow().status()).isEqualTo(201);
     }
 
     private EntryBatchHandler.Replies send(Map<String, Object> batch) {
@@ -321,7 +321,7 @@ class AllocationIT {
     }
 
     @Test
-    void staff_wait_for_a_customer_who_is_taking_a_share(@Autowired SaleChangeService changes) {
+    void staff_wait_for_a_customer_who_is_taking_a_share(@Autowired SaleChangeService saleChanges) {
         plan(4, "");
         list(kim, 2);
         var isWaiting =
@@ -333,7 +333,7 @@ class AllocationIT {
                         """);
 
         var closing =
-                changes.changeShare(
+                saleChanges.changeShare(
                         id,
                         kim.id(),
                         _ -> {
@@ -348,7 +348,7 @@ class AllocationIT {
     }
 
     @Test
-    void a_sale_that_has_ended_refuses_a_change_because_of_its_status() {
+    void a_sale_that_has_ended_rejects_a_change_because_of_its_status() {
         plan(4, "");
         merchant.command(id, "close").expect(200);
 
@@ -360,15 +360,15 @@ class AllocationIT {
     void five_thousand_customers_take_their_shares_at_once() {
         warehouse.has(merchant.wine, 5_000);
         plan(5_000, "");
-        var crowd = IntStream.range(0, 5_000).mapToObj(i -> users.add("Guest " + i, true)).toList();
+        var customers = IntStream.range(0, 5_000).mapToObj(i -> users.add("Guest " + i, true)).toList();
         csv(
                         "PUT",
                         "",
-                        crowd.stream()
+                        customers.stream()
                                 .map(it -> it.email() + ",1")
                                 .collect(Collectors.joining("\n")))
                 .expect(200);
-        var clients = crowd.stream().map(this::as).toList();
+        var clients = customers.stream().map(this::as).toList();
 
         long start = System.nanoTime();
         var statuses =
@@ -427,9 +427,9 @@ class AllocationIT {
         list(kim, 3);
         var client = as(kim);
 
-        var answers = atOnce(20, _ -> client.post(sale("/entries"), "{\"quantity\":3}").status());
+        var responses = atOnce(20, _ -> client.post(sale("/entries"), "{\"quantity\":3}").status());
 
-        assertThat(answers).containsOnly(201, 409).containsOnlyOnce(201);
+        assertThat(responses).containsOnly(201, 409).containsOnlyOnce(201);
     }
 
     @Test
@@ -457,7 +457,7 @@ class AllocationIT {
     }
 
     @Test
-    void a_list_with_a_wrong_row_or_too_many_bottles_changes_nothing() {
+    void a_list_with_an_invalid_row_or_too_many_bottles_changes_nothing() {
         plan(5, "");
         list(kim, 3);
         take(kim, 2, "first");
@@ -487,7 +487,7 @@ class AllocationIT {
     }
 
     @Test
-    void only_customers_whose_row_changes_are_told_again() {
+    void only_customers_whose_row_changes_are_notified_again() {
         plan(6, "");
         csv("PUT", "", "%s\t1\n%s\t2\n%s\t3".formatted(kim.email(), lee.email(), park.email()));
 
@@ -598,7 +598,7 @@ class AllocationIT {
     }
 
     @Test
-    void staff_give_the_rest_by_hand_and_then_put_it_on_sale() {
+    void staff_give_the_leftover_by_hand_and_then_put_it_on_sale() {
         plan(4, ",\"leftover\":{\"to\":\"STAFF\"}");
         list(kim, 3);
         assertThat(give(lee, 2).code()).as("the share is not free yet").isEqualTo("OVER_ALLOCATED");
@@ -617,7 +617,7 @@ class AllocationIT {
     }
 
     @Test
-    void the_rest_goes_to_the_release_that_the_merchant_chose() {
+    void the_leftover_goes_to_the_release_that_the_merchant_chose() {
         var start = TestClock.now().plus(Duration.ofDays(9));
         var release =
                 merchant.created(SalePlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
@@ -709,7 +709,7 @@ class AllocationIT {
     }
 
     @Test
-    void money_that_was_charged_back_was_not_spent(@Autowired RememberingProvider provider) {
+    void money_that_was_charged_back_was_not_spent(@Autowired InMemoryPaymentProvider provider) {
         plan(4, "");
         list(kim, 1, lee, 3);
         pay(take(kim, 1, "first").expect(201).orderId(), kim, 1);
@@ -793,7 +793,7 @@ class AllocationIT {
     }
 
     @Test
-    void a_release_that_is_to_get_the_rest_is_deleted_only_after_the_allocation() {
+    void a_release_that_is_to_get_the_leftover_is_deleted_only_after_the_allocation() {
         var release = merchant.created(SalePlanJson.plan());
         plan(5, restFor(release));
 
@@ -808,24 +808,24 @@ class AllocationIT {
                 .toList();
     }
 
-    private Answer plan(int quantity, String more) {
+    private TestResponse plan(int quantity, String more) {
         return plan(quantity, TestClock.now(), TestClock.now().plus(Duration.ofDays(7)), more);
     }
 
-    private Answer plan(int quantity, Instant start, Instant end, String more) {
+    private TestResponse plan(int quantity, Instant start, Instant end, String more) {
         var body =
                 """
                 {"kind":"ALLOCATION","name":"Spring","productId":"%s","quantity":%d,"price":%d,
                  "startsAt":"%s","endsAt":"%s"%s}
                 """
                         .formatted(merchant.wine, quantity, PRICE, start, end, more);
-        var answer = admin.post("/api/sales", body);
-        if (answer.status() == 201) {
-            id = new SaleId(UUID.fromString(answer.text("id")));
+        var response = admin.post("/api/sales", body);
+        if (response.status() == 201) {
+            id = new SaleId(UUID.fromString(response.text("id")));
             await().until(() -> !status().equals("ALLOTTING"));
             return merchant.view(id);
         }
-        return answer;
+        return response;
     }
 
     private static String restFor(Object release) {
@@ -833,7 +833,7 @@ class AllocationIT {
     }
 
     /// @param rows a user and a quantity, in turn
-    private Answer list(Object... rows) {
+    private TestResponse list(Object... rows) {
         var body =
                 IntStream.range(0, rows.length / 2)
                         .mapToObj(i -> share((User) rows[2 * i], rows[2 * i + 1]))
@@ -845,20 +845,20 @@ class AllocationIT {
         return "{\"email\":\"%s\",\"quantity\":%s}".formatted(user.email(), quantity);
     }
 
-    private Answer csv(String method, String path, String file) {
+    private TestResponse csv(String method, String path, String file) {
         return admin.with("Content-Type", "text/csv")
                 .send(method, sale("/allocations" + path), file.getBytes(UTF_8));
     }
 
-    private Answer take(User user, int quantity, String key) {
+    private TestResponse take(User user, int quantity, String key) {
         return as(user).withKey(key).post(sale("/entries"), "{\"quantity\":" + quantity + "}");
     }
 
-    private Answer request(User user, int quantity) {
+    private TestResponse request(User user, int quantity) {
         return as(user).put(sale("/allocation-requests/me"), "{\"quantity\":" + quantity + "}");
     }
 
-    private Answer give(User user, int quantity) {
+    private TestResponse give(User user, int quantity) {
         return admin.post(sale("/allocations/grants"), share(user, quantity));
     }
 
@@ -882,8 +882,8 @@ class AllocationIT {
         return admin.get("/api/allocations/" + id).text("status");
     }
 
-    private void awaitStatus(String wanted) {
-        awaitAsTimePasses().untilAsserted(() -> assertThat(status()).isEqualTo(wanted));
+    private void awaitStatus(String requested) {
+        awaitAsTimePasses().untilAsserted(() -> assertThat(status()).isEqualTo(requested));
     }
 
     private OrderPlaced placed(User user) {

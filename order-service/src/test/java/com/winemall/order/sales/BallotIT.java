@@ -16,7 +16,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.SaleNotice;
-import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.Concurrently;
@@ -139,7 +139,7 @@ class BallotIT {
         try (var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
             orders.forEach(it ->
                     replies.send(
-                            new WinnerTold(
+                            new WinnerNotified(
                                     new CommandId(it.orderId() + "/told"),
                                     it.orderId(),
                                     TestClock.now())));
@@ -266,13 +266,13 @@ class BallotIT {
     }
 
     @Test
-    void each_entry_around_the_closing_is_in_the_list_or_was_refused() {
+    void each_entry_around_the_closing_is_in_the_list_or_was_rejected() {
         var ballot = merchant.opened(plan().ballot(false));
         var path = "/api/sales/" + ballot;
         shop.customer.post(path + "/entries").expect(202);
         var hasBegun = new CountDownLatch(8);
         var accepted =
-                inBackground(() -> Concurrently.atOnce(4, _ -> enterUntilRefused(path, hasBegun)));
+                inBackground(() -> Concurrently.atOnce(4, _ -> enterUntilRejected(path, hasBegun)));
         await().until(() -> hasBegun.getCount() == 0);
 
         merchant.reach(ballot, "listClosesAt");
@@ -284,7 +284,7 @@ class BallotIT {
     }
 
     @Test
-    void a_ballot_with_entrants_ends_early_only_by_telling_them() {
+    void a_ballot_with_entrants_ends_early_only_by_notifying_them() {
         var ballot = merchant.opened(plan().ballot(false));
         var path = "/api/sales/" + ballot;
         shop.customer.post(path + "/entries").expect(202);
@@ -331,17 +331,17 @@ class BallotIT {
                 .isEqualTo(merchant.view(ballot).body().at("/ballot/listReceipt").asString());
         assertThat(claimsOf(listed.getFirst().receipt()))
                 .isEqualTo(Map.of("pool", ballot.toString(), "listHash", hash));
-        var told =
+        var notified =
                 notices.await(4, it -> it.customerId().equals(cheated.id())).stream()
                         .sorted(Comparator.comparing(SaleNotice::ticket))
                         .toList();
-        assertThat(told)
+        assertThat(notified)
                 .hasExactlyElementsOfTypes(
                         SaleNotice.BallotEntered.class,
                         SaleNotice.BallotEntryWithdrawn.class,
                         SaleNotice.BallotEntered.class,
                         SaleNotice.BallotEntered.class);
-        assertThat(claimsOf(((SaleNotice.BallotEntered) told.getLast()).receipt()))
+        assertThat(claimsOf(((SaleNotice.BallotEntered) notified.getLast()).receipt()))
                 .containsEntry("sub", cheated.id().toString())
                 .containsEntry("acceptsFewer", true);
         cancelSale(path);
@@ -386,15 +386,15 @@ class BallotIT {
 
     /// @param entries is counted down by each accepted entry
     /// @return how many entries were accepted
-    private long enterUntilRefused(String path, CountDownLatch entries) {
+    private long enterUntilRejected(String path, CountDownLatch entries) {
         long accepted = 0;
-        var answer = shop.newCustomer().post(path + "/entries");
-        while (answer.status() == 202) {
+        var response = shop.newCustomer().post(path + "/entries");
+        while (response.status() == 202) {
             accepted++;
             entries.countDown();
-            answer = shop.newCustomer().post(path + "/entries");
+            response = shop.newCustomer().post(path + "/entries");
         }
-        answer.expect(409);
+        response.expect(409);
         return accepted;
     }
 

@@ -110,7 +110,7 @@ class BallotLapseIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_the_transfers_and_the_settings() {
+    void reset_the_transfers_and_the_settings() {
         jdbc.sql("delete from bank_transfer").update();
         jdbc.sql("delete from settings_change").update();
         settings.store("{\"version\":%d}".formatted(settings.get().version() + 1));

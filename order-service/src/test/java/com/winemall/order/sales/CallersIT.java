@@ -9,7 +9,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -131,7 +131,7 @@ class CallersIT {
     }
 
     @Test
-    void a_release_tells_who_got_the_bottle_who_came_too_late_and_who_did_not_come() {
+    void a_release_shows_who_got_the_bottle_who_came_too_late_and_who_did_not_come() {
         var release = merchant.opened(plan().quantity(1));
         var order = enter(release, kim).text("orderId");
         shop.as(kim.id())
@@ -155,7 +155,7 @@ class CallersIT {
     }
 
     @Test
-    void a_waitlist_tells_the_position_and_who_left_it_from_who_was_not_served() {
+    void a_waitlist_shows_the_position_and_who_left_it_and_who_was_not_served() {
         var release = merchant.opened(plan().quantity(1).withWaitlist());
         var park = users.add("Park", true);
         var choi = users.add("Choi", true);
@@ -171,7 +171,7 @@ class CallersIT {
     }
 
     @Test
-    void an_allocation_tells_the_share_and_that_it_was_declined() {
+    void an_allocation_shows_the_share_and_that_it_was_declined() {
         var allocation = merchant.opened(plan().allocation());
         var path = "/api/sales/" + allocation;
 
@@ -209,7 +209,7 @@ class CallersIT {
         assertThat(attempt(lee, ballot)).isEqualTo("LOT_WITHDRAWN 0");
     }
 
-    private Answer enter(SaleId release, User customer) {
+    private TestResponse enter(SaleId release, User customer) {
         return shop.as(customer.id()).post("/api/sales/" + release + "/entries", "{}");
     }
 
@@ -241,7 +241,7 @@ class CallersIT {
                 .formatted(merchant.wine, bottles, more);
     }
 
-    private Answer orderFor(User customer, String body, String key) {
+    private TestResponse orderFor(User customer, String body, String key) {
         return support.withKey(key).post(of(customer, "/orders"), body);
     }
 

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.ShortenedTimeouts;
@@ -116,7 +116,7 @@ class ChangeReleaseIT {
         await().until(() -> enter(sale).code().equals("SOLD_OUT"));
         await().untilAsserted(() ->
                 assertThat(warehouse.reductions(sale))
-                        .extracting(ReduceAllotment::givenBack, ReduceAllotment::writtenOff)
+                        .extracting(ReduceAllotment::returned, ReduceAllotment::writtenOff)
                         .containsExactlyInAnyOrder(tuple(5, 0), tuple(5, 2)));
         await().untilAsserted(() ->
                 assertThat(admin.get("/api/sales/" + sale + "/audit").number("drift")).isZero());
@@ -269,14 +269,14 @@ class ChangeReleaseIT {
                 "{\"status\":\"OPEN\"}|status",
                 "{\"remaining\":7}|remaining",
             })
-    void invalid_and_impossible_changes_are_refused(String body, String field) {
+    void invalid_and_impossible_changes_are_rejected(String body, String field) {
         var sale = merchant.created(plan());
         var before = merchant.view(sale);
 
-        var refused = merchant.change(sale, body);
+        var rejected = merchant.change(sale, body);
 
-        assertThat(refused.code()).isEqualTo("INVALID_REQUEST");
-        assertThat(refused.invalidField()).isEqualTo(field);
+        assertThat(rejected.code()).isEqualTo("INVALID_REQUEST");
+        assertThat(rejected.invalidField()).isEqualTo(field);
         var after = merchant.view(sale);
         assertThat(after.at("name")).isEqualTo(before.at("name"));
         assertThat(after.at("endsAt")).isEqualTo(before.at("endsAt"));
@@ -309,12 +309,12 @@ class ChangeReleaseIT {
         assertThat(merchant.delete(sale).code()).isEqualTo("SALE_NOT_FOUND");
         assertThat(List.of("open", "pause", "resume", "close"))
                 .map(command -> merchant.command(sale, command))
-                .map(Answer::code)
+                .map(TestResponse::code)
                 .containsOnly("SALE_NOT_FOUND");
     }
 
     @Test
-    void a_sale_that_is_deleted_while_it_asks_for_its_units_never_opens(
+    void a_sale_that_is_deleted_while_it_requests_its_units_never_opens(
             @Autowired ShortenedTimeouts timeouts) {
         timeouts.shorten();
         warehouse.silent(true);
@@ -354,11 +354,11 @@ class ChangeReleaseIT {
         return Client.newPerson(port, TestTokens::vip);
     }
 
-    private Answer enter(SaleId sale) {
+    private TestResponse enter(SaleId sale) {
         return enter(sale, Client.customer(port));
     }
 
-    private static Answer enter(SaleId sale, Client customer) {
+    private static TestResponse enter(SaleId sale, Client customer) {
         return customer.post("/api/sales/" + sale + "/entries", "{}");
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -71,7 +71,7 @@ class EntriesFailoverIT {
         }
     }
 
-    private static Answer enter(SaleId sale, Client guest) {
+    private static TestResponse enter(SaleId sale, Client guest) {
         return await().until(
                         () -> guest.post("/api/sales/" + sale + "/entries", "{\"quantity\":1}"),
                         it -> it.status() != 503);

@@ -22,11 +22,11 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
 
     private final List<User> users = new CopyOnWriteArrayList<>();
     private final Map<UUID, List<CustomerId>> groups = new ConcurrentHashMap<>();
-    private volatile boolean isAway;
+    private volatile boolean isUnavailable;
 
     /// Lets the lookups for invoices fail.
-    public void setAway(boolean away) {
-        isAway = away;
+    public void setUnavailable(boolean unavailable) {
+        isUnavailable = unavailable;
     }
 
     public User add(String name, boolean emailConfirmed) {
@@ -56,7 +56,7 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
 
     @Override
     public Optional<Addressee> addressee(CustomerId id) {
-        if (isAway) {
+        if (isUnavailable) {
             throw new IllegalStateException("user-service does not answer");
         }
         return withId(id, "").map(it -> new Addressee(id, it.name(), Language.ENGLISH));
@@ -98,9 +98,9 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
 
     @Override
     public List<User> withEmails(Collection<String> emails, String authorization) {
-        Set<String> wanted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        wanted.addAll(emails);
-        return users.stream().filter(it -> wanted.contains(it.email())).toList();
+        Set<String> requested = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        requested.addAll(emails);
+        return users.stream().filter(it -> requested.contains(it.email())).toList();
     }
 
     @Override
@@ -110,7 +110,7 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
 
     @Override
     public List<User> withIds(Collection<CustomerId> ids, String authorization) {
-        var wanted = Set.copyOf(ids);
-        return users.stream().filter(it -> wanted.contains(it.id())).toList();
+        var requested = Set.copyOf(ids);
+        return users.stream().filter(it -> requested.contains(it.id())).toList();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.test.TestClock;
 import java.time.Instant;
@@ -31,9 +31,9 @@ final class Merchant implements AutoCloseable {
     }
 
     SaleId created(SalePlanJson plan) {
-        var answer = admin.post("/api/sales", plan.or(wine).json()).expect(201);
-        assertThat(answer.text("status")).isEqualTo("SCHEDULED");
-        var sale = new SaleId(UUID.fromString(answer.text("id")));
+        var response = admin.post("/api/sales", plan.or(wine).json()).expect(201);
+        assertThat(response.text("status")).isEqualTo("SCHEDULED");
+        var sale = new SaleId(UUID.fromString(response.text("id")));
         planned.add(sale);
         return sale;
     }
@@ -45,15 +45,15 @@ final class Merchant implements AutoCloseable {
     }
 
     /// @param what such as `open` or `pause`
-    Answer command(SaleId sale, String what) {
+    TestResponse command(SaleId sale, String what) {
         return admin.post("/api/sales/" + sale + "/" + what);
     }
 
-    Answer change(SaleId sale, String body) {
+    TestResponse change(SaleId sale, String body) {
         return admin.patch("/api/sales/" + sale, body);
     }
 
-    Answer endAt(SaleId sale, Instant end) {
+    TestResponse endAt(SaleId sale, Instant end) {
         return change(sale, "{\"endsAt\":\"%s\"}".formatted(end));
     }
 
@@ -75,12 +75,12 @@ final class Merchant implements AutoCloseable {
         return view(ballot).body().at("/ballot/stage").asString();
     }
 
-    Answer delete(SaleId sale) {
+    TestResponse delete(SaleId sale) {
         return admin.delete("/api/sales/" + sale);
     }
 
     /// As any visitor reads it.
-    Answer view(SaleId sale) {
+    TestResponse view(SaleId sale) {
         return admin.withToken(null).get("/api/sales/" + sale);
     }
 

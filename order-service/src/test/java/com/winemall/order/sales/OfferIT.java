@@ -19,7 +19,7 @@ import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
@@ -178,7 +178,7 @@ class OfferIT {
     }
 
     @Test
-    void a_change_that_one_wine_refuses_changes_none() {
+    void a_change_that_one_wine_rejects_changes_none() {
         var sale = merchant.opened(offerOf(red, white));
         ordered(sale, shop.customer, white);
 
@@ -233,7 +233,7 @@ class OfferIT {
     }
 
     @Test
-    void the_rest_of_an_allocation_goes_to_the_item_of_its_wine() {
+    void the_leftover_of_an_allocation_goes_to_the_item_of_its_wine() {
         var release = merchant.created(offerOf(red, white));
         var allocation = merchant.created(plan().product(white).allocation());
         var chosen =
@@ -279,7 +279,7 @@ class OfferIT {
         return order;
     }
 
-    private Answer cancelledSale(SaleId sale, String query, String message) {
+    private TestResponse cancelledSale(SaleId sale, String query, String message) {
         var path = "/api/sales/" + sale + "/cancellation" + query;
         shop.admin.post(path, "{\"message\":\"%s\"}".formatted(message)).expect(200);
         return awaitAsTimePasses()
@@ -292,7 +292,7 @@ class OfferIT {
                 .collect(Collectors.joining(",", "{\"items\":[", "]}"));
     }
 
-    private static List<String> each(Answer sale, String field) {
+    private static List<String> each(TestResponse sale, String field) {
         return sale.expect(200)
                 .at("items")
                 .valueStream()

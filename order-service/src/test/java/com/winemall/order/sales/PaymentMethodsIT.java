@@ -11,12 +11,12 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
@@ -51,7 +51,7 @@ class PaymentMethodsIT {
 
     @Autowired private SettingsReadModel readModel;
     @Autowired private JdbcClient jdbc;
-    @Autowired private RememberingProvider provider;
+    @Autowired private InMemoryPaymentProvider provider;
     @AutoClose private final Shop shop;
 
     PaymentMethodsIT(@LocalServerPort int port) {
@@ -60,7 +60,7 @@ class PaymentMethodsIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_all_changes() {
+    void reset_all_changes() {
         provider.setUp(true);
         jdbc.sql("delete from settings_change").update();
         readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
@@ -217,7 +217,7 @@ class PaymentMethodsIT {
 
     @Test
     void a_charge_of_the_providers_window_after_a_transfer_is_refunded_and_listed(
-            @Autowired RememberingProvider provider) {
+            @Autowired InMemoryPaymentProvider provider) {
         var order = awaitingTransfer();
         pay(order, Shop.TOTAL);
         provider.chargeLate(order, Shop.TOTAL);
@@ -272,7 +272,7 @@ class PaymentMethodsIT {
         pay(order, Shop.TOTAL);
     }
 
-    private Answer offer(String... methods) {
+    private TestResponse offer(String... methods) {
         return shop.admin.put(
                 "/api/settings/payment-methods",
                 """
@@ -291,16 +291,16 @@ class PaymentMethodsIT {
         var order = shop.paymentRequested();
         try (var commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
                 var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
-            var answer =
+            var response =
                     inBackground(() ->
                             shop.customer.put(
                                     "/api/orders/" + order + "/payment-method", TRANSFER));
-            var asked =
+            var requested =
                     (ExtendHold)
                             commands.await(it ->
                                     it instanceof ExtendHold hold && hold.orderId().equals(order));
-            replies.send(new HoldExtended(asked.commandId(), order, asked.until()));
-            answer.join().expect(200);
+            replies.send(new HoldExtended(requested.commandId(), order, requested.until()));
+            response.join().expect(200);
         }
         return order;
     }

@@ -30,12 +30,12 @@ import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.order.AnotherInstance;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
@@ -128,27 +128,27 @@ class ReleaseSaleIT {
     // Many customers at once.
 
     @Test
-    void a_crowd_gets_all_units_once() {
+    void concurrent_buyers_get_all_units_once() {
 
         var sale = merchant.opened(plan().quantity(100));
-        var crowd = Stream.generate(this::newGuest).limit(400).toList();
+        var customers = Stream.generate(this::newGuest).limit(400).toList();
 
-        var answers = rush(crowd, sale, 2);
+        var responses = rush(customers, sale, 2);
 
-        var admitted = answers.stream().filter(answer -> answer.status() == 201).toList();
-        assertThat(admitted.stream().map(answer -> answer.number("number")))
+        var admitted = responses.stream().filter(response -> response.status() == 201).toList();
+        assertThat(admitted.stream().map(response -> response.number("number")))
                 .containsExactlyInAnyOrderElementsOf(
                         LongStream.rangeClosed(1, 100).boxed().toList());
-        assertThat(admitted.stream().map(Answer::caller).distinct()).hasSize(100);
-        assertThat(admitted.stream().map(answer -> answer.text("orderId")).distinct()).hasSize(100);
-        assertThat(answers)
-                .filteredOn(answer -> answer.status() != 201)
-                .extracting(Answer::code)
+        assertThat(admitted.stream().map(TestResponse::caller).distinct()).hasSize(100);
+        assertThat(admitted.stream().map(response -> response.text("orderId")).distinct()).hasSize(100);
+        assertThat(responses)
+                .filteredOn(response -> response.status() != 201)
+                .extracting(TestResponse::code)
                 .isSubsetOf("SOLD_OUT", "ALREADY_ENTERED");
         assertThat(awaitPlaced(100, sale))
                 .extracting(OrderPlaced::orderId)
                 .containsExactlyInAnyOrderElementsOf(
-                        admitted.stream().map(Answer::orderId).toList());
+                        admitted.stream().map(TestResponse::orderId).toList());
         assertThat(history(sale, "ADMITTED").number("/page/totalElements")).isEqualTo(100);
         await().until(() -> history(sale, "SOLD_OUT").number("/page/totalElements") == 300);
         assertThat(merchant.view(sale).text("status")).isEqualTo("SOLD_OUT");
@@ -160,7 +160,7 @@ class ReleaseSaleIT {
         assertThat(statistics.number("paid")).isZero();
         assertThat(statistics.number("/series/0/requests")).isPositive();
         assertUnits(sale, 100, 0, 100, 0, 0);
-        admitted.forEach(answer -> saga.cancel(answer.orderId(), CancelReason.STOCK_LOST));
+        admitted.forEach(response -> saga.cancel(response.orderId(), CancelReason.STOCK_LOST));
         await().until(() -> merchant.view(sale).number("remaining") == 100);
         assertUnits(sale, 100, 100, 0, 0, 0);
     }
@@ -196,26 +196,26 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void the_same_request_gets_the_same_answer() {
+    void the_same_request_gets_the_same_response() {
         var sale = merchant.opened(plan().quantity(10).perCustomer(2));
         var guest = newGuest();
 
-        var answers = atOnce(20, _ -> enter(sale, guest.withKey("once")));
+        var responses = atOnce(20, _ -> enter(sale, guest.withKey("once")));
 
-        assertThat(answers.stream().map(Answer::status).distinct()).containsExactly(201);
-        assertThat(answers.stream().map(Answer::orderId).distinct()).hasSize(1);
-        assertThat(answers.stream().map(answer -> answer.number("number")).distinct())
+        assertThat(responses.stream().map(TestResponse::status).distinct()).containsExactly(201);
+        assertThat(responses.stream().map(TestResponse::orderId).distinct()).hasSize(1);
+        assertThat(responses.stream().map(response -> response.number("number")).distinct())
                 .containsExactly(1L);
         assertThat(enter(sale, guest.withKey("once"), 2).code())
                 .isEqualTo("IDEMPOTENCY_KEY_REUSED");
         var other = enter(sale, guest.withKey("twice"));
         assertThat(other.code()).isEqualTo("ALREADY_ENTERED");
-        assertThat(other.text("orderId")).isEqualTo(answers.getFirst().text("orderId"));
+        assertThat(other.text("orderId")).isEqualTo(responses.getFirst().text("orderId"));
         assertThat(enter(sale, guest.withKey("x".repeat(256))).code()).isEqualTo("INVALID_REQUEST");
     }
 
     @Test
-    void ineligible_customers_are_refused_and_counted() {
+    void ineligible_customers_are_rejected_and_counted() {
 
         var sale = merchant.opened(plan().quantity(10));
         var account = newGuest();
@@ -224,9 +224,9 @@ class ReleaseSaleIT {
                         TestTokens.secondAccount(account.id(), TestClock.now().plusSeconds(60)));
         enter(sale, newGuest()).expect(201);
 
-        var answer = enter(sale, guest);
+        var response = enter(sale, guest);
 
-        answer.assertProblem(403, "INELIGIBLE");
+        response.assertProblem(403, "INELIGIBLE");
         assertThat(statistic(sale, "ineligible")).isEqualTo(1);
         assertThat(statistic(sale, "requests")).isEqualTo(2);
         awaitHistory(sale, account, "INELIGIBLE");
@@ -372,7 +372,7 @@ class ReleaseSaleIT {
         enter(sale, next);
 
         var users = open(Topics.USER_EVENTS);
-        var left = new CustomerLeft(gone.id(), 2, TestClock.now());
+        var left = new CustomerDeleted(gone.id(), 2, TestClock.now());
         users.send(left);
         users.send(left);
         await().untilAsserted(() -> assertThat(me(sale, next).number("position")).isEqualTo(1));
@@ -497,7 +497,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_batch_of_entries_gets_the_answers_of_single_ones_or_is_told_to_come_alone() {
+    void a_batch_of_entries_gets_the_responses_of_single_ones_or_must_be_sent_one_by_one() {
         var sale = openedInRedis(plan().quantity(1));
         var unknown = new SaleId(UUID.randomUUID());
         var first = newGuest();
@@ -580,18 +580,18 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void the_sagas_of_a_crowd_start_when_it_has_its_answers() {
+    void the_sagas_of_a_burst_of_entries_start_after_its_responses() {
         var sale = openedInRedis(plan().quantity(20));
-        var crowd = Stream.generate(() -> batched(sale, newGuest().token())).limit(20).toList();
+        var customers = Stream.generate(() -> batched(sale, newGuest().token())).limit(20).toList();
 
-        assertThat(batch(crowd))
+        assertThat(batch(customers))
                 .allSatisfy(it -> assertThat(it.at("/response/status").asInt()).isEqualTo(201));
 
         assertThat(awaitPlaced(20, sale)).hasSize(20);
     }
 
     @Test
-    void a_refusal_is_sent_before_the_commit_of_its_batch_and_an_admission_after_it(
+    void a_rejection_is_sent_before_the_commit_of_its_batch_and_an_admission_after_it(
             @Autowired TransactionOperations transaction) {
         var sale = openedInRedis(plan().quantity(1));
         var entries = Stream.generate(() -> batched(sale, newGuest().token())).limit(2).toList();
@@ -643,7 +643,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void the_backlog_of_a_sold_out_release_is_refused_and_recorded_except_for_its_winner() {
+    void the_backlog_of_a_sold_out_release_is_rejected_and_recorded_except_for_its_winner() {
         var sale = openedInRedis(plan().quantity(1));
         var winner = newGuest();
         var backlog =
@@ -653,10 +653,10 @@ class ReleaseSaleIT {
                                 .toList());
         backlog.set(4_321, queued(winner.id().value(), "again"));
 
-        var refused = refusedBehind(sale, winner, newGuest(), backlog);
+        var rejected = rejectedBehind(sale, winner, newGuest(), backlog);
 
-        assertThat(refused.cardinality()).isEqualTo(5_999);
-        assertThat(refused.nextClearBit(0)).isEqualTo(4_321);
+        assertThat(rejected.cardinality()).isEqualTo(5_999);
+        assertThat(rejected.nextClearBit(0)).isEqualTo(4_321);
         assertThat(statistic(sale, "soldOut")).isEqualTo(6_000);
         await().until(() -> history(sale, "SOLD_OUT").number("/page/totalElements") == 6_000);
     }
@@ -667,7 +667,7 @@ class ReleaseSaleIT {
 
         for (var plan : List.of(plan().quantity(2), plan().quantity(1).withWaitlist())) {
             assertThat(
-                            refusedBehind(openedInRedis(plan), newGuest(), newGuest(), backlog)
+                            rejectedBehind(openedInRedis(plan), newGuest(), newGuest(), backlog)
                                     .cardinality())
                     .isZero();
         }
@@ -678,7 +678,7 @@ class ReleaseSaleIT {
         return List.of(1, customer, key);
     }
 
-    private BitSet refusedBehind(
+    private BitSet rejectedBehind(
             SaleId sale, Client first, Client second, List<List<Object>> backlog) {
         var entries = List.of(batched(sale, first.token()), batched(sale, second.token()));
         var response = sendBatch(entries, backlog);
@@ -758,10 +758,10 @@ class ReleaseSaleIT {
         warehouse.has(wine, 4);
         var sale = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
 
-        var refused = merchant.command(sale, "open");
+        var rejected = merchant.command(sale, "open");
 
-        refused.assertProblem(409, "NOT_ENOUGH_STOCK");
-        assertThat(refused.number("available")).isEqualTo(4);
+        rejected.assertProblem(409, "NOT_ENOUGH_STOCK");
+        assertThat(rejected.number("available")).isEqualTo(4);
         assertThat(merchant.view(sale).text("status")).isEqualTo("SCHEDULED");
         assertThat(merchant.view(sale).text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
         assertThat(merchant.view(sale).number("available")).isEqualTo(4);
@@ -771,14 +771,14 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_planned_sale_asks_for_its_units_at_once_and_says_how_many_are_missing() {
+    void a_planned_sale_requests_its_units_at_once_and_says_how_many_are_missing() {
         warehouse.has(wine, 4);
 
-        var answer = admin.post("/api/sales", plan().product(wine).quantity(10).json());
+        var response = admin.post("/api/sales", plan().product(wine).quantity(10).json());
 
-        var sale = new SaleId(UUID.fromString(answer.text("id")));
-        assertThat(answer.number("missing")).isEqualTo(6);
-        assertThat(answer.text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
+        var sale = new SaleId(UUID.fromString(response.text("id")));
+        assertThat(response.number("missing")).isEqualTo(6);
+        assertThat(response.text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
         warehouse.receives(sale, 6);
         await().until(() -> !merchant.view(sale).has("missing"));
         assertThat(merchant.change(sale, "{\"quantity\":12}").number("missing")).isEqualTo(2);
@@ -796,7 +796,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void an_earmark_is_repeated_in_case_the_news_of_more_units_is_lost() {
+    void an_earmark_is_resent_in_case_the_report_of_more_units_is_lost() {
         warehouse.has(wine, 4);
         var sale = merchant.created(plan().quantity(10).startsAt(TestClock.now().plusSeconds(600)));
         await().until(() -> merchant.view(sale).has("missing"));
@@ -821,7 +821,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void while_product_service_is_down_opening_answers_503_and_works_later(
+    void while_product_service_is_down_opening_returns_503_and_works_later(
             @Autowired ShortenedTimeouts timeouts) {
         var sale = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
         warehouse.silent(true);
@@ -880,7 +880,7 @@ class ReleaseSaleIT {
     // Cancelling.
 
     @Test
-    void cancelling_a_sale_cancels_and_refunds_its_orders_and_tells_each_customer_once() {
+    void cancelling_a_sale_cancels_and_refunds_its_orders_and_notifies_each_customer_once() {
         var notices = open(Topics.ORDER_NOTICES);
         var sale = merchant.opened(plan().quantity(4).withWaitlist());
         var guests = Stream.generate(this::newGuest).limit(5).toList();
@@ -1005,9 +1005,9 @@ class ReleaseSaleIT {
         var end = TestClock.now().plusSeconds(5_000).truncatedTo(ChronoUnit.MICROS).toString();
         var more = "{\"quantity\":%d,\"endsAt\":\"%s\"}";
 
-        var refused = merchant.change(sale, more.formatted(5, end));
-        assertThat(refused.code()).isEqualTo("NOT_ENOUGH_STOCK");
-        assertThat(refused.number("available")).isEqualTo(4);
+        var rejected = merchant.change(sale, more.formatted(5, end));
+        assertThat(rejected.code()).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(rejected.number("available")).isEqualTo(4);
         assertThat(merchant.view(sale).text("endsAt")).isNotEqualTo(end);
         var grown = merchant.change(sale, more.formatted(4, end));
         warehouse.repeats(warehouse.allotments(sale));
@@ -1099,18 +1099,18 @@ class ReleaseSaleIT {
         var id = requests(sale).text("/content/0/id");
         assertThat(grant(sale, id, 4).code()).isEqualTo("INVALID_REQUEST");
 
-        var refusal = inBackground(() -> grant(sale, id, 2));
-        var refused = granted(guest, null);
-        saga.cancel(refused.orderId(), CancelReason.STOCK_OUT);
-        assertThat(refusal.join().code()).isEqualTo("NOT_ENOUGH_STOCK");
+        var rejection = inBackground(() -> grant(sale, id, 2));
+        var rejected = granted(guest, null);
+        saga.cancel(rejected.orderId(), CancelReason.STOCK_OUT);
+        assertThat(rejection.join().code()).isEqualTo("NOT_ENOUGH_STOCK");
         var grants =
                 Stream.generate(() -> inBackground(() -> grant(sale, id, 2))).limit(3).toList();
-        var placed = granted(guest, refused.orderId());
+        var placed = granted(guest, rejected.orderId());
         accept(placed.orderId());
 
-        assertThat(grants.stream().map(CompletableFuture::join).map(Answer::orderId))
+        assertThat(grants.stream().map(CompletableFuture::join).map(TestResponse::orderId))
                 .containsOnly(placed.orderId());
-        assertThat(grants.stream().map(CompletableFuture::join).map(Answer::code))
+        assertThat(grants.stream().map(CompletableFuture::join).map(TestResponse::code))
                 .containsExactlyInAnyOrder(
                         "", "ALLOCATION_REQUEST_GRANTED", "ALLOCATION_REQUEST_GRANTED");
         assertThat(placed.lines()).containsExactly(new OrderLine(wine, 2, PRICE));
@@ -1259,8 +1259,8 @@ class ReleaseSaleIT {
     // Invalid requests.
 
     @Test
-    void invalid_sales_are_refused() {
-        var wrongs =
+    void invalid_sales_are_rejected() {
+        var invalidFields =
                 List.of(
                         "{}",
                         "{'name':' '}",
@@ -1289,7 +1289,7 @@ class ReleaseSaleIT {
                         "{'paymentWindow':'PT0S'}",
                         "{'paymentWindow':'P31D'}",
                         "{'paymentWindow':'a day'}");
-        for (var wrong : wrongs) {
+        for (var wrong : invalidFields) {
             var body = JSON.createObjectNode();
             if (!wrong.equals("{}")) {
                 body.setAll((ObjectNode) JSON.readTree(plan().json()));
@@ -1298,11 +1298,11 @@ class ReleaseSaleIT {
                         .forEach(field -> body.set(field.getKey(), field.getValue()));
             }
 
-            var answer = admin.post("/api/sales", body.toString());
+            var response = admin.post("/api/sales", body.toString());
 
-            assertThat(answer.status()).as(wrong).isEqualTo(400);
-            assertThat(answer.code()).isEqualTo("INVALID_REQUEST");
-            assertThat(answer.invalidField()).isNotEmpty();
+            assertThat(response.status()).as(wrong).isEqualTo(400);
+            assertThat(response.code()).isEqualTo("INVALID_REQUEST");
+            assertThat(response.invalidField()).isNotEmpty();
         }
     }
 
@@ -1337,15 +1337,15 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void invalid_entries_are_refused() {
+    void invalid_entries_are_rejected() {
         var sale = merchant.opened(plan().quantity(10).perCustomer(2));
         var guest = newGuest();
         var entries = "/api/sales/" + sale + "/entries";
 
         for (var quantity : List.of("0", "-1", "3", "1.5", "\"two\"", "10000000000")) {
-            var answer = guest.post(entries, "{\"quantity\":" + quantity + "}");
-            assertThat(answer.code()).as(quantity).isEqualTo("INVALID_REQUEST");
-            assertThat(answer.invalidField()).isEqualTo("quantity");
+            var response = guest.post(entries, "{\"quantity\":" + quantity + "}");
+            assertThat(response.code()).as(quantity).isEqualTo("INVALID_REQUEST");
+            assertThat(response.invalidField()).isEqualTo("quantity");
         }
         assertThat(guest.post(entries, "{").code()).isEqualTo("INVALID_REQUEST");
         visitor.post(entries).expect(401);
@@ -1354,7 +1354,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void entering_an_unknown_sale_answers_404() {
+    void entering_an_unknown_sale_returns_404() {
         var nowhere = new SaleId(UUID.randomUUID());
 
         assertThat(enter(nowhere, newGuest()).code()).isEqualTo("SALE_NOT_FOUND");
@@ -1384,7 +1384,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void operators_see_who_holds_what_and_what_all_others_were_told(
+    void operators_see_who_holds_what_and_the_outcomes_of_all_others(
             @Autowired EntryHistoryRepository history) {
         var sale = merchant.opened(plan().quantity(1));
         var holder = newGuest();
@@ -1396,12 +1396,12 @@ class ReleaseSaleIT {
         enter(sale, newGuest());
         await().until(() -> admin.get(path + "/entries").at("/content").size() == 3);
 
-        var refused = admin.get(path + "/entries?outcome=SOLD_OUT&size=1");
-        var first = refused.text("/content/0/id");
+        var rejected = admin.get(path + "/entries?outcome=SOLD_OUT&size=1");
+        var first = rejected.text("/content/0/id");
         var next = admin.get(path + "/entries?outcome=SOLD_OUT&after=" + first);
         var holders = admin.get(path + "/holders");
 
-        assertThat(refused.number("/page/totalElements")).isEqualTo(2);
+        assertThat(rejected.number("/page/totalElements")).isEqualTo(2);
         assertThat(next.at("/content").size()).isEqualTo(1);
         assertThat(next.text("/content/0/customerId")).isEqualTo(late.id().toString());
         assertThat(holders.at("/content").size()).isEqualTo(1);
@@ -1414,7 +1414,7 @@ class ReleaseSaleIT {
                 .isEqualTo("SALE_NOT_FOUND");
         late.get(path + "/entries").expect(403);
         TestClock.RUNNING.advance(Duration.ofDays(31));
-        housekeeping.tidy(history);
+        housekeeping.purge(history);
         assertThat(admin.get(path + "/entries").number("/page/totalElements")).isZero();
     }
 
@@ -1432,20 +1432,20 @@ class ReleaseSaleIT {
 
             merchant.command(sale, "open").expect(200);
             var ports = List.of(admin.port(), another.port());
-            var crowd =
+            var customers =
                     IntStream.range(0, 200)
                             .mapToObj(i -> Client.customer(ports.get(i % 2)))
                             .toList();
-            var answers = atOnce(200, i -> enter(sale, crowd.get(i)));
+            var responses = atOnce(200, i -> enter(sale, customers.get(i)));
 
             assertThat(
-                            answers.stream()
-                                    .filter(answer -> answer.status() == 201)
-                                    .map(answer -> answer.number("number")))
+                            responses.stream()
+                                    .filter(response -> response.status() == 201)
+                                    .map(response -> response.number("number")))
                     .containsExactlyInAnyOrderElementsOf(
                             LongStream.rangeClosed(1, 100).boxed().toList());
-            assertThat(answers.stream().filter(answer -> answer.status() != 201))
-                    .extracting(Answer::code)
+            assertThat(responses.stream().filter(response -> response.status() != 201))
+                    .extracting(TestResponse::code)
                     .containsOnly("SOLD_OUT");
         }
     }
@@ -1455,10 +1455,10 @@ class ReleaseSaleIT {
     void without_redis_entries_get_503(@Autowired Environment settings) {
         var sale = merchant.opened(plan().quantity(5));
         try (var without = new AnotherInstance(settings, Map.of("spring.data.redis.port", "1"))) {
-            var answer = enter(sale, newGuest().at(without.port()));
+            var response = enter(sale, newGuest().at(without.port()));
 
-            answer.assertProblem(503, "SERVICE_UNAVAILABLE");
-            assertThat(answer.header("Retry-After")).isNotEmpty();
+            response.assertProblem(503, "SERVICE_UNAVAILABLE");
+            assertThat(response.header("Retry-After")).isNotEmpty();
             assertThat(visitor.at(without.port()).get("/api/sales/" + sale).number("remaining"))
                     .isEqualTo(5);
         }
@@ -1515,12 +1515,12 @@ class ReleaseSaleIT {
     }
 
     /// Each guest enters so many times, in any order.
-    private List<Answer> rush(List<Client> crowd, SaleId sale, int each) {
+    private List<TestResponse> rush(List<Client> customers, SaleId sale, int each) {
         // Concurrent requests that a machine with few cores can handle.
         var places = new Semaphore(400);
         List<Client> arrivals = new ArrayList<>();
         for (int i = 0; i < each; i++) {
-            arrivals.addAll(crowd);
+            arrivals.addAll(customers);
         }
         Collections.shuffle(arrivals);
         return atOnce(
@@ -1528,7 +1528,7 @@ class ReleaseSaleIT {
                 i -> {
                     places.acquireUninterruptibly();
                     try {
-                        return enterUntilAnswered(sale, arrivals.get(i));
+                        return enterUntilDecided(sale, arrivals.get(i));
                     } finally {
                         places.release();
                     }
@@ -1539,19 +1539,19 @@ class ReleaseSaleIT {
         return shop.newCustomer();
     }
 
-    private static Answer enter(SaleId sale, Client guest) {
+    private static TestResponse enter(SaleId sale, Client guest) {
         return enter(sale, guest, 1);
     }
 
-    private static Answer enter(SaleId sale, Client guest, int quantity) {
+    private static TestResponse enter(SaleId sale, Client guest, int quantity) {
         return guest.post("/api/sales/" + sale + "/entries", "{\"quantity\":" + quantity + "}");
     }
 
     /// Repeats the request after a 503: on a busy machine an admission may take a while to be
     /// written, and until then the same customer's next request has no response.
-    private Answer enterUntilAnswered(SaleId sale, Client guest) {
+    private TestResponse enterUntilDecided(SaleId sale, Client guest) {
         return await().pollInSameThread()
-                .until(() -> enter(sale, guest), answer -> answer.status() != 503);
+                .until(() -> enter(sale, guest), response -> response.status() != 503);
     }
 
     /// An open page that the server knows: a subscription is registered before its customer's
@@ -1563,11 +1563,11 @@ class ReleaseSaleIT {
         return page;
     }
 
-    private Answer leave(SaleId sale, Client guest) {
+    private TestResponse leave(SaleId sale, Client guest) {
         return guest.delete("/api/sales/" + sale + "/entries/me");
     }
 
-    private Answer me(SaleId sale, Client guest) {
+    private TestResponse me(SaleId sale, Client guest) {
         return guest.get("/api/sales/" + sale + "/entries/me");
     }
 
@@ -1576,20 +1576,20 @@ class ReleaseSaleIT {
                         () -> assertThat(me(sale, guest).text("outcome")).isEqualTo("ADMITTED"));
     }
 
-    private Answer request(SaleId sale, Client guest, int quantity) {
+    private TestResponse request(SaleId sale, Client guest, int quantity) {
         var path = "/api/sales/" + sale + "/allocation-requests/me";
         return guest.put(path, "{\"quantity\":" + quantity + "}");
     }
 
-    private Answer withdraw(SaleId sale, Client guest) {
+    private TestResponse withdraw(SaleId sale, Client guest) {
         return guest.delete("/api/sales/" + sale + "/allocation-requests/me");
     }
 
-    private Answer requests(SaleId sale) {
+    private TestResponse requests(SaleId sale) {
         return admin.get("/api/sales/" + sale + "/allocation-requests");
     }
 
-    private Answer grant(SaleId sale, String request, int quantity) {
+    private TestResponse grant(SaleId sale, String request, int quantity) {
         var path = "/api/sales/" + sale + "/allocation-requests/" + request + "/grant";
         return admin.post(path, "{\"quantity\":" + quantity + "}");
     }
@@ -1605,16 +1605,16 @@ class ReleaseSaleIT {
     }
 
     /// The order that grants the customer's request, after one that was rejected.
-    private OrderPlaced granted(Client guest, @Nullable OrderId refused) {
+    private OrderPlaced granted(Client guest, @Nullable OrderId rejected) {
         return saga.await(
                 OrderPlaced.class,
                 it ->
                         it.customerId().equals(guest.id())
                                 && it.saleId() == null
-                                && !it.orderId().equals(refused));
+                                && !it.orderId().equals(rejected));
     }
 
-    private Answer history(SaleId sale, String outcome) {
+    private TestResponse history(SaleId sale, String outcome) {
         return admin.get("/api/sales/" + sale + "/entries?outcome=" + outcome);
     }
 
@@ -1691,7 +1691,7 @@ class ReleaseSaleIT {
                 .toInstant();
     }
 
-    private static JsonNode withoutNow(Answer sale) {
+    private static JsonNode withoutNow(TestResponse sale) {
         return ((ObjectNode) sale.body()).without("now");
     }
 }

@@ -11,7 +11,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -71,7 +71,7 @@ class ReplicatedPostgresIT {
     private static final int WRITERS = 4;
 
     @Autowired private ReplicatedPostgres postgres;
-    @Autowired private OrderChangeService batches;
+    @Autowired private OrderChangeService orderChanges;
 
     @Autowired private TransactionOperations transaction;
     @Autowired private PostgresPubSub notifications;
@@ -154,7 +154,7 @@ class ReplicatedPostgresIT {
     /// others wait for the lock of `NOTIFY`, whose wait event is `object`.
     private int commitsWaitingForReplica(Runnable alsoInTransaction) {
         var orders = Stream.generate(this::newOrder).limit(WRITERS).toList();
-        batches.insertWithOutboxEvents(orders);
+        orderChanges.insertWithOutboxEvents(orders);
         Queue<Integer> sessions = new ConcurrentLinkedQueue<>();
         var disconnected =
                 new CompletableFuture<Void>().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -186,7 +186,7 @@ class ReplicatedPostgresIT {
     }
 
     private OrderId complete(OrderId id, Runnable beforeCommit) {
-        batches.changeAll(
+        orderChanges.changeAll(
                 Set.of(id),
                 batch -> {
                     batch.get(id).apply(Shop.completed(id, 0, 0, Duration.ofHours(1)));
@@ -221,7 +221,7 @@ class ReplicatedPostgresIT {
                 });
     }
 
-    private static Answer enter(SaleId release, Client customer) {
+    private static TestResponse enter(SaleId release, Client customer) {
         return customer.post("/api/sales/" + release + "/entries", "{\"quantity\":1}");
     }
 
@@ -235,7 +235,7 @@ class ReplicatedPostgresIT {
         private final Queue<Confirmed> confirmed = new ConcurrentLinkedQueue<>();
         private final CompletableFuture<?> running;
 
-        Buyers(int success, Function<Client, Answer> request) {
+        Buyers(int success, Function<Client, TestResponse> request) {
             running =
                     inBackground(() ->
                             atOnce(
@@ -252,11 +252,11 @@ class ReplicatedPostgresIT {
                                     }));
         }
 
-        private void buy(int success, Function<Client, Answer> request) {
+        private void buy(int success, Function<Client, TestResponse> request) {
             var sent = Instant.now();
-            var answer = request.apply(shop.newCustomer());
-            if (answer.status() != 503) {
-                confirmed.add(new Confirmed(answer.expect(success).caller(), sent, Instant.now()));
+            var response = request.apply(shop.newCustomer());
+            if (response.status() != 503) {
+                confirmed.add(new Confirmed(response.expect(success).caller(), sent, Instant.now()));
             }
         }
 

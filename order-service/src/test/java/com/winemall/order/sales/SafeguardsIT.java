@@ -9,11 +9,11 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.nio.file.Files;
@@ -36,11 +36,11 @@ class SafeguardsIT {
 
     private final int port;
     private final JdbcClient jdbc;
-    private final RememberingProvider provider;
+    private final InMemoryPaymentProvider provider;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
 
-    SafeguardsIT(@LocalServerPort int port, JdbcClient jdbc, RememberingProvider provider) {
+    SafeguardsIT(@LocalServerPort int port, JdbcClient jdbc, InMemoryPaymentProvider provider) {
         this.port = port;
         this.jdbc = jdbc;
         this.provider = provider;
@@ -136,7 +136,7 @@ class SafeguardsIT {
     }
 
     @Test
-    void the_people_in_a_lottery_are_told_when_it_is_cancelled() {
+    void the_entrants_of_a_lottery_are_notified_when_it_is_cancelled() {
         var sale =
                 merchant.created(
                         plan().startsAt(TestClock.now().plusSeconds(300))
@@ -351,7 +351,7 @@ class SafeguardsIT {
         return shop.admin.get(order).body().path("hold").asString("").equals("REVIEW");
     }
 
-    private static Answer enter(SaleId sale, Client customer) {
+    private static TestResponse enter(SaleId sale, Client customer) {
         return customer.post("/api/sales/" + sale + "/entries");
     }
 }

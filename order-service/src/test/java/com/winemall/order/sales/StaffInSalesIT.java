@@ -16,8 +16,8 @@ import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.BallotEntryExcluded;
 import com.winemall.contracts.order.SaleNotice.BallotEntryReadmitted;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.order.Answer;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -57,11 +57,11 @@ class StaffInSalesIT {
         enter(ballot, shop.customer).expect(202);
         advance(ballot, "listClosesAt", "LISTED");
 
-        var refused = merchant.change(ballot, "{\"paymentWindow\":\"PT5S\"}");
+        var rejected = merchant.change(ballot, "{\"paymentWindow\":\"PT5S\"}");
         advance(ballot, "drawAt", "DRAWN");
 
-        refused.assertProblem(409, "TERMS_PROMISED");
-        assertThat(refused.text("term")).isEqualTo("paymentWindow");
+        rejected.assertProblem(409, "TERMS_PROMISED");
+        assertThat(rejected.text("term")).isEqualTo("paymentWindow");
         assertThat(shop.visitor.get(path(ballot) + "/lots").content())
                 .contains("\"paymentSeconds\":86400");
         assertThat(placed(1, ballot).getFirst().paymentWindow()).isEqualTo(Duration.ofDays(1));
@@ -105,7 +105,7 @@ class StaffInSalesIT {
     }
 
     @Test
-    void an_exclusion_has_a_reason_and_its_customer_is_told_while_it_can_be_taken_back() {
+    void an_exclusion_has_a_reason_and_its_customer_is_notified_while_it_can_be_taken_back() {
         var ballot = merchant.opened(plan().ballot(false).withReview());
         enter(ballot, shop.customer).expect(202);
         var exclusion = exclusion(ballot, shop.customer);
@@ -143,7 +143,7 @@ class StaffInSalesIT {
         assertThat(reasons.query(Long.class).single()).isOne();
 
         try (var users = TestTopic.open(Topics.USER_EVENTS)) {
-            users.send(new CustomerLeft(shop.customer.id(), 2, TestClock.now()));
+            users.send(new CustomerDeleted(shop.customer.id(), 2, TestClock.now()));
         }
 
         await().until(() -> reasons.query(Long.class).single() == 0);
@@ -328,11 +328,11 @@ class StaffInSalesIT {
         return new OrderId(UUID.fromString(entry(sale, entrant).text("orderId")));
     }
 
-    private static Answer enter(SaleId sale, Client entrant) {
+    private static TestResponse enter(SaleId sale, Client entrant) {
         return entrant.post(path(sale) + "/entries");
     }
 
-    private static Answer entry(SaleId sale, Client entrant) {
+    private static TestResponse entry(SaleId sale, Client entrant) {
         return entrant.get(path(sale) + "/entries/me").expect(200);
     }
 

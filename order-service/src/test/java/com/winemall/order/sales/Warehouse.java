@@ -38,7 +38,7 @@ final class Warehouse implements AutoCloseable {
     private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
 
     private final Map<ProductId, Integer> stock = new ConcurrentHashMap<>();
-    private final List<ProductCommand> heard = new CopyOnWriteArrayList<>();
+    private final List<ProductCommand> received = new CopyOnWriteArrayList<>();
     private final Thread thread;
 
     private volatile boolean closed;
@@ -56,18 +56,18 @@ final class Warehouse implements AutoCloseable {
 
     /// Units arrive, and the planned sale is notified.
     void receives(SaleId sale, int units) {
-        var asked = earmarks(sale).getLast();
-        stock.merge(asked.productId(), units, Integer::sum);
-        answer(asked);
+        var requested = earmarks(sale).getLast();
+        stock.merge(requested.productId(), units, Integer::sum);
+        reply(requested);
     }
 
     List<EarmarkStock> earmarks(SaleId sale) {
-        return heard(EarmarkStock.class, sale).distinct().toList();
+        return received(EarmarkStock.class, sale).distinct().toList();
     }
 
     /// Answers these commands once more.
     void repeats(List<AllotStock> asked) {
-        asked.forEach(this::answer);
+        asked.forEach(this::reply);
     }
 
     /// @param inAll what the other sale has with these units
@@ -77,7 +77,7 @@ final class Warehouse implements AutoCloseable {
     }
 
     SaleId targetReleaseOf(SaleId sale) {
-        return heard(ReturnAllotment.class, sale).findAny().orElseThrow().targetReleaseId();
+        return received(ReturnAllotment.class, sale).findAny().orElseThrow().targetReleaseId();
     }
 
     /// Stops replying.
@@ -86,19 +86,19 @@ final class Warehouse implements AutoCloseable {
     }
 
     List<AllotStock> allotments(SaleId sale) {
-        return heard(AllotStock.class, sale).toList();
+        return received(AllotStock.class, sale).toList();
     }
 
     List<ReduceAllotment> reductions(SaleId sale) {
-        return heard(ReduceAllotment.class, sale).distinct().toList();
+        return received(ReduceAllotment.class, sale).distinct().toList();
     }
 
     boolean isReturned(SaleId sale) {
-        return heard(ReturnAllotment.class, sale).findAny().isPresent();
+        return received(ReturnAllotment.class, sale).findAny().isPresent();
     }
 
-    private <C extends AllotmentCommand> Stream<C> heard(Class<C> type, SaleId sale) {
-        return heard.stream()
+    private <C extends AllotmentCommand> Stream<C> received(Class<C> type, SaleId sale) {
+        return received.stream()
                 .filter(type::isInstance)
                 .map(type::cast)
                 .filter(command -> command.saleId().equals(sale));
@@ -107,17 +107,17 @@ final class Warehouse implements AutoCloseable {
     private void run() {
         while (!closed) {
             var all = commands.messages();
-            for (var command : all.subList(heard.size(), all.size())) {
-                heard.add(command);
+            for (var command : all.subList(received.size(), all.size())) {
+                received.add(command);
                 if (!silent) {
-                    answer(command);
+                    reply(command);
                 }
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
 
-    private void answer(ProductCommand command) {
+    private void reply(ProductCommand command) {
         switch (command) {
             case EarmarkStock it -> {
                 int units = Math.min(it.quantity(), stock.getOrDefault(it.productId(), 0));
@@ -127,7 +127,7 @@ final class Warehouse implements AutoCloseable {
             case ReduceAllotment it ->
                     REPLIES.send(
                             new AllotmentReduced(
-                                    it.commandId(), it.saleId(), it.givenBack() + it.writtenOff()));
+                                    it.commandId(), it.saleId(), it.returned() + it.writtenOff()));
             case ReturnAllotment it ->
                     REPLIES.send(
                             new AllotmentReturned(

@@ -26,7 +26,7 @@ class AccountNumberValidatorTest {
         "DE89 3704 0044 0532 0130 00 COBADEFFXXX, true"
     })
     void only_a_number_that_begins_like_an_iban_has_to_be_one(String number, boolean isWrong) {
-        assertThat(AccountNumberValidator.isWrongIban(number)).isEqualTo(isWrong);
+        assertThat(AccountNumberValidator.isInvalidIban(number)).isEqualTo(isWrong);
     }
 
     @Test
@@ -39,7 +39,7 @@ class AccountNumberValidatorTest {
                                 "winemall.payment-methods.account.number", "DE89370400440532013001",
                                 "winemall.payment-methods.account.holder", "Cave"));
 
-        new AccountNumberValidator(() -> settings).warnOfWrongIban();
+        new AccountNumberValidator(() -> settings).warnOfInvalidIban();
 
         assertThat(output).contains("the IBAN for transfers is not valid");
     }

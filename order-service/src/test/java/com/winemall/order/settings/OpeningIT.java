@@ -5,7 +5,7 @@ import static com.winemall.order.Shop.linesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.starter.settings.SettingsReadModel;
@@ -35,7 +35,7 @@ class OpeningIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_all_changes() {
+    void reset_all_changes() {
         replaceSettings("{\"version\":%d}");
     }
 
@@ -51,7 +51,7 @@ class OpeningIT {
                                 shop.customer.post(sale + "/entries", one),
                                 shop.customer.put(sale + "/allocation-requests/me", one)))
                 .allSatisfy(
-                        answer -> assertThat(answer.expect(409).code()).isEqualTo("SHOP_NOT_OPEN"));
+                        response -> assertThat(response.expect(409).code()).isEqualTo("SHOP_NOT_OPEN"));
         var trial = shop.admin.post("/api/orders", ORDER).expect(202);
         assertThat(shop.admin.get("/api/opening").text("/trialOrder/id"))
                 .isEqualTo(trial.text("id"));
@@ -69,9 +69,9 @@ class OpeningIT {
                         """)
                 .expect(200);
 
-        var refusal = save("opening", OPEN).expect(409);
-        assertThat(refusal.code()).isEqualTo("CHECKLIST_INCOMPLETE");
-        assertThat(refusal.at("/gaps").valueStream().map(gap -> gap.asString()))
+        var rejection = save("opening", OPEN).expect(409);
+        assertThat(rejection.code()).isEqualTo("CHECKLIST_INCOMPLETE");
+        assertThat(rejection.at("/gaps").valueStream().map(gap -> gap.asString()))
                 .containsExactly(
                         "REGION", "FULFILMENT", "TERMS", "PRIVACY", "NOTICES", "AGE_CHECK");
         assertThat(shop.admin.get("/api/opening").text("/missingNotices/0"))
@@ -106,7 +106,7 @@ class OpeningIT {
         readModel.refresh();
     }
 
-    private Answer save(String section, String value) {
+    private TestResponse save(String section, String value) {
         return shop.admin.put(
                 "/api/settings/" + section,
                 "{\"basedOn\":%d,\"value\":%s}".formatted(readModel.get().version(), value));

@@ -16,7 +16,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.SettingsChanged.NewBankAccount;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -78,7 +78,7 @@ class SettingsIT {
 
     /// Other tests rely on the values of the properties.
     @AfterEach
-    void forget_all_changes() {
+    void reset_all_changes() {
         jdbc.sql("delete from settings_change").update();
         readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
         readModel.refresh();
@@ -161,10 +161,10 @@ class SettingsIT {
     void of_editors_who_save_one_section_only_the_first_succeeds() {
         long seen = readModel.get().version();
 
-        var answers = atOnce(4, i -> save("delivery", seen, costing(4_000 + i)));
+        var responses = atOnce(4, i -> save("delivery", seen, costing(4_000 + i)));
 
-        assertThat(answers)
-                .extracting(Answer::status)
+        assertThat(responses)
+                .extracting(TestResponse::status)
                 .containsExactlyInAnyOrder(200, 409, 409, 409);
         save("delivery", seen, costing(5_000)).assertProblem(409, "SETTINGS_CHANGED");
         save("delivery", seen, costing(readModel.get().delivery().cost())).expect(200);
@@ -281,7 +281,7 @@ class SettingsIT {
         ":12, :2, prices",
         "6000, 99, prices"
     })
-    void a_faulty_zone_is_refused(String right, String wrong, String field) {
+    void an_invalid_zone_is_rejected(String right, String wrong, String field) {
         assertThat(save("delivery", ZONES.replace(right, wrong)).invalidField())
                 .isEqualTo("value.zones[1]." + field);
     }
@@ -297,7 +297,7 @@ class SettingsIT {
     }
 
     @Test
-    void a_preview_says_how_zones_are_understood_and_saves_nothing() {
+    void a_preview_shows_how_zones_are_understood_and_saves_nothing() {
         var before = readModel.get();
         var drafts =
                 """
@@ -389,7 +389,7 @@ class SettingsIT {
     }
 
     @Test
-    void a_store_that_moves_tells_its_customers_and_a_removed_one_can_still_be_read() {
+    void a_store_that_moves_notifies_its_customers_and_a_removed_one_can_still_be_read() {
         var id = UUID.randomUUID();
         var there = ",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":\"%s\"}".formatted(id);
         var before = shop.admin.get("/api/settings").at("/settings/pickup/stores").toString();
@@ -518,7 +518,7 @@ class SettingsIT {
     void the_name_of_a_lost_wording_is_not_given_again() {
         var name = "/settings/texts/terms/version";
         var lost = save("terms", "{\"ko\":\"하나\",\"en\":\"One\"}").text(name);
-        forget_all_changes();
+        reset_all_changes();
 
         try {
             jdbc.sql("select record_data_loss()").query().singleRow();
@@ -604,9 +604,9 @@ class SettingsIT {
                 """;
         var before = readModel.get();
 
-        var refusal = old.put(path, edit.formatted(before.version(), "P2D")).expect(401);
+        var rejection = old.put(path, edit.formatted(before.version(), "P2D")).expect(401);
 
-        assertThat(refusal.text("code")).isEqualTo("INSUFFICIENT_USER_AUTHENTICATION");
+        assertThat(rejection.text("code")).isEqualTo("INSUFFICIENT_USER_AUTHENTICATION");
         assertThat(readModel.get()).isEqualTo(before);
         try (var topic = TestTopic.open(Topics.ORDER_SETTINGS)) {
             long first =
@@ -630,11 +630,11 @@ class SettingsIT {
         return shop.order(",\"fulfilment\":" + TO_ADDRESS).expect(202).orderId();
     }
 
-    private Answer save(String section, String value) {
+    private TestResponse save(String section, String value) {
         return save(section, readModel.get().version(), value);
     }
 
-    private Answer save(String section, long basedOn, String value) {
+    private TestResponse save(String section, long basedOn, String value) {
         return shop.admin.put(
                 "/api/settings/" + section,
                 "{\"basedOn\":%d,\"value\":%s}".formatted(basedOn, value));

@@ -12,10 +12,10 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.payments.reconciliation.ReconciliationJob;
 import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.database.dataloss.HeartbeatTopicClient;
@@ -98,8 +98,8 @@ class DataLossGateIT {
                                 shop.admin.post(
                                         sale + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))
-                .allSatisfy(answer ->
-                        assertThat(answer.expect(503).code()).isEqualTo("SELLING_STOPPED"));
+                .allSatisfy(response ->
+                        assertThat(response.expect(503).code()).isEqualTo("SELLING_STOPPED"));
         shop.customer.post(unpaid + "/cancellation", "{}").expect(202);
 
         var resolution =
@@ -169,7 +169,7 @@ class DataLossGateIT {
 
     @Test
     void a_refund_that_was_lost_days_ago_holds_its_order_before_the_stop_ends(
-            @Autowired RememberingProvider provider, @Autowired ReconciliationJob reconciliation) {
+            @Autowired InMemoryPaymentProvider provider, @Autowired ReconciliationJob reconciliation) {
         var refunded = shop.paid();
         var intact = shop.paid();
         await().until(() ->
@@ -235,9 +235,9 @@ class DataLossGateIT {
 
     @Test
     void a_new_instance_knows_the_data_losses_of_other_services_before_its_first_request(
-            @Autowired DataLossService own, @Autowired HeartbeatTopicClient published)
+            @Autowired DataLossService dataLossService, @Autowired HeartbeatTopicClient heartbeatTopicClient)
             throws Exception {
-        var starting = new DataLossGate(own, published);
+        var starting = new DataLossGate(dataLossService, heartbeatTopicClient);
         publish("product-service", true);
         try {
             starting.start();
@@ -280,15 +280,15 @@ class DataLossGateIT {
         }
     }
 
-    private Answer ship(OrderId order) {
+    private TestResponse ship(OrderId order) {
         return shop.admin.post("/api/orders/" + order + "/shipment", Shop.PARCEL);
     }
 
-    private Answer timing() {
+    private TestResponse timing() {
         return shop.visitor.asService().get("/lookups/audit-timing").expect(200);
     }
 
-    private void finishAudit(Answer timingAtItsStart) {
+    private void finishAudit(TestResponse timingAtItsStart) {
         shop.admin
                 .put(
                         "/audit/findings",

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.test.TestClock;
@@ -64,10 +64,10 @@ class HolidayIT {
                                 shop.admin.post(
                                         sale + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))
-                .allSatisfy(answer -> {
-                    assertThat(answer.code()).isEqualTo("SHOP_ON_HOLIDAY");
-                    assertThat(answer.text("until")).isEqualTo(tomorrow.toString());
-                    assertThat(answer.text("/message/ko")).isEqualTo("설 연휴");
+                .allSatisfy(response -> {
+                    assertThat(response.code()).isEqualTo("SHOP_ON_HOLIDAY");
+                    assertThat(response.text("until")).isEqualTo(tomorrow.toString());
+                    assertThat(response.text("/message/ko")).isEqualTo("설 연휴");
                 });
         assertThat(shop.admin.put(sale + "/allocation-requests/me", one).code())
                 .isEqualTo("SHOP_ON_HOLIDAY");
@@ -77,7 +77,7 @@ class HolidayIT {
     }
 
     @Test
-    void running_orders_are_answered_paid_and_refunded() {
+    void existing_orders_are_replayed_paid_and_refunded() {
         var order = shop.paymentRequested();
         var placed = shop.customer.withKey("lost").post("/api/orders", ORDER);
         close(now, tomorrow).expect(200);
@@ -136,7 +136,7 @@ class HolidayIT {
     }
 
     @Test
-    void a_time_that_cannot_be_meant_is_refused() {
+    void a_time_that_cannot_be_meant_is_rejected() {
         close(now, now.minusSeconds(1)).expect(400);
         close(tomorrow, tomorrow).expect(400);
         close(now, now.plus(Duration.ofDays(400))).expect(400);
@@ -144,7 +144,7 @@ class HolidayIT {
         assertThat(shop.admin.get("/api/holiday").has("holiday")).isFalse();
     }
 
-    private Answer close(Instant from, Instant until) {
+    private TestResponse close(Instant from, Instant until) {
         var body =
                 """
                 {"from":"%s","until":"%s","message":{"ko":"설 연휴","en":"New Year"}}

@@ -31,10 +31,10 @@ class HttpUserClientTest {
                             RestClient.builder()));
 
     @Test
-    void a_long_list_is_asked_for_in_parts_with_the_token_of_the_operator() {
+    void a_long_list_is_fetched_in_batches_with_the_token_of_the_operator() {
         var id = new CustomerId(UUID.randomUUID());
-        userService.answer(LOOKUP, 200, "[]");
-        userService.answer(
+        userService.respond(LOOKUP, 200, "[]");
+        userService.respond(
                 LOOKUP,
                 200,
                 """
@@ -58,11 +58,11 @@ class HttpUserClientTest {
     @Test
     void the_directory_is_read_as_user_service_writes_it() {
         var id = new CustomerId(UUID.randomUUID());
-        userService.answer(
+        userService.respond(
                 "GET /api/users/directory/ids",
                 200,
                 "{\"ids\":[\"%s\"],\"total\":7}".formatted(id));
-        userService.answer(
+        userService.respond(
                 "POST /api/users/directory/entries",
                 200,
                 """
@@ -82,8 +82,8 @@ class HttpUserClientTest {
     @Test
     void only_a_404_means_that_one_user_is_unknown() {
         var id = new CustomerId(UUID.randomUUID());
-        userService.answer("GET /api/users/" + id, 404, "{}");
-        userService.answer("GET /api/users/" + id, 500, "{}");
+        userService.respond("GET /api/users/" + id, 404, "{}");
+        userService.respond("GET /api/users/" + id, 500, "{}");
 
         assertThat(users.withId(id, "Bearer x")).isEmpty();
         assertThatThrownBy(() -> users.withId(id, "Bearer x")).isInstanceOf(ProblemException.class);
@@ -91,7 +91,7 @@ class HttpUserClientTest {
 
     @Test
     void an_outage_does_not_make_customers_unknown() {
-        userService.answer(LOOKUP, 503, "{}");
+        userService.respond(LOOKUP, 503, "{}");
 
         assertThatThrownBy(() -> users.withEmails(List.of("kim@example.com"), "Bearer x"))
                 .isInstanceOfSatisfying(

@@ -34,25 +34,25 @@ public record Bottling(
 
     /// The fields that contradict others.
     public List<InvalidField> contradictions() {
-        List<InvalidField> wrong = new ArrayList<>();
+        List<InvalidField> violations = new ArrayList<>();
         if (nonVintage && vintage != null) {
-            wrong.add(new InvalidField("nonVintage", "must be false for a wine with a vintage"));
+            violations.add(new InvalidField("nonVintage", "must be false for a wine with a vintage"));
         }
         if (lwin != null && lwin.matches(LWIN) && lwin.length() > WINE_DIGITS) {
             int year = digits(lwin, WINE_DIGITS, VINTAGE_DIGITS);
             if (vintage == null ? !nonVintage || year != NO_VINTAGE : year != vintage) {
-                wrong.add(new InvalidField("lwin", "is for another vintage: " + year));
+                violations.add(new InvalidField("lwin", "is for another vintage: " + year));
             }
             int size = digits(lwin, lwin.length() - BOTTLE_DIGITS, lwin.length());
             if (lwin.length() > VINTAGE_DIGITS && size != bottleMl) {
-                wrong.add(new InvalidField("lwin", "is for bottles of " + size + " ml"));
+                violations.add(new InvalidField("lwin", "is for bottles of " + size + " ml"));
             }
             if (lwin.length() == ALL_DIGITS
                     && digits(lwin, VINTAGE_DIGITS, PACK_DIGITS) != packSize) {
-                wrong.add(new InvalidField("lwin", "is for another number of bottles in a case"));
+                violations.add(new InvalidField("lwin", "is for another number of bottles in a case"));
             }
         }
-        return wrong;
+        return violations;
     }
 
     /// Returns the fields in which the other bottling is another wine. Entering a year that was

@@ -23,7 +23,7 @@ public class DeleteProductHandler {
 
     private static final Logger log = LoggerFactory.getLogger(DeleteProductHandler.class);
 
-    private static final List<String> OWN_TABLES =
+    private static final List<String> DEPENDENT_TABLES =
             List.of(
                     "search_term",
                     "former_price",
@@ -51,21 +51,21 @@ public class DeleteProductHandler {
         // The product is locked before its stock, as in every other change. The lock is not "for
         // update" yet, because a transaction that has locked the stock may need the product for a
         // foreign key.
-        var known =
+        var existing =
                 find(
                         "select id from product where id = any(:ids::uuid[]) order by id for no key update",
                         ids);
-        usage.lock(known);
+        usage.lock(existing);
 
         Map<ProductId, Outcome> outcomes = new HashMap<>();
-        usage.everOrdered(known).forEach(id -> outcomes.put(id, Outcome.ORDERED));
+        usage.everOrdered(existing).forEach(id -> outcomes.put(id, Outcome.ORDERED));
         find(
                         """
                         select product_id from stock_earmark where product_id = any(:ids::uuid[])
                         union
                         select product_id from stock_allotment where product_id = any(:ids::uuid[]) and state = 'OPEN'
                         """,
-                        known)
+                        existing)
                 .forEach(id -> outcomes.putIfAbsent(id, Outcome.IN_SALE));
         find(
                         """
@@ -73,10 +73,10 @@ public class DeleteProductHandler {
                         union
                         select product_id from supplier_delivery where product_id = any(:ids::uuid[])
                         """,
-                        known)
+                        existing)
                 .forEach(id -> outcomes.putIfAbsent(id, Outcome.AT_SUPPLIER));
 
-        var unused = known.stream().filter(id -> !outcomes.containsKey(id)).toList();
+        var unused = existing.stream().filter(id -> !outcomes.containsKey(id)).toList();
         if (!unused.isEmpty()) {
             delete(unused);
         }
@@ -88,7 +88,7 @@ public class DeleteProductHandler {
     private void delete(List<ProductId> ids) {
         // This lock waits for other transactions that refer to a product without locking its stock.
         find("select id from product where id = any(:ids::uuid[]) order by id for update", ids);
-        for (var table : OWN_TABLES) {
+        for (var table : DEPENDENT_TABLES) {
             statement("delete from " + table + " where product_id = any(:ids::uuid[])", ids)
                     .update();
         }

@@ -69,7 +69,7 @@ class FormerPriceRepository {
     }
 
     /// Ends the display of a cut, because the merchant says that the former price was a mistake.
-    void disown(ProductId id) {
+    void markNotEstablished(ProductId id) {
         jdbc.sql("update former_price set established = false where product_id = :id")
                 .param("id", id.value())
                 .update();

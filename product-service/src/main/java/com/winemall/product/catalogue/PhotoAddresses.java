@@ -48,12 +48,12 @@ public final class PhotoAddresses {
             return Optional.empty();
         }
         var scheme = start.group(1) == null ? "https:" : start.group(1).toLowerCase(Locale.ROOT);
-        var rest =
+        var encoded =
                 TO_ENCODE
                         .matcher(address.substring(start.end()))
                         .replaceAll(it -> URLEncoder.encode(it.group(), UTF_8).replace("+", "%20"));
         try {
-            return Optional.of(new URI(scheme + "//" + rest)).filter(it -> it.getHost() != null);
+            return Optional.of(new URI(scheme + "//" + encoded)).filter(it -> it.getHost() != null);
         } catch (URISyntaxException _) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.starter.outbound.CallResult.Answered;
-import com.winemall.starter.outbound.CallResult.Unanswered;
+import com.winemall.starter.outbound.CallResult.Responded;
+import com.winemall.starter.outbound.CallResult.NoResponse;
 import com.winemall.starter.outbound.GuardedClient;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.pictures.Photo;
@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 class PhotoClient implements AutoCloseable {
 
-    static final int CALLS_MAX = 6;
+    static final int CONCURRENCY_MAX = 6;
     static final int BYTES_MAX = 8 * 1024 * 1024;
 
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
@@ -25,13 +25,13 @@ class PhotoClient implements AutoCloseable {
     private static final Map<String, String> HEADERS =
             Map.of("Accept", "image/jpeg, image/png, image/webp;q=0.5");
 
-    private final GuardedClient http;
+    private final GuardedClient guardedClient;
 
     private final PhotoExecutor executor;
 
     PhotoClient(PhotoSettings settings, PhotoExecutor executor) {
         this.executor = executor;
-        this.http = new GuardedClient("photo", settings.privateNetworks(), CALLS_MAX);
+        this.guardedClient = new GuardedClient("photo", settings.privateNetworks(), CONCURRENCY_MAX);
     }
 
     /// @param timeout the timeout for the whole download, with its redirects
@@ -41,29 +41,29 @@ class PhotoClient implements AutoCloseable {
             return new Failed(PhotoFailure.NOT_AN_ADDRESS);
         }
         var limits = new GuardedClient.Limits(timeout, BYTES_MAX + 1, REDIRECTS);
-        return switch (http.get(secured(url.get()), HEADERS, limits)) {
-            case Answered answer -> read(answer);
-            case Unanswered.ADDRESS_NOT_ALLOWED -> new Failed(PhotoFailure.ADDRESS_NOT_ALLOWED);
-            case Unanswered.TIMED_OUT -> new Failed(PhotoFailure.TIMED_OUT);
-            case Unanswered.UNREACHABLE -> new Failed(PhotoFailure.UNREACHABLE);
+        return switch (guardedClient.get(secured(url.get()), HEADERS, limits)) {
+            case Responded response -> read(response);
+            case NoResponse.ADDRESS_NOT_ALLOWED -> new Failed(PhotoFailure.ADDRESS_NOT_ALLOWED);
+            case NoResponse.TIMED_OUT -> new Failed(PhotoFailure.TIMED_OUT);
+            case NoResponse.UNREACHABLE -> new Failed(PhotoFailure.UNREACHABLE);
         };
     }
 
     /// Old lists name plain HTTP for hosts that have long had HTTPS, so that is tried instead.
     URI secured(URI url) {
-        return http.allows(url.toString())
+        return guardedClient.allows(url.toString())
                 ? url
                 : URI.create(url.toString().replaceFirst("^http:", "https:"));
     }
 
-    private Result read(Answered answer) {
-        if (answer.status() != 200) {
-            return new Failed(PhotoFailure.REFUSED, answer.status());
+    private Result read(Responded response) {
+        if (response.status() != 200) {
+            return new Failed(PhotoFailure.REFUSED, response.status());
         }
-        if (answer.body().length > BYTES_MAX) {
+        if (response.body().length > BYTES_MAX) {
             return new Failed(PhotoFailure.TOO_LARGE);
         }
-        return executor.call(() -> decode(answer.body()));
+        return executor.call(() -> decode(response.body()));
     }
 
     private static Result decode(byte[] file) {
@@ -76,7 +76,7 @@ class PhotoClient implements AutoCloseable {
 
     @Override
     public void close() {
-        http.close();
+        guardedClient.close();
     }
 
     sealed interface Result {}

@@ -42,7 +42,7 @@ class PhotoDownloadJob extends LeasedJob<Leased> {
             PhotoRepository photos,
             TransactionOperations transaction,
             Clock clock) {
-        super("photo-downloads", PhotoClient.CALLS_MAX, LEASE, clock);
+        super("photo-downloads", PhotoClient.CONCURRENCY_MAX, LEASE, clock);
         this.downloads = downloads;
         this.client = client;
         this.photos = photos;

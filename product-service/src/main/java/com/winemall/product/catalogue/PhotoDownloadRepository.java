@@ -29,7 +29,7 @@ import org.springframework.stereotype.Repository;
 public class PhotoDownloadRepository implements RetentionPolicyProvider {
 
     /// All instances together make at most this many concurrent requests to one host, so a slow host leaves capacity for the others.
-    private static final int CALLS_PER_HOST_MAX = 2;
+    private static final int CONCURRENCY_PER_HOST_MAX = 2;
 
     private static final int ROWS_PER_INSERT = 5_000;
     private static final int PHOTOS_PER_UNDO = 200;
@@ -186,7 +186,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
     /// Nothing is leased while an import adds or deletes wines.
     List<Leased> lease(Instant now, Instant until, int max) {
         // Instances lease one at a time, because each has to count the leases of the others.
-        var hasTurn =
+        var mayLease =
                 jdbc.sql(
                                 """
                                 select exists (select from photo_download where state = 'WAITING')
@@ -195,7 +195,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
                                 """)
                         .query(Boolean.class)
                         .single();
-        if (!hasTurn) {
+        if (!mayLease) {
             return List.of();
         }
         return jdbc.sql(
@@ -218,7 +218,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
                         """)
                 .param("now", utc(now))
                 .param("until", utc(until))
-                .param("perHost", CALLS_PER_HOST_MAX)
+                .param("perHost", CONCURRENCY_PER_HOST_MAX)
                 .param("max", max)
                 .query(RecordMapper.of(Leased.class))
                 .list();

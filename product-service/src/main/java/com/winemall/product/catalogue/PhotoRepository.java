@@ -19,18 +19,18 @@ class PhotoRepository {
     static final int MAX = 8;
 
     private final CatalogueEntryRepository entries;
-    private final ProductPhotoRepository rows;
+    private final ProductPhotoRepository productPhotoRepository;
     private final IdGenerator ids;
 
     PhotoRepository(
-            CatalogueEntryRepository entries, ProductPhotoRepository rows, IdGenerator ids) {
+            CatalogueEntryRepository entries, ProductPhotoRepository productPhotoRepository, IdGenerator ids) {
         this.entries = entries;
-        this.rows = rows;
+        this.productPhotoRepository = productPhotoRepository;
         this.ids = ids;
     }
 
     Optional<Photo> find(ProductId id, String hash) {
-        return rows.findFirstByProductIdAndHash(id.value(), hash).map(ProductPhoto::photo);
+        return productPhotoRepository.findFirstByProductIdAndHash(id.value(), hash).map(ProductPhoto::photo);
     }
 
     /// Reads a product's photos, and locks the product until the transaction ends. Orders do not
@@ -43,7 +43,7 @@ class PhotoRepository {
             return Optional.empty();
         }
         SequencedMap<String, Photo> photos = new LinkedHashMap<>();
-        rows.findByProductIdOrderByPosition(id.value())
+        productPhotoRepository.findByProductIdOrderByPosition(id.value())
                 .forEach(row -> photos.put(row.hash(), row.photo()));
         return Optional.of(photos);
     }
@@ -51,12 +51,12 @@ class PhotoRepository {
     /// Replaces all photos of a product that [#lock] has locked.
     @Transactional(propagation = Propagation.MANDATORY)
     public void store(ProductId id, List<Photo> photos) {
-        rows.deleteByProductId(id.value());
+        productPhotoRepository.deleteByProductId(id.value());
         // Hibernate would otherwise insert the new rows while the old ones still have their
         // positions.
-        rows.flush();
+        productPhotoRepository.flush();
         for (int position = 0; position < photos.size(); position++) {
-            rows.saveAndFlush(new ProductPhoto(ids.next(), id, position, photos.get(position)));
+            productPhotoRepository.saveAndFlush(new ProductPhoto(ids.next(), id, position, photos.get(position)));
         }
     }
 }

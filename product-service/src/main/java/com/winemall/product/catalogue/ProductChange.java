@@ -19,21 +19,21 @@ record ProductChange(ObjectNode fields) {
 
     /// Returns the fields that no product could be given. Their values are checked in the changed
     /// product.
-    List<InvalidField> refusals() {
-        List<InvalidField> wrong = new ArrayList<>();
+    List<InvalidField> violations() {
+        List<InvalidField> violations = new ArrayList<>();
         fields.forEachEntry((name, value) -> {
-            var reason = refusal(name, value);
+            var reason = violation(name, value);
             if (reason != null) {
-                wrong.add(new InvalidField(name, reason));
+                violations.add(new InvalidField(name, reason));
             }
         });
         if (makesBlend() && fields.hasNonNull(VINTAGE)) {
-            wrong.add(new InvalidField(NON_VINTAGE, "must be false for a wine with a vintage"));
+            violations.add(new InvalidField(NON_VINTAGE, "must be false for a wine with a vintage"));
         }
-        return wrong;
+        return violations;
     }
 
-    private static @Nullable String refusal(String name, JsonNode value) {
+    private static @Nullable String violation(String name, JsonNode value) {
         if (name.equals(PRICE_BEFORE)) {
             return value.isNull() ? null : "can only be emptied";
         }

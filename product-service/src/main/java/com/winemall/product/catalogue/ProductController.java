@@ -145,7 +145,7 @@ class ProductController {
                         && request.getHeader(MicroCacheRequest.HEADER) == null;
         if (product.wine().status() == WineStatus.DRAFT
                 && !isForStaff
-                && !usage.disclose(product.id())) {
+                && !usage.isDisclosed(product.id())) {
             throw ProductProblem.notFound(id);
         }
         return product;
@@ -203,8 +203,8 @@ class ProductController {
     }
 
     private ResponseEntity<Product> add(NewProduct product) {
-        refuse(product.wine().bottling().contradictions());
-        refuseMistyped(product.wine().barcode(), null);
+        rejectIfAny(product.wine().bottling().contradictions());
+        rejectMistyped(product.wine().barcode(), null);
         var id = new ProductId(ids.next());
         products.addAll(Map.of(id, product), clock.instant(), Indexing.NOW);
         reviewing.handleAll(Map.of(id, product.takesOrders()));
@@ -237,7 +237,7 @@ class ProductController {
     ChangedProduct change(@PathVariable UUID id, @RequestBody ObjectNode body) {
         var productId = new ProductId(id);
         var change = new ProductChange(body);
-        refuse(change.refusals());
+        rejectIfAny(change.violations());
         transaction.executeWithoutResult(_ -> apply(List.of(productId), change, Indexing.NOW));
         var product = found(productId);
         return new ChangedProduct(
@@ -260,7 +260,7 @@ class ProductController {
     void changeAll(@Valid @RequestBody ProductsChange body) {
         var productIds = body.ids().stream().map(ProductId::new).toList();
         var change = new ProductChange(JsonMapper.shared().valueToTree(body.change()));
-        refuse(change.refusals());
+        rejectIfAny(change.violations());
         transaction.executeWithoutResult(_ -> apply(productIds, change, Indexing.BY_JOB));
     }
 
@@ -274,7 +274,7 @@ class ProductController {
                 throw ProductProblem.notFound(id);
             }
             var product = changedFields.ofRequest(change.applyTo(before));
-            refuseMistyped(product.wine().barcode(), before.wine().barcode());
+            rejectMistyped(product.wine().barcode(), before.wine().barcode());
             changed.put(id, product);
             takingOrders.put(id, product.takesOrders());
         }
@@ -283,15 +283,15 @@ class ProductController {
             usage.lock(productIds);
         }
         products.changeAll(changed, clock.instant(), indexing);
-        changed.values().forEach(product -> refuse(product.wine().bottling().contradictions()));
+        changed.values().forEach(product -> rejectIfAny(product.wine().bottling().contradictions()));
         if (change.endsPriceCut()) {
-            productIds.forEach(formerPrices::disown);
+            productIds.forEach(formerPrices::markNotEstablished);
         }
         reviewing.handleAll(takingOrders);
     }
 
     /// An invalid barcode that is already stored does not keep the wine from being changed.
-    private static void refuseMistyped(@Nullable String barcode, @Nullable String stored) {
+    private static void rejectMistyped(@Nullable String barcode, @Nullable String stored) {
         if (barcode != null && !barcode.equals(stored) && !Gtin.isValid(barcode)) {
             throw ProblemException.invalid("barcode", Barcode.WRONG_CHECK_DIGIT);
         }
@@ -331,9 +331,9 @@ class ProductController {
         }
     }
 
-    private static void refuse(List<InvalidField> wrong) {
-        if (!wrong.isEmpty()) {
-            throw ProblemException.invalid(wrong);
+    private static void rejectIfAny(List<InvalidField> violations) {
+        if (!violations.isEmpty()) {
+            throw ProblemException.invalid(violations);
         }
     }
 

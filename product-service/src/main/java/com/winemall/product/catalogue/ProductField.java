@@ -35,7 +35,7 @@ public record ProductField(String name, RecordComponent declaration) {
         return !name.equals(declaration.getName());
     }
 
-    boolean isInAnswers() {
+    boolean isInResponses() {
         return declaration.getDeclaringRecord() == Wine.class;
     }
 

@@ -55,25 +55,25 @@ public final class ProductFieldBinder {
     }
 
     private <T extends Record> T part(ObjectNode fields, Class<T> type) {
-        var own = json.createObjectNode();
+        var partFields = json.createObjectNode();
         for (var field : ProductField.ALL) {
             if (field.declaration().getDeclaringRecord().equals(type)
                     && !field.isTranslation()
                     && fields.has(field.name())) {
-                own.set(field.name(), fields.get(field.name()));
+                partFields.set(field.name(), fields.get(field.name()));
             }
         }
-        return json.treeToValue(own, type);
+        return json.treeToValue(partFields, type);
     }
 
     /// Checks each field by itself. A translation has the constraints of the text that it
     /// translates.
     public List<InvalidField> violations(NewProduct product) {
-        List<InvalidField> wrong = new ArrayList<>();
+        List<InvalidField> violations = new ArrayList<>();
         for (var part : List.of(product.wine(), product.policy(), product.availability())) {
             for (var violation : validator.validate(part)) {
                 var path = violation.getPropertyPath().toString().replace(".<list element>", "");
-                wrong.add(new InvalidField(path, violation.getMessage()));
+                violations.add(new InvalidField(path, violation.getMessage()));
             }
         }
         var texts = product.translations().fields();
@@ -82,19 +82,19 @@ public final class ProductFieldBinder {
             if (text != null) {
                 validator
                         .validateValue(Wine.class, field.declaration().getName(), text)
-                        .forEach(it -> wrong.add(new InvalidField(field.name(), it.getMessage())));
+                        .forEach(it -> violations.add(new InvalidField(field.name(), it.getMessage())));
             }
         }
-        return wrong;
+        return violations;
     }
 
     /// @throws ProblemException if a field is invalid
     NewProduct ofRequest(ObjectNode fields) {
         try {
             var product = read(fields);
-            var wrong = violations(product);
-            if (!wrong.isEmpty()) {
-                throw ProblemException.invalid(wrong);
+            var violations = violations(product);
+            if (!violations.isEmpty()) {
+                throw ProblemException.invalid(violations);
             }
             return product;
         } catch (JacksonException e) {

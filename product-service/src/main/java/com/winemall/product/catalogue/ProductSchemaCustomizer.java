@@ -39,7 +39,7 @@ public class ProductSchemaCustomizer implements OpenApiCustomizer {
                         .typesItem("object")
                         .description(
                                 "A JSON Merge Patch (RFC 7396) of a product. Omitted fields are unchanged.");
-        var answers = List.of(schema(document, "Product"), schema(document, "ChangedProduct"));
+        var responses = List.of(schema(document, "Product"), schema(document, "ChangedProduct"));
         for (var field : ProductField.ALL) {
             Schema<?> value = declaredSchema(declared, field);
             add(
@@ -50,8 +50,8 @@ public class ProductSchemaCustomizer implements OpenApiCustomizer {
             if (field.isChangeable()) {
                 add(change, field.name(), changed(field, value), false);
             }
-            if (field.isInAnswers()) {
-                answers.forEach(it ->
+            if (field.isInResponses()) {
+                responses.forEach(it ->
                         add(
                                 it,
                                 field.name(),
@@ -73,7 +73,7 @@ public class ProductSchemaCustomizer implements OpenApiCustomizer {
                     new JsonSchema()
                             .typesItem("string")
                             .description(translationOf("title", language));
-            answers.forEach(it -> add(it, language.field("title"), title, !language.isFurther()));
+            responses.forEach(it -> add(it, language.field("title"), title, !language.isFurther()));
         }
         document.schema("NewProduct", added).schema(CHANGE, change);
         schema(document, "ProductsChange")

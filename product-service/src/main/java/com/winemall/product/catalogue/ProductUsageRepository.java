@@ -20,7 +20,7 @@ public class ProductUsageRepository {
         this.jdbc = jdbc;
     }
 
-    public boolean existFor(ProductId id) {
+    public boolean isInUse(ProductId id) {
         return jdbc.sql(
                         """
                         select exists (select from stock_earmark where product_id = :id and wanted > 0)
@@ -35,7 +35,7 @@ public class ProductUsageRepository {
 
     /// Whether the page of a sale or of an order shows the product. A rejected order does not count,
     /// because any customer can place one.
-    boolean disclose(ProductId id) {
+    boolean isDisclosed(ProductId id) {
         return jdbc.sql(
                         """
                         select exists (select from stock_earmark where product_id = :id)
@@ -73,11 +73,11 @@ public class ProductUsageRepository {
                 .formatted(product, settled);
     }
 
-    /// Like [#existFor], and locks the stock, so that no commitment is made until the transaction
+    /// Like [#isInUse], and locks the stock, so that no commitment is made until the transaction
     /// ends.
-    boolean existForLocked(ProductId id) {
+    boolean lockAndCheckInUse(ProductId id) {
         lock(List.of(id));
-        return existFor(id);
+        return isInUse(id);
     }
 
     /// Locks the stock of these products in the order in which orders lock it.

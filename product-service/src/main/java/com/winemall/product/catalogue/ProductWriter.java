@@ -110,7 +110,7 @@ public class ProductWriter {
     }
 
     private void requireSameWine(ProductId id, List<String> changed) {
-        if (!changed.isEmpty() && usage.existForLocked(id)) {
+        if (!changed.isEmpty() && usage.lockAndCheckInUse(id)) {
             throw new ProblemException(
                     ProductProblem.PRODUCT_OFFERED_OR_ORDERED,
                     "A sale offers this wine, or customers have ordered it. Add the other vintage or size as a wine of its own",

@@ -41,7 +41,7 @@ class BackgroundImportJob implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(BackgroundImportJob.class);
 
-    private static final int KEPT = 10;
+    private static final int RETAINED_MAX = 10;
     private static final String COLUMNS =
             """
             id, status, waiting, created, changed, unchanged, left_out, undone, kept, started_at, ended_at,
@@ -94,12 +94,12 @@ class BackgroundImportJob implements PollingJob {
     ///
     /// @return false if an import is running in the background
     @Transactional(propagation = Propagation.MANDATORY)
-    public boolean takeTurn() {
-        return awaitTurn().isEmpty();
+    public boolean lockIfIdle() {
+        return lockAndFindRunning().isEmpty();
     }
 
     /// Returns the work that is running. No other work can start until the transaction ends.
-    private Optional<Work> awaitTurn() {
+    private Optional<Work> lockAndFindRunning() {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('import of products'))")
                 .query()
                 .listOfRows();
@@ -116,7 +116,7 @@ class BackgroundImportJob implements PollingJob {
                 .optional();
     }
 
-    /// Call [#takeTurn] first.
+    /// Call [#lockIfIdle] first.
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportJob add(
             List<PlannedRow> planned, Map<ProductId, List<String>> addresses, boolean asDrafts) {
@@ -125,7 +125,7 @@ class BackgroundImportJob implements PollingJob {
                         delete from product_import
                         where id in (select id from product_import order by started_at desc offset :kept)
                         """)
-                .param("kept", KEPT - 1)
+                .param("kept", RETAINED_MAX - 1)
                 .update();
         var steps = PlannedRow.steps(planned);
         var now = utc(clock.instant());
@@ -200,7 +200,7 @@ class BackgroundImportJob implements PollingJob {
     /// @return false if other work on an import is running
     @Transactional
     public boolean publish(UUID id) {
-        var work = awaitTurn();
+        var work = lockAndFindRunning();
         if (work.isPresent()) {
             return work.get().is(id, Status.PUBLISHING);
         }
@@ -217,11 +217,11 @@ class BackgroundImportJob implements PollingJob {
     /// @return false if other work on an import is running
     @Transactional
     public boolean undo(UUID id) {
-        var work = awaitTurn();
+        var work = lockAndFindRunning();
         if (work.isPresent()) {
             return work.get().is(id, Status.UNDOING);
         }
-        imported.reconsider(id);
+        imported.resetKept(id);
         incomplete.deleteOf(id);
         jdbc.sql(
                         "update product_import set status = 'UNDOING', kept = 0, ended_at = null where id = :id")
@@ -254,7 +254,7 @@ class BackgroundImportJob implements PollingJob {
                     if (job.status() != Status.PUBLISHING) {
                         photos.cancel(id);
                     }
-                    end(job, job.statusAtRest());
+                    end(job, job.finalStatus());
                 });
     }
 
@@ -346,7 +346,7 @@ class BackgroundImportJob implements PollingJob {
                         .toList(),
                 job.wines());
         if (!imported.holdsBack(job.id())) {
-            end(job, job.statusAtRest());
+            end(job, job.finalStatus());
         }
     }
 
@@ -382,11 +382,11 @@ class BackgroundImportJob implements PollingJob {
     /// The import that the polling job works on.
     record Work(UUID id, Status status, int waiting, int wines, boolean asDrafts) {
 
-        boolean is(UUID importId, Status wanted) {
-            return id.equals(importId) && status == wanted;
+        boolean is(UUID importId, Status expected) {
+            return id.equals(importId) && status == expected;
         }
 
-        Status statusAtRest() {
+        Status finalStatus() {
             return waiting > 0 ? Status.CANCELLED : Status.DONE;
         }
     }

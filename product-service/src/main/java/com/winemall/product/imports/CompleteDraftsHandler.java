@@ -25,7 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class CompleteDraftsHandler {
 
-    private final IncompleteWineRepository drafts;
+    private final IncompleteWineRepository incompleteWineRepository;
     private final BackgroundImportJob jobs;
     private final ImportRules rules;
     private final ImportWriter writer;
@@ -33,13 +33,13 @@ class CompleteDraftsHandler {
     private final PhotoDownloadRepository photos;
 
     CompleteDraftsHandler(
-            IncompleteWineRepository drafts,
+            IncompleteWineRepository incompleteWineRepository,
             BackgroundImportJob jobs,
             ImportRules rules,
             ImportWriter writer,
             ProductSheet sheet,
             PhotoDownloadRepository photos) {
-        this.drafts = drafts;
+        this.incompleteWineRepository = incompleteWineRepository;
         this.jobs = jobs;
         this.rules = rules;
         this.writer = writer;
@@ -53,28 +53,28 @@ class CompleteDraftsHandler {
     @Transactional
     public CompletedDrafts handle(
             List<ProductId> ids, Map<String, String> values, boolean publish) {
-        if (!jobs.takeTurn()) {
+        if (!jobs.lockIfIdle()) {
             throw ProductProblem.importRunning();
         }
-        var known = sheet.known();
+        var knownWines = sheet.knownWines();
         List<IncompleteWine> incomplete = new ArrayList<>();
         Map<Optional<UUID>, List<IncompleteWine>> complete = new LinkedHashMap<>();
-        var found = drafts.lock(ids);
+        var found = incompleteWineRepository.lock(ids);
         int duplicates = 0;
         for (var draft : found) {
             var filled = draft.with(values);
             var remarks = new ArrayList<>(filled.remarks());
             var step = filled.step();
             if (rules.apply(step, null, remarks) == null) {
-                step = IncompleteWine.withoutFaultyCells(step, remarks);
+                step = IncompleteWine.withoutInvalidCells(step, remarks);
             }
             boolean hasNoRegion = draft.cell("region").isEmpty();
             var checked = new IncompleteWine(draft.importId(), step, remarks, draft.photos());
-            if (ImportRemark.hasFault(remarks)) {
+            if (ImportRemark.hasError(remarks)) {
                 incomplete.add(checked);
-            } else if (known.find(step.cells(), it -> hasNoRegion || !it.containsKey("region"))
+            } else if (knownWines.find(step.cells(), it -> hasNoRegion || !it.containsKey("region"))
                     .isEmpty()) {
-                known.add(step.cells());
+                knownWines.add(step.cells());
                 complete.computeIfAbsent(
                                 Optional.ofNullable(draft.importId()), _ -> new ArrayList<>())
                         .add(checked);
@@ -82,7 +82,7 @@ class CompleteDraftsHandler {
                 duplicates++;
             }
         }
-        drafts.save(incomplete);
+        incompleteWineRepository.save(incomplete);
         int created = 0;
         for (var group : complete.entrySet()) {
             created += store(group.getKey().orElse(null), group.getValue(), publish);
@@ -94,7 +94,7 @@ class CompleteDraftsHandler {
         var steps = wines.stream().map(IncompleteWine::step).toList();
         var heldBack = publish ? Set.<ProductId>of() : ImportStep.publishedAmong(steps);
         var stored = writer.store(ImportStep.holdingBack(steps, heldBack), steps.size());
-        drafts.delete(stored.created());
+        incompleteWineRepository.delete(stored.created());
         photos.add(
                 importId,
                 wines.stream()

@@ -192,7 +192,7 @@ class ImportController {
                 List.of(choice, options, answers, asDrafts, file, guided),
                 () -> {
                     var job = importing.start(list, asDrafts);
-                    lists.remember(list);
+                    lists.saveChoices(list);
                     return ResponseEntity.accepted()
                             .location(URI.create("/api/products/imports/jobs/" + job.id()))
                             .body(job);

@@ -37,11 +37,11 @@ class ImportDraftController {
 
     private static final int LISTED_MAX = 10_000;
 
-    private final IncompleteWineRepository drafts;
+    private final IncompleteWineRepository incompleteWineRepository;
     private final CompleteDraftsHandler completing;
 
-    ImportDraftController(IncompleteWineRepository drafts, CompleteDraftsHandler completing) {
-        this.drafts = drafts;
+    ImportDraftController(IncompleteWineRepository incompleteWineRepository, CompleteDraftsHandler completing) {
+        this.incompleteWineRepository = incompleteWineRepository;
         this.completing = completing;
     }
 
@@ -57,7 +57,7 @@ class ImportDraftController {
     @GetMapping
     ImportDrafts all() {
         return new ImportDrafts(
-                drafts.count(), drafts.first(LISTED_MAX).stream().map(ImportDraft::of).toList());
+                incompleteWineRepository.count(), incompleteWineRepository.first(LISTED_MAX).stream().map(ImportDraft::of).toList());
     }
 
     @Operation(
@@ -84,7 +84,7 @@ class ImportDraftController {
     @PostMapping("/deletion")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void discard(@Valid @RequestBody DraftSelection body) {
-        drafts.delete(productIds(body.ids()));
+        incompleteWineRepository.delete(productIds(body.ids()));
     }
 
     private static List<ProductId> productIds(List<UUID> ids) {
@@ -108,7 +108,7 @@ class ImportDraftController {
 
         static ImportDraft of(IncompleteWine draft) {
             var cells = new HashMap<>(draft.step().cells());
-            cells.keySet().retainAll(ImportPreview.SHOWN);
+            cells.keySet().retainAll(ImportPreview.DISPLAYED_FIELDS);
             return new ImportDraft(draft.step().id(), draft.step().row(), cells, draft.remarks());
         }
     }

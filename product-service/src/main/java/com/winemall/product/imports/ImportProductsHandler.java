@@ -44,13 +44,13 @@ class ImportProductsHandler {
 
     /// Returns what each row would do now. It locks and stores nothing.
     public List<PlannedRow> plan(WineList list) {
-        return ImportPlan.of(list, sheet.known(), rules, ids);
+        return ImportPlan.of(list, sheet.knownWines(), rules, ids);
     }
 
     /// @throws ProblemException `IMPORT_RUNNING`
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportJob start(WineList list, boolean asDrafts) {
-        takeTurn();
+        requireIdle();
         var planned = plan(list);
         return jobs.add(planned, PhotoColumn.addresses(list.file(), planned), asDrafts);
     }
@@ -58,30 +58,30 @@ class ImportProductsHandler {
     /// Returns what [#storeAll] would, and stores nothing.
     public ImportResult.Imported dryRun(WineList list) {
         var planned = plan(list);
-        refuseFaults(PlannedRow.remarked(planned));
+        requireNoErrors(PlannedRow.remarked(planned));
         return ImportResult.of(planned, list.file().columnsLeftOut(), true);
     }
 
     /// @throws ProblemException `IMPORT_RUNNING`, or `INVALID_REQUEST` with the errors of all rows
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportResult.Imported storeAll(WineList list) {
-        takeTurn();
+        requireIdle();
         var planned = plan(list);
-        refuseFaults(PlannedRow.remarked(planned));
+        requireNoErrors(PlannedRow.remarked(planned));
         var steps = PlannedRow.steps(planned);
         for (var batch : ImportWriter.batches(steps)) {
-            refuseFaults(List.copyOf(writer.store(batch, steps.size()).leftOut().values()));
+            requireNoErrors(List.copyOf(writer.store(batch, steps.size()).leftOut().values()));
         }
         return ImportResult.of(planned, list.file().columnsLeftOut(), false);
     }
 
-    private void takeTurn() {
-        if (!jobs.takeTurn()) {
+    private void requireIdle() {
+        if (!jobs.lockIfIdle()) {
             throw ProductProblem.importRunning();
         }
     }
 
-    private static void refuseFaults(List<RemarkedRow> rows) {
+    private static void requireNoErrors(List<RemarkedRow> rows) {
         var errors = ImportResult.cells(rows, true);
         if (!errors.isEmpty()) {
             throw new ProblemException(

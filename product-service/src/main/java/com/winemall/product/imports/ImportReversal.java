@@ -75,20 +75,20 @@ class ImportReversal {
         if (changes.isEmpty()) {
             return;
         }
-        var refused = writer.store(changes, winesOfImport).leftOut();
-        List<ImportStep> again = new ArrayList<>();
+        var rejected = writer.store(changes, winesOfImport).leftOut();
+        List<ImportStep> retries = new ArrayList<>();
         for (var step : changes) {
-            var row = refused.get(step.id());
+            var row = rejected.get(step.id());
             if (row != null) {
                 kept.put(step.id(), reason(row.remarks().getFirst().code()));
                 var fields = row.remarks().stream().map(ImportRemark::field).toList();
-                var rest = ImportedWine.without(step.cells(), fields);
-                if (rest.size() < step.cells().size()) {
-                    again.add(ImportStep.change(step.id(), rest));
+                var remaining = ImportedWine.without(step.cells(), fields);
+                if (remaining.size() < step.cells().size()) {
+                    retries.add(ImportStep.change(step.id(), remaining));
                 }
             }
         }
-        restore(again, winesOfImport, kept);
+        restore(retries, winesOfImport, kept);
     }
 
     private static Map<ProductId, Map<String, String>> cellsNotUndone(
@@ -112,11 +112,11 @@ class ImportReversal {
         };
     }
 
-    private static Reason reason(ImportRemark.Code fault) {
-        if (fault == ImportRemark.Code.CHANGED_MEANWHILE) {
+    private static Reason reason(ImportRemark.Code code) {
+        if (code == ImportRemark.Code.CHANGED_MEANWHILE) {
             return Reason.SKU_TAKEN;
         }
-        return fault == ImportRemark.Code.WINE_IN_USE ? Reason.ORDERED : Reason.EDITED;
+        return code == ImportRemark.Code.WINE_IN_USE ? Reason.ORDERED : Reason.EDITED;
     }
 
     record Batch(int undone, int kept) {

@@ -82,7 +82,7 @@ class ImportWriter {
         var stored =
                 rows.lock(
                         batch.stream().filter(step -> !step.isNew()).map(ImportStep::id).toList());
-        var taken =
+        var takenSkus =
                 rows.takenSkus(
                         batch.stream()
                                 .flatMap(step -> Stream.ofNullable(step.cells().get("sku")))
@@ -93,17 +93,17 @@ class ImportWriter {
         Map<ProductId, Map<String, String>> former = new HashMap<>();
         Map<ProductId, RemarkedRow> leftOut = new LinkedHashMap<>();
         for (var step : batch) {
-            var known = stored.get(step.id());
-            var before = known == null ? null : ProductSheet.cells(step.id(), known);
-            List<ImportRemark> faults = new ArrayList<>();
-            var product = checked(step, before, taken, faults);
+            var existing = stored.get(step.id());
+            var before = existing == null ? null : ProductSheet.cells(step.id(), existing);
+            List<ImportRemark> errors = new ArrayList<>();
+            var product = checked(step, before, takenSkus, errors);
             if (product == null) {
                 leftOut.put(
                         step.id(),
                         new RemarkedRow(
                                 step.row(),
                                 KnownWines.label(before == null ? step.cells() : before),
-                                faults,
+                                errors,
                                 null));
                 continue;
             }
@@ -130,9 +130,9 @@ class ImportWriter {
             ImportStep step,
             @Nullable Map<String, String> before,
             Set<String> takenSkus,
-            List<ImportRemark> faults) {
+            List<ImportRemark> errors) {
         if (!step.isNew() && before == null) {
-            faults.add(
+            errors.add(
                     Code.CHANGED_MEANWHILE.on(
                             ProductSheet.ID,
                             "",
@@ -141,11 +141,11 @@ class ImportWriter {
         }
         var sku = step.cells().getOrDefault("sku", "");
         if (takenSkus.contains(sku)) {
-            faults.add(
+            errors.add(
                     Code.CHANGED_MEANWHILE.on(
                             "sku", sku, "was given to another wine during the import"));
         }
-        return rules.apply(step, before, faults);
+        return rules.apply(step, before, errors);
     }
 
     /// @param changed all cells that each changed wine had before

@@ -81,12 +81,12 @@ record ImportedWine(
 
     /// Returns the former cells without these columns, which stay as they are.
     static Map<String, String> without(Map<String, String> former, Collection<String> columns) {
-        Map<String, String> rest = new HashMap<>(former);
-        columns.forEach(rest::remove);
+        Map<String, String> remaining = new HashMap<>(former);
+        columns.forEach(remaining::remove);
         if (columns.stream().anyMatch(SIZE_AND_PRICE::contains)) {
-            SIZE_AND_PRICE.forEach(rest::remove);
+            SIZE_AND_PRICE.forEach(remaining::remove);
         }
-        return rest;
+        return remaining;
     }
 
     boolean isEdited(NewProduct now) {

@@ -187,7 +187,7 @@ class ImportedWineRepository {
     }
 
     /// Makes the wines that were kept due again, because their reasons may have ended.
-    void reconsider(UUID importId) {
+    void resetKept(UUID importId) {
         jdbc.sql(
                         "update product_import_wine set kept_because = null where import_id = :importId and kept_because is not null")
                 .param("importId", importId)

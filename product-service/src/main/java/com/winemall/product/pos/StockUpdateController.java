@@ -138,7 +138,7 @@ class StockUpdateController {
                 };
         var result = updating.handle(new UpdateStock(meaning, lines, caller.name(), preview));
         if (!preview) {
-            choices.remember(mapped);
+            choices.save(mapped);
         }
         return result;
     }

@@ -44,7 +44,7 @@ class UpdateStockHandler {
     private final MovementAuthorRepository authors;
     private final StockReportRepository reports;
     private final DepartureClient departures;
-    private final RecordPosSaleHandler selling;
+    private final RecordPosSaleHandler recordPosSaleHandler;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
@@ -52,13 +52,13 @@ class UpdateStockHandler {
             MovementAuthorRepository authors,
             StockReportRepository reports,
             DepartureClient departures,
-            RecordPosSaleHandler selling,
+            RecordPosSaleHandler recordPosSaleHandler,
             TransactionTemplate transaction,
             Clock clock) {
         this.authors = authors;
         this.reports = reports;
         this.departures = departures;
-        this.selling = selling;
+        this.recordPosSaleHandler = recordPosSaleHandler;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -71,16 +71,16 @@ class UpdateStockHandler {
             switch (wines.find(line.wine(), update.kind())) {
                 case Match.One(var wine) ->
                         byWine.computeIfAbsent(wine, _ -> new ArrayList<>()).add(line);
-                case Match.None(var outcome) -> note(result, List.of(line), outcome, null);
+                case Match.None(var outcome) -> addResults(result, List.of(line), outcome, null);
             }
         }
         var now = clock.instant();
-        var gone = departuresBefore(update, byWine.keySet(), now);
+        var departuresByWine = departuresBefore(update, byWine.keySet(), now);
         byWine.forEach((wine, lines) -> {
-            var own =
+            var wineUpdate =
                     new WineUpdate(
-                            wine, lines, gone.getOrDefault(wine.id().value(), List.of()), now);
-            transaction.executeWithoutResult(_ -> updateWine(update, own, result));
+                            wine, lines, departuresByWine.getOrDefault(wine.id().value(), List.of()), now);
+            transaction.executeWithoutResult(_ -> updateWine(update, wineUpdate, result));
         });
         result.lines().sort(Comparator.comparingInt(StockLineResult::line));
         return result;
@@ -99,11 +99,11 @@ class UpdateStockHandler {
                 : departures.until(time, ids).stream().collect(groupingBy(Departure::productId));
     }
 
-    private void updateWine(UpdateStock update, WineUpdate own, StockUpdateResult result) {
-        var wine = own.wine();
-        var lines = own.lines();
+    private void updateWine(UpdateStock update, WineUpdate wineUpdate, StockUpdateResult result) {
+        var wine = wineUpdate.wine();
+        var lines = wineUpdate.lines();
         if (!reports.lock(wine.id())) {
-            note(result, lines, Outcome.UNKNOWN, null);
+            addResults(result, lines, Outcome.UNKNOWN, null);
             return;
         }
         var byReference =
@@ -111,85 +111,85 @@ class UpdateStockHandler {
                         .collect(groupingBy(UpdateLine::reference, LinkedHashMap::new, toList()));
         var recorded = reports.quantities(wine.id(), update.kind(), byReference.keySet());
         var countedAt = reports.countedAt(wine.id()).orElse(null);
-        List<StockReport> fresh = new ArrayList<>();
+        List<StockReport> newReports = new ArrayList<>();
         for (var same : byReference.values()) {
-            var report = StockReport.sumOf(same, update.kind(), own.now());
+            var report = StockReport.sumOf(same, update.kind(), wineUpdate.now());
             var outcome = report.map(it -> it.outcome(recorded, countedAt)).orElse(Outcome.INVALID);
-            note(result, same, outcome, wine.id());
+            addResults(result, same, outcome, wine.id());
             if (outcome == Outcome.RECORDED) {
-                fresh.add(report.orElseThrow());
+                newReports.add(report.orElseThrow());
             }
         }
-        if (!fresh.isEmpty()) {
-            apply(update, own, fresh).ifPresent(result.wines()::add);
+        if (!newReports.isEmpty()) {
+            apply(update, wineUpdate, newReports).ifPresent(result.wines()::add);
         }
     }
 
     /// Differences are added up first, so that no order loses its bottle to a sale that was voided.
     private Optional<WineStockChange> apply(
-            UpdateStock update, WineUpdate own, List<StockReport> fresh) {
-        var wine = own.wine();
+            UpdateStock update, WineUpdate wineUpdate, List<StockReport> newReports) {
+        var wine = wineUpdate.wine();
         int change =
                 switch (update.kind()) {
-                    case COUNT -> reports.changeFor(wine.id(), fresh.getFirst(), own.departures());
+                    case COUNT -> reports.changeFor(wine.id(), newReports.getFirst(), wineUpdate.departures());
                     case DIFFERENCES ->
-                            fresh.stream()
+                            newReports.stream()
                                     .mapToInt(StockReport::quantity)
                                     .reduce(0, Math::addExact);
                 };
-        Optional<PosSaleSources> taking;
+        Optional<PosSaleSources> sources;
         if (update.isPreview()) {
-            taking = change < 0 ? selling.preview(wine.id(), -change) : Optional.empty();
+            sources = change < 0 ? recordPosSaleHandler.preview(wine.id(), -change) : Optional.empty();
         } else {
-            reports.add(wine.id(), update.kind(), fresh);
-            taking =
+            reports.add(wine.id(), update.kind(), newReports);
+            sources =
                     move(
                             update,
                             wine.id(),
                             change,
-                            StockReportRepository.inLedger(update.kind(), fresh.getFirst()));
+                            StockReportRepository.inLedger(update.kind(), newReports.getFirst()));
         }
         return change == 0
                 ? Optional.empty()
                 : Optional.of(
-                        new WineStockChange(wine.id(), wine.title(), change, taking.orElse(null)));
+                        new WineStockChange(wine.id(), wine.title(), change, sources.orElse(null)));
     }
 
     private Optional<PosSaleSources> move(
             UpdateStock update, ProductId wine, int change, String reference) {
         boolean isCount = update.kind() == UpdateKind.COUNT;
         if (change < 0) {
-            var taking =
+            var sources =
                     isCount
-                            ? selling.writeOff(wine, -change, reference, COUNTED)
-                            : selling.handle(wine, -change, reference);
-            authors.note(
+                            ? recordPosSaleHandler.writeOff(wine, -change, reference, COUNTED)
+                            : recordPosSaleHandler.handle(wine, -change, reference);
+            authors.recordAuthor(
                     wine,
                     isCount ? StockMovement.Kind.CORRECTED : StockMovement.Kind.POS,
                     reference,
                     update.by());
-            return taking;
+            return sources;
         }
         if (change > 0) {
             if (isCount) {
-                selling.addCounted(wine, change, reference, COUNTED);
+                recordPosSaleHandler.addCounted(wine, change, reference, COUNTED);
             } else {
                 int found = reports.foundSince(wine, clock.instant().minus(TIME_TO_VOID));
-                selling.takeBack(wine, change, found, reference);
+                recordPosSaleHandler.restock(wine, change, found, reference);
             }
-            authors.note(wine, StockMovement.Kind.CORRECTED, reference, update.by());
+            authors.recordAuthor(wine, StockMovement.Kind.CORRECTED, reference, update.by());
         }
         return Optional.empty();
     }
 
-    private static void note(
+    private static void addResults(
             StockUpdateResult result,
             List<UpdateLine> lines,
             Outcome outcome,
             @Nullable ProductId wine) {
         lines.forEach(it ->
                 result.lines()
-                        .add(new StockLineResult(it.line(), it.wine().shown(), outcome, wine)));
+                        .add(new StockLineResult(it.line(), it.wine().displayText(), outcome, wine)));
     }
 
     /// @param departures the departures from the shop; empty unless the lines are a count

@@ -31,7 +31,7 @@ record WineNumber(@Nullable ProductId id, String sku, String barcode) {
         return barcodeKey().length() <= SMALL_ITEM_DIGITS;
     }
 
-    String shown() {
+    String displayText() {
         return id != null ? id.toString() : sku.isEmpty() ? barcode : sku;
     }
 }

@@ -81,9 +81,9 @@ class PriceChangeController {
             content = @Content(schema = @Schema(implementation = PriceChange.class)))
     ResponseEntity<?> preview(
             Caller caller, HttpServletRequest request, @Valid @RequestBody NewPriceChange body) {
-        var wrong = body.rule().contradictions();
-        if (!wrong.isEmpty()) {
-            throw ProblemException.invalid(wrong);
+        var violations = body.rule().contradictions();
+        if (!violations.isEmpty()) {
+            throw ProblemException.invalid(violations);
         }
         return idempotency.once(caller, request, body, () -> add(caller, body));
     }
@@ -107,7 +107,7 @@ class PriceChangeController {
     @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<PriceChange> list(@Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return queries.applied(paging);
     }
 
@@ -153,7 +153,7 @@ class PriceChangeController {
     @ProblemCodes("404 PRICE_CHANGE_NOT_FOUND")
     @GetMapping("/{id}/lines")
     PageOf<PriceChangeLine> lines(@PathVariable UUID id, @Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return queries.lines(one(id), paging);
     }
 

@@ -35,8 +35,8 @@ class PriceChangeRepository implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(PriceChangeRepository.class);
 
-    private static final Duration PREVIEWS_KEPT_FOR = Duration.ofDays(7);
-    private static final Duration CHANGES_KEPT_FOR = Duration.ofDays(365);
+    private static final Duration PREVIEW_RETENTION = Duration.ofDays(7);
+    private static final Duration CHANGE_RETENTION = Duration.ofDays(365);
 
     private final JdbcClient jdbc;
     private final ProductRepository products;
@@ -55,8 +55,8 @@ class PriceChangeRepository implements RetentionPolicyProvider {
     public List<UUID> preview(UUID id, Set<UUID> wineIds, PriceRule rule, Caller caller) {
         var lines = plan(wineIds, rule);
         if (lines.size() < wineIds.size()) {
-            var known = lines.stream().map(PlannedLine::productId).collect(Collectors.toSet());
-            return wineIds.stream().filter(it -> !known.contains(it)).toList();
+            var foundIds = lines.stream().map(PlannedLine::productId).collect(Collectors.toSet());
+            return wineIds.stream().filter(it -> !foundIds.contains(it)).toList();
         }
         jdbc.sql(
                         """
@@ -123,7 +123,7 @@ class PriceChangeRepository implements RetentionPolicyProvider {
                         .param("name", caller.name())
                         .update();
         if (found > 0) {
-            take(Step.APPLY, id, caller);
+            execute(Step.APPLY, id, caller);
         }
     }
 
@@ -145,12 +145,12 @@ class PriceChangeRepository implements RetentionPolicyProvider {
                         .param("name", caller.name())
                         .update();
         if (found > 0) {
-            take(Step.UNDO, id, caller);
+            execute(Step.UNDO, id, caller);
         }
         return found > 0;
     }
 
-    private void take(Step step, UUID id, Caller caller) {
+    private void execute(Step step, UUID id, Caller caller) {
         var prices = lockUnchanged(step, id);
         products.changePrices(prices, clock.instant());
         jdbc.sql(
@@ -211,8 +211,8 @@ class PriceChangeRepository implements RetentionPolicyProvider {
                 RetentionPolicy.forTable(
                         "price_change",
                         "applied_at is null and created_at < :before",
-                        PREVIEWS_KEPT_FOR),
-                RetentionPolicy.forTable("price_change", "applied_at < :before", CHANGES_KEPT_FOR));
+                        PREVIEW_RETENTION),
+                RetentionPolicy.forTable("price_change", "applied_at < :before", CHANGE_RETENTION));
     }
 
     private enum Step {

@@ -38,18 +38,18 @@ record PriceRule(
 
     /// Returns the fields that contradict each other, by their names in a request.
     List<InvalidField> contradictions() {
-        List<InvalidField> wrong = new ArrayList<>();
+        List<InvalidField> violations = new ArrayList<>();
         if ((percent == null) == (amount == null)) {
-            wrong.add(new InvalidField("rule", "must have either percent or amount"));
+            violations.add(new InvalidField("rule", "must have either percent or amount"));
         } else if (direction() == 0) {
-            wrong.add(
+            violations.add(
                     new InvalidField(
                             percent != null ? "rule.percent" : "rule.amount", "must not be 0"));
         }
         if (offset() >= step()) {
-            wrong.add(new InvalidField("rule.ending", "must be less than roundTo"));
+            violations.add(new InvalidField("rule.ending", "must be less than roundTo"));
         }
-        return wrong;
+        return violations;
     }
 
     /// Rounds to the nearest price that the rule allows, and upwards between two equally near ones.

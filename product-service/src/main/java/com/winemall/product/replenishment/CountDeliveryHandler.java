@@ -37,14 +37,14 @@ class CountDeliveryHandler {
         var now = clock.instant();
         var counted = replenishments.count(delivery, now.minus(LATE_DELIVERY_MAX), now);
         switch (counted) {
-            case COUNTED ->
+            case RECEIVED ->
                     // The prefix keeps the supplier's ids apart from the references of other
                     // receipts.
                     receiving.handle(
                             delivery.productId(),
                             delivery.quantity(),
                             "supplier/" + delivery.deliveryId());
-            case COUNTED_BEFORE ->
+            case DUPLICATE ->
                     log.atInfo()
                             .addKeyValue("deliveryId", delivery.deliveryId())
                             .log("delivery already counted");

@@ -48,7 +48,7 @@ class DeliveryController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     DeliveryNotice deliver(@Valid @RequestBody DeliveryNotice body) {
         return switch (counting.handle(body)) {
-            case COUNTED, COUNTED_BEFORE -> body;
+            case RECEIVED, DUPLICATE -> body;
             case UNKNOWN_PRODUCT -> throw ProductProblem.notFound(body.productId());
         };
     }

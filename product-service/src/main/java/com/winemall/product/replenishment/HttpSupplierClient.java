@@ -26,7 +26,7 @@ class HttpSupplierClient implements SupplierClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /// For one request. The supplier is known to take ten seconds.
-    private static final Duration TIME_LIMIT = Duration.ofSeconds(15);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
 
     private final RestClient http;
     private final CircuitBreaker breaker;
@@ -36,29 +36,29 @@ class HttpSupplierClient implements SupplierClient {
             SupplierSettings settings,
             RestClient.Builder builder,
             CircuitBreakerRegistry breakers) {
-        this(TIME_LIMIT, settings, builder, breakers);
+        this(READ_TIMEOUT, settings, builder, breakers);
     }
 
     HttpSupplierClient(
-            Duration timeLimit,
+            Duration readTimeout,
             SupplierSettings settings,
             RestClient.Builder builder,
             CircuitBreakerRegistry breakers) {
-        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, timeLimit);
+        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, readTimeout);
         this.http = builder.baseUrl(settings.url()).requestFactory(timeouts.requests()).build();
         this.breaker = breakers.circuitBreaker("supplier");
     }
 
     @Override
-    public Answer order(Replenishment request) {
+    public Result order(Replenishment request) {
         try {
             breaker.executeRunnable(() -> post(request));
             return new Accepted();
         } catch (CallNotPermittedException _) {
-            return new NotCalled();
+            return new CircuitOpen();
         } catch (RestClientResponseException e) {
             var reason = "HTTP " + e.getStatusCode().value();
-            return isFinal(e.getStatusCode()) ? new Refused(reason) : new Failed(reason);
+            return isFinal(e.getStatusCode()) ? new Rejected(reason) : new Failed(reason);
         } catch (ResourceAccessException e) {
             return new Failed(
                     e.contains(HttpTimeoutException.class)

@@ -38,12 +38,12 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
     private static final Logger log = LoggerFactory.getLogger(ReplenishmentJob.class);
 
     /// The supplier is an old system, and more concurrent calls would only slow it down.
-    private static final int CALLS_MAX = 3;
+    private static final int CONCURRENCY_MAX = 3;
 
     /// The lease must be longer than the connect timeout and the time limit of a call together.
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    private static final Duration PAUSE_WHEN_NOT_CALLED = Duration.ofSeconds(3);
+    private static final Duration CIRCUIT_OPEN_DELAY = Duration.ofSeconds(3);
 
     private final ReplenishmentRepository replenishments;
     private final StockRepository stocks;
@@ -63,7 +63,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
             ReplenishmentSettings settings,
             TransactionOperations transaction,
             Clock clock) {
-        super("supplier", CALLS_MAX, LEASE, clock);
+        super("supplier", CONCURRENCY_MAX, LEASE, clock);
         this.replenishments = replenishments;
         this.stocks = stocks;
         this.supplier = supplier;
@@ -113,11 +113,11 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
                 replenishments.ordered(request.id(), clock.instant());
                 logged(Level.INFO, request).log("ordered from the supplier");
             }
-            case SupplierClient.Refused(var reason) -> fail(request, reason);
+            case SupplierClient.Rejected(var reason) -> fail(request, reason);
             case SupplierClient.Failed(var reason) -> retry(request, reason);
-            case SupplierClient.NotCalled _ ->
+            case SupplierClient.CircuitOpen _ ->
                     replenishments.postpone(
-                            request.id(), clock.instant().plus(PAUSE_WHEN_NOT_CALLED));
+                            request.id(), clock.instant().plus(CIRCUIT_OPEN_DELAY));
         }
     }
 

@@ -169,12 +169,12 @@ class ReplenishmentRepository {
     /// @throws IllegalStateException if there is no such request
     void reopen(ReplenishmentId id, ProductId productId, Instant now) {
         lockStock(productId);
-        boolean known =
+        boolean exists =
                 jdbc.sql("select exists (select from replenishment where id = :id)")
                         .param("id", id.value())
                         .query(Boolean.class)
                         .single();
-        if (!known) {
+        if (!exists) {
             throw new IllegalStateException("no replenishment request " + id);
         }
         jdbc.sql(
@@ -230,7 +230,7 @@ class ReplenishmentRepository {
         if (isNew) {
             countForRequest(delivery, now);
         }
-        return isNew ? Outcome.COUNTED : Outcome.COUNTED_BEFORE;
+        return isNew ? Outcome.RECEIVED : Outcome.DUPLICATE;
     }
 
     /// The newest first.

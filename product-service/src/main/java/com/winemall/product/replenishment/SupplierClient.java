@@ -4,19 +4,19 @@ package com.winemall.product.replenishment;
 public interface SupplierClient {
 
     /// Places an order under the request's id. The supplier treats a repeated id as the same order.
-    Answer order(Replenishment request);
+    Result order(Replenishment request);
 
-    sealed interface Answer {}
+    sealed interface Result {}
 
     /// The supplier will deliver.
-    record Accepted() implements Answer {}
+    record Accepted() implements Result {}
 
     /// The supplier will never take this order.
-    record Refused(String reason) implements Answer {}
+    record Rejected(String reason) implements Result {}
 
     /// The supplier may have taken the order or not.
-    record Failed(String reason) implements Answer {}
+    record Failed(String reason) implements Result {}
 
     /// The supplier was not called, because other calls have failed.
-    record NotCalled() implements Answer {}
+    record CircuitOpen() implements Result {}
 }

@@ -33,23 +33,23 @@ final class CompoundSplitter {
 
     /// Splits the Korean words at known terms. The text between two known terms becomes a word of
     /// its own.
-    static List<String> split(List<String> words, Set<String> known) {
+    static List<String> split(List<String> words, Set<String> knownTerms) {
         List<String> parts = new ArrayList<>();
         for (var word : words) {
             parts.addAll(
-                    PhoneticKey.isKorean(word) ? split(syllables(word), 0, known) : List.of(word));
+                    PhoneticKey.isKorean(word) ? split(syllables(word), 0, knownTerms) : List.of(word));
         }
         return parts.stream().filter(part -> !part.isEmpty()).distinct().toList();
     }
 
-    private static List<String> split(List<String> syllables, int start, Set<String> known) {
+    private static List<String> split(List<String> syllables, int start, Set<String> knownTerms) {
         for (int from = start; from < syllables.size(); from++) {
             for (int to = end(syllables, from); to >= from + SYLLABLES_MIN; to--) {
-                if (known.contains(term(syllables.subList(from, to)))) {
+                if (knownTerms.contains(term(syllables.subList(from, to)))) {
                     List<String> parts = new ArrayList<>();
                     parts.add(String.join("", syllables.subList(start, from)));
                     parts.add(String.join("", syllables.subList(from, to)));
-                    parts.addAll(split(syllables, to, known));
+                    parts.addAll(split(syllables, to, knownTerms));
                     return List.copyOf(parts);
                 }
             }

@@ -52,14 +52,14 @@ class FacetRepository {
     /// @param selection the search query without this facet's filter
     /// @param part the text that a value's name must contain
     Choices count(Facet facet, SearchSql selection, String part, int max) {
-        var wanted = TermList.key(part);
-        Predicate<String> isWanted =
-                name -> wanted.isEmpty() || TermList.key(name).contains(wanted);
+        var key = TermList.key(part);
+        Predicate<String> nameFilter =
+                name -> key.isEmpty() || TermList.key(name).contains(key);
         var all =
                 switch (facet) {
-                    case COUNTRY -> ofTerms(TermKind.COUNTRY, selection, isWanted);
-                    case REGION -> ofTerms(TermKind.REGION, selection, isWanted);
-                    case GRAPE -> ofTerms(TermKind.GRAPE, selection, isWanted);
+                    case COUNTRY -> ofTerms(TermKind.COUNTRY, selection, nameFilter);
+                    case REGION -> ofTerms(TermKind.REGION, selection, nameFilter);
+                    case GRAPE -> ofTerms(TermKind.GRAPE, selection, nameFilter);
                     case PRODUCER ->
                             ofColumn(
                                     """
@@ -67,7 +67,7 @@ class FacetRepository {
                                     %1$s
                                     group by p.producer order by wines desc, p.producer
                                     """,
-                                    selection, isWanted);
+                                    selection, nameFilter);
                     case VINTAGE ->
                             ofColumn(
                                     """
@@ -75,7 +75,7 @@ class FacetRepository {
                                     %s and (p.vintage is not null or p.non_vintage)
                                     group by p.vintage order by p.vintage desc nulls first
                                     """,
-                                    selection, isWanted);
+                                    selection, nameFilter);
                     case BOTTLE_ML ->
                             ofColumn(
                                     """
@@ -83,7 +83,7 @@ class FacetRepository {
                                     %s
                                     group by p.bottle_ml order by p.bottle_ml
                                     """,
-                                    selection, isWanted);
+                                    selection, nameFilter);
                 };
         return new Choices(all.stream().limit(max).toList(), all.size());
     }
@@ -96,7 +96,7 @@ class FacetRepository {
                 .list();
     }
 
-    private List<Choice> ofColumn(String query, SearchSql selection, Predicate<String> isWanted) {
+    private List<Choice> ofColumn(String query, SearchSql selection, Predicate<String> nameFilter) {
         return jdbc
                 .sql(query.formatted(selection.sql(), PRODUCER_NAMES))
                 .params(selection.parameters())
@@ -107,13 +107,13 @@ class FacetRepository {
                                 row.getInt("wines")))
                 .list()
                 .stream()
-                .filter(choice -> choice.mainNames().anyMatch(isWanted))
+                .filter(choice -> choice.mainNames().anyMatch(nameFilter))
                 .toList();
     }
 
     /// The wines are grouped by all their names together, so that a wine from "Bordeaux, Pauillac"
     /// counts only once for Bordeaux.
-    private List<Choice> ofTerms(TermKind kind, SearchSql selection, Predicate<String> isWanted) {
+    private List<Choice> ofTerms(TermKind kind, SearchSql selection, Predicate<String> nameFilter) {
         var tallies = new Tallies(terms.get().of(kind));
         jdbc.sql(
                         "select %s as names, count(*) as wines %s group by 1"
@@ -128,7 +128,7 @@ class FacetRepository {
                                                                 row.getArray("names").getArray()),
                                                 row.getInt("wines")));
         return tallies.byKey.values().stream()
-                .filter(tally -> tally.names().anyMatch(isWanted))
+                .filter(tally -> tally.names().anyMatch(nameFilter))
                 .map(Tally::choice)
                 .sorted(MOST_FIRST)
                 .toList();

@@ -18,8 +18,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         /// The text equals a term in `search_term`.
         EQUAL,
         PREFIX,
-        /// A term that is one or two edits away; see [#slipsMax].
-        SLIP,
+        /// A term that is one or two edits away; see [#editsMax].
+        FUZZY,
         /// Anywhere in `product.search_text`.
         INSIDE,
         /// At the start of a word of `product.search_description`.
@@ -48,10 +48,10 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
 
     /// From this length on, a sound prefix counts as a match as typed. Shorter sounds begin too
     /// many words. 카베 is long enough to find 까베르네 as well as 마카베오.
-    private static final int TELLING_FROM = 4;
+    private static final int SIGNIFICANT_LENGTH_MIN = 4;
 
-    private static final int ONE_SLIP_FROM = 4;
-    private static final int TWO_SLIPS_FROM = 9;
+    private static final int ONE_TYPO_LENGTH_MIN = 4;
+    private static final int TWO_TYPOS_LENGTH_MIN = 9;
 
     private static final Map<String, List<String>> ABBREVIATIONS = TermFiles.abbreviations();
 
@@ -61,8 +61,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
     /// letters does not count as the beginning of a word either.
     ///
     /// @param word the folded word
-    static List<Probe> ofWord(String word, boolean withSlips) {
-        List<Probe> probes = new ArrayList<>(ofWhole(word, withSlips));
+    static List<Probe> ofWord(String word, boolean fuzzy) {
+        List<Probe> probes = new ArrayList<>(ofWhole(word, fuzzy));
         if (!ABBREVIATIONS.containsKey(word)) {
             probes.addAll(ofPart(word));
         } else if (word.length() > PREFIX_MIN) {
@@ -89,7 +89,7 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         if (PhoneticKey.isKorean(word)) {
             for (var sound : PhoneticKey.soundsBegun(word)) {
                 var closeness =
-                        sound.length() < TELLING_FROM ? Closeness.BEGINS_ALIKE : Closeness.AS_TYPED;
+                        sound.length() < SIGNIFICANT_LENGTH_MIN ? Closeness.BEGINS_ALIKE : Closeness.AS_TYPED;
                 probes.add(new Probe(Comparison.PREFIX, sound, closeness, 30));
             }
         }
@@ -98,7 +98,7 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
 
     /// Returns the probes for a whole word. A word with a digit must match exactly, so that one
     /// number is never mistaken for another.
-    static List<Probe> ofWhole(String word, boolean withSlips) {
+    static List<Probe> ofWhole(String word, boolean fuzzy) {
         List<Probe> probes = new ArrayList<>();
         probes.add(new Probe(Comparison.EQUAL, word, Closeness.AS_TYPED, 60));
         for (var meaning : ABBREVIATIONS.getOrDefault(word, List.of())) {
@@ -113,8 +113,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
             probes.add(new Probe(Comparison.EQUAL, sound, Closeness.AS_TYPED, 50));
         }
         var compared = isKorean ? sound : word;
-        if (withSlips && compared.length() >= ONE_SLIP_FROM) {
-            probes.add(new Probe(Comparison.SLIP, compared, Closeness.MISTYPED, 20));
+        if (fuzzy && compared.length() >= ONE_TYPO_LENGTH_MIN) {
+            probes.add(new Probe(Comparison.FUZZY, compared, Closeness.MISTYPED, 20));
             if (!isKorean) {
                 probes.add(new Probe(Comparison.EQUAL, sound, Closeness.MISTYPED, 20));
                 swapped(word)
@@ -131,14 +131,14 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         return comparison == Comparison.INSIDE || comparison == Comparison.DESCRIPTION;
     }
 
-    int slipsMax() {
-        return text.length() >= TWO_SLIPS_FROM ? 2 : 1;
+    int editsMax() {
+        return text.length() >= TWO_TYPOS_LENGTH_MIN ? 2 : 1;
     }
 
     /// Returns the word with each pair of neighbouring letters swapped. A swap is one typo, but
     /// `levenshtein` counts it as two edits.
     private static List<String> swapped(String word) {
-        if (word.length() >= TWO_SLIPS_FROM
+        if (word.length() >= TWO_TYPOS_LENGTH_MIN
                 || word.chars().anyMatch(c -> Character.isSurrogate((char) c))) {
             return List.of();
         }

@@ -68,7 +68,7 @@ class ProductFilterBuilder {
     /// @param ignored a filter that is not applied, because its other choices are to be counted
     SearchSql select(ProductSearch search, boolean forStaff, @Nullable Facet ignored, Instant now) {
         var where = new Where();
-        var matches = addTyped(where, search, forStaff);
+        var matches = addQuery(where, search, forStaff);
         if (matches != null) {
             where.and("p.id = any(%s::uuid[])", texts(matches.ids(), id -> id));
         }
@@ -95,35 +95,35 @@ class ProductFilterBuilder {
     }
 
     /// Adds the conditions in `q`, and returns the products that have its words.
-    private @Nullable Matches addTyped(Where where, ProductSearch search, boolean forStaff) {
+    private @Nullable Matches addQuery(Where where, ProductSearch search, boolean forStaff) {
         var q = Objects.toString(search.q(), "").strip();
-        var typed = TypedSearch.of(q, settings.get().currency().digits());
+        var parsed = SearchQuery.of(q, settings.get().currency().digits());
         var matches =
-                typed.words().isEmpty()
+                parsed.words().isEmpty()
                         ? null
                         : index.find(
-                                typed.words(),
+                                parsed.words(),
                                 Boolean.TRUE.equals(search.partial()),
                                 search.statuses(forStaff));
-        var numbered = forStaff && !q.isEmpty() ? numbered(q, typed, matches) : List.<UUID>of();
+        var numbered = forStaff && !q.isEmpty() ? numbered(q, parsed, matches) : List.<UUID>of();
         if (!numbered.isEmpty()) {
             return new Matches(numbered, Matches.Kind.EXACT);
         }
-        typed.conditions().forEach(condition -> add(where, condition));
+        parsed.conditions().forEach(condition -> add(where, condition));
         return matches;
     }
 
     /// Returns the products for `q` as a number; empty if it is none. A whole number comes before
     /// the wines that have it as a word, such as a vintage. A part of an SKU counts only if no wine
     /// has the words as they were typed.
-    private List<UUID> numbered(String q, TypedSearch typed, @Nullable Matches matches) {
+    private List<UUID> numbered(String q, SearchQuery parsed, @Nullable Matches matches) {
         var exact =
                 matches != null && matches.kind() == Matches.Kind.EXACT
                         ? matches.ids()
                         : List.<UUID>of();
         var numbered = index.withNumber(q);
         if (!numbered.isEmpty()) {
-            return typed.conditions().isEmpty()
+            return parsed.conditions().isEmpty()
                     ? Stream.concat(numbered.stream(), exact.stream()).distinct().toList()
                     : numbered;
         }
@@ -132,18 +132,18 @@ class ProductFilterBuilder {
                 : List.of();
     }
 
-    private static void add(Where where, TypedSearch.Condition condition) {
+    private static void add(Where where, SearchQuery.Condition condition) {
         switch (condition) {
-            case TypedSearch.PriceRange(long min, long max) -> {
+            case SearchQuery.PriceRange(long min, long max) -> {
                 where.and("p.price >= %s", min);
                 where.and("p.price <= %s", max);
             }
-            case TypedSearch.BottleSize size -> {
+            case SearchQuery.BottleSize size -> {
                 where.and("p.bottle_ml = %s", size.ml());
                 where.and("p.pack_size = %s", size.bottles());
             }
-            case TypedSearch.NonVintage _ -> where.and(IS_NON_VINTAGE);
-            case TypedSearch.ScoreFrom(int points) ->
+            case SearchQuery.NonVintage _ -> where.and(IS_NON_VINTAGE);
+            case SearchQuery.ScoreFrom(int points) ->
                     where.and(
                             """
                             jsonb_path_exists(p.scores, '$[*] ? (@.outOf == 100 && @.points >= $min)',
@@ -186,14 +186,14 @@ class ProductFilterBuilder {
             return;
         }
         var list = terms.get().of(kind);
-        var wanted = TermList.key(list.filedUnder(choice.strip()).getFirst().en());
+        var key = TermList.key(list.filedUnder(choice.strip()).getFirst().en());
         where.and(
                 kind.enteredSql() + " && %s::text[]",
                 entered.matching(
                         kind,
                         name ->
                                 list.filedUnder(name).stream()
-                                        .anyMatch(term -> TermList.key(term.en()).equals(wanted))));
+                                        .anyMatch(term -> TermList.key(term.en()).equals(key))));
     }
 
     private static final class Where {

@@ -19,11 +19,11 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Product")
 class SearchController {
 
-    private final ProductSearchRepository finder;
+    private final ProductSearchRepository productSearchRepository;
     private final Clock clock;
 
-    SearchController(ProductSearchRepository finder, Clock clock) {
-        this.finder = finder;
+    SearchController(ProductSearchRepository productSearchRepository, Clock clock) {
+        this.productSearchRepository = productSearchRepository;
         this.clock = clock;
     }
 
@@ -80,9 +80,9 @@ class SearchController {
                     "sort",
                     "must be name, nameKo, price, vintage, newest, featured or available, perhaps with - before it");
         }
-        if (paging.after() != null && !finder.exists(paging.after())) {
+        if (paging.after() != null && !productSearchRepository.exists(paging.after())) {
             throw Paging.unknownAfter();
         }
-        return finder.find(search, caller != null && caller.isStaff(), paging, clock.instant());
+        return productSearchRepository.find(search, caller != null && caller.isStaff(), paging, clock.instant());
     }
 }

@@ -106,7 +106,7 @@ class SearchIndexJob implements PollingJob {
 
     /// Makes the polling job write the texts of the products that have one of these names.
     @EventListener
-    public void outdate(TermsChanged changed) {
+    public void invalidate(TermsChanged changed) {
         jdbc.sql(
                         """
                         update product set searchable_at = null

@@ -21,7 +21,7 @@ class SearchIndexRepository {
 
     /// Only this many words are matched loosely. Further words have to occur exactly as typed,
     /// which limits the work for one request.
-    private static final int FORGIVEN_WORDS_MAX = 8;
+    private static final int FUZZY_WORDS_MAX = 8;
 
     /// A partial match needs at least this share of the points of the best partial match.
     private static final double PARTIAL_SHARE_MIN = 0.7;
@@ -46,7 +46,7 @@ class SearchIndexRepository {
             return new Matches(exact, Matches.Kind.EXACT);
         }
         var split =
-                CompoundSplitter.split(words, known(CompoundSplitter.candidates(words), statuses));
+                CompoundSplitter.split(words, existingTerms(CompoundSplitter.candidates(words), statuses));
         boolean isCompound = !split.equals(words);
         exact = isCompound ? withAll(split, false, statuses) : exact;
         if (!exact.isEmpty()) {
@@ -86,7 +86,7 @@ class SearchIndexRepository {
     }
 
     /// Returns those of the given terms that at least one product in these statuses has.
-    Set<String> known(Collection<String> terms, String[] statuses) {
+    Set<String> existingTerms(Collection<String> terms, String[] statuses) {
         if (terms.isEmpty()) {
             return Set.of();
         }
@@ -106,10 +106,10 @@ class SearchIndexRepository {
     }
 
     /// The words are also tried without the blanks between them, so that 사시 카이아 finds 사시카이아.
-    private List<UUID> withAll(List<String> words, boolean withSlips, String[] statuses) {
-        var hits = withEach(probesByWord(words, withSlips, statuses));
+    private List<UUID> withAll(List<String> words, boolean fuzzy, String[] statuses) {
+        var hits = withEach(probesByWord(words, fuzzy, statuses));
         if (words.size() > 1) {
-            lookup.amongAll(Probe.ofWhole(String.join("", words), withSlips))
+            lookup.amongAll(Probe.ofWhole(String.join("", words), fuzzy))
                     .forEach((id, joined) -> hits.merge(id, joined, Hit::alsoJoined));
         }
         var found = byName(hits, statuses);
@@ -124,18 +124,18 @@ class SearchIndexRepository {
     /// The words that are likely to find the fewest products come first: those that no product has
     /// as a term, and then the longer ones.
     private List<List<Probe>> probesByWord(
-            List<String> words, boolean withSlips, String[] statuses) {
-        var known = known(words.size() > 1 ? words : List.of(), statuses);
-        var forgiven =
+            List<String> words, boolean fuzzy, String[] statuses) {
+        var existingTerms = existingTerms(words.size() > 1 ? words : List.of(), statuses);
+        var fuzzyProbes =
                 words.stream()
-                        .limit(FORGIVEN_WORDS_MAX)
+                        .limit(FUZZY_WORDS_MAX)
                         .sorted(
-                                Comparator.<String, Boolean>comparing(known::contains)
+                                Comparator.<String, Boolean>comparing(existingTerms::contains)
                                         .thenComparing(String::length, Comparator.reverseOrder()))
-                        .map(word -> Probe.ofWord(word, withSlips));
+                        .map(word -> Probe.ofWord(word, fuzzy));
         var others =
-                words.stream().skip(FORGIVEN_WORDS_MAX).map(word -> List.of(Probe.inside(word)));
-        return Stream.concat(forgiven, others).toList();
+                words.stream().skip(FUZZY_WORDS_MAX).map(word -> List.of(Probe.inside(word)));
+        return Stream.concat(fuzzyProbes, others).toList();
     }
 
     /// Each word is looked for only among the products that have the words before it.
@@ -152,7 +152,7 @@ class SearchIndexRepository {
     /// A rare word such as 마고 counts for more than a common one such as 샤또.
     private List<UUID> withSome(List<String> words, String[] statuses) {
         Map<UUID, Double> points = new HashMap<>();
-        for (var word : words.stream().limit(FORGIVEN_WORDS_MAX).toList()) {
+        for (var word : words.stream().limit(FUZZY_WORDS_MAX).toList()) {
             var hits = lookup.amongAll(Probe.ofWhole(word, true));
             hits.forEach((id, hit) ->
                     points.merge(id, hit.points() / Math.log(2 + hits.size()), Double::sum));

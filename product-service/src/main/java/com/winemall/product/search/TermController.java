@@ -33,7 +33,7 @@ class TermController {
     private static final int CHOICES_DEFAULT = 20;
     private static final Paging FIRST_WINES = new Paging(0, 5, null);
 
-    private final ProductSearchRepository finder;
+    private final ProductSearchRepository productSearchRepository;
     private final SearchIndexRepository index;
     private final ProductFilterBuilder filters;
     private final FacetRepository facets;
@@ -42,13 +42,13 @@ class TermController {
     private final Clock clock;
 
     TermController(
-            ProductSearchRepository finder,
+            ProductSearchRepository productSearchRepository,
             SearchIndexRepository index,
             ProductFilterBuilder filters,
             FacetRepository facets,
             TermCache currentTerms,
             Clock clock) {
-        this.finder = finder;
+        this.productSearchRepository = productSearchRepository;
         this.index = index;
         this.filters = filters;
         this.facets = facets;
@@ -127,15 +127,15 @@ class TermController {
         if (words.isEmpty()) {
             return new Suggestions(List.of(), List.of());
         }
-        var begun = String.join("", words);
+        var prefix = String.join("", words);
         var terms =
                 Stream.of(TermKind.GRAPE, TermKind.REGION, TermKind.COUNTRY, TermKind.FOOD)
                         .map(currentTerms.get()::of)
-                        .flatMap(list -> list.beginningWith(begun).stream())
+                        .flatMap(list -> list.beginningWith(prefix).stream())
                         .toList();
         var search = ProductSearch.of(typed.q(), false);
         var inShop =
-                index.known(
+                index.existingTerms(
                         terms.stream().map(TermController::indexed).toList(),
                         search.statuses(false));
         return new Suggestions(
@@ -143,7 +143,7 @@ class TermController {
                         .filter(term -> inShop.contains(indexed(term)))
                         .limit(TERMS_MAX)
                         .toList(),
-                finder.find(search, false, FIRST_WINES, clock.instant()).content());
+                productSearchRepository.find(search, false, FIRST_WINES, clock.instant()).content());
     }
 
     private static String indexed(Term term) {

@@ -77,7 +77,7 @@ final class WordLookup {
     private static String argument(Probe probe) {
         var escaped = probe.text().replaceAll("[\\\\%_]", "\\\\$0");
         return switch (probe.comparison()) {
-            case EQUAL, SLIP -> probe.text();
+            case EQUAL, FUZZY -> probe.text();
             case PREFIX -> escaped + "%";
             case INSIDE -> "%" + escaped + "%";
             case DESCRIPTION -> "% " + escaped + "%";
@@ -92,12 +92,12 @@ final class WordLookup {
             case PREFIX -> terms + " where term like ?";
             case INSIDE -> products + " where search_text like ?";
             case DESCRIPTION -> products + " where search_description like ?";
-            case SLIP ->
+            case FUZZY ->
                     """
                     product_id, %d + weight - 8 * (levenshtein(term, ?) - 1)
                     from search_term where term = any((select terms_near(?, %d))::text[])
                     """
-                            .formatted(probe.points(), probe.slipsMax());
+                            .formatted(probe.points(), probe.editsMax());
         };
     }
 }

@@ -23,39 +23,39 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     /// Builds the reply to a command. The command that made this allotment always gets the same
     /// reply, even after the sale has ended. The reply to any other command has the sale's current units, or is a rejection if the sale has ended.
     ///
-    /// @param wine the product's stock, or null if there is no such product
-    AllotmentReply answer(AllotStock asked, @Nullable Stock wine) {
+    /// @param stock the product's stock, or null if there is no such product
+    AllotmentReply replyTo(AllotStock command, @Nullable Stock stock) {
         return switch (state) {
-            case State.Open(var units, _) -> allotted(asked.commandId(), units, wine);
+            case State.Open(var units, _) -> allotted(command.commandId(), units, stock);
             case State.Returned(var units, _) ->
-                    asked.commandId().equals(commandId)
-                            ? allotted(asked.commandId(), units, wine)
-                            : rejected(asked, 0);
-            case State.Refused(_, var available) -> rejected(asked, available);
-            case State.Forgone _ -> rejected(asked, 0);
+                    command.commandId().equals(commandId)
+                            ? allotted(command.commandId(), units, stock)
+                            : rejected(command, 0);
+            case State.Rejected(_, var available) -> rejected(command, available);
+            case State.Forgone _ -> rejected(command, 0);
         };
     }
 
     /// Whether the command requests more units than the open allotment has.
-    boolean growsBy(AllotStock asked) {
+    boolean growsBy(AllotStock command) {
         return state instanceof State.Open(var units, _)
-                && units.productId().equals(asked.productId())
-                && units.granted() < asked.quantity();
+                && units.productId().equals(command.productId())
+                && units.granted() < command.quantity();
     }
 
-    StockAllotted allotted(CommandId id, Units units, @Nullable Stock wine) {
+    StockAllotted allotted(CommandId id, Units units, @Nullable Stock stock) {
         return new StockAllotted(
                 id,
                 saleId,
                 units.granted(),
                 units.price(),
-                wine == null ? null : wine.title(),
-                wine == null ? null : wine.unitMl());
+                stock == null ? null : stock.title(),
+                stock == null ? null : stock.unitMl());
     }
 
-    private static AllotmentRejected rejected(AllotStock asked, int available) {
+    private static AllotmentRejected rejected(AllotStock command, int available) {
         return new AllotmentRejected(
-                asked.commandId(), asked.saleId(), asked.quantity(), available);
+                command.commandId(), command.saleId(), command.quantity(), available);
     }
 
     /// The units that customers were offered or have ordered, as an allocation last reported them.
@@ -70,7 +70,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
 
     /// @param quantity all units, including those that orders have taken
     /// @param price the unit price, in minor units
-    /// @param givenBack the number of units that the sale has returned to the stock while it was
+    /// @param returned the number of units that the sale has returned to the stock while it was
     ///   open; they are not in `quantity`
     /// @param writtenOff the number of units that were written off while it was open; they are not
     ///   in `quantity`
@@ -83,7 +83,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
             ProductId productId,
             int quantity,
             long price,
-            int givenBack,
+            int returned,
             int writtenOff,
             int writtenOffElsewhere,
             int taken,
@@ -93,11 +93,11 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         /// Returns all units that the sale has ever got. Commands and replies count these, because
         /// the number never falls: a late `AllotStock` thus cannot undo a reduction.
         int granted() {
-            return quantity + givenUp() + taken;
+            return quantity + removed() + taken;
         }
 
-        int givenUp() {
-            return givenBack + writtenOff;
+        int removed() {
+            return returned + writtenOff;
         }
 
         /// Returns the written-off units that the ledger has.
@@ -110,7 +110,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
                     productId,
                     quantity + more,
                     price,
-                    givenBack,
+                    returned,
                     writtenOff,
                     writtenOffElsewhere,
                     taken,
@@ -125,7 +125,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
                     productId,
                     quantity - sold,
                     price,
-                    givenBack,
+                    returned,
                     writtenOff + spare,
                     writtenOffElsewhere - spare,
                     taken + sold - spare,
@@ -138,16 +138,16 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
             return taken - restored;
         }
 
-        Units restoring(int back) {
+        Units restoring(int restoredUnits) {
             return new Units(
                     productId,
-                    quantity + back,
+                    quantity + restoredUnits,
                     price,
-                    givenBack,
+                    returned,
                     writtenOff,
                     writtenOffElsewhere,
                     taken,
-                    restored + back,
+                    restored + restoredUnits,
                     promised);
         }
 
@@ -156,7 +156,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
                     productId,
                     quantity,
                     price,
-                    givenBack,
+                    returned,
                     writtenOff,
                     writtenOffElsewhere,
                     taken,
@@ -165,14 +165,14 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         }
 
         /// @param newlyBooked the number of written-off units that enter the ledger now
-        Units without(int back, int lost, int newlyBooked) {
+        Units without(int newlyReturned, int newlyWrittenOff, int newlyBooked) {
             return new Units(
                     productId,
-                    quantity - back - lost,
+                    quantity - newlyReturned - newlyWrittenOff,
                     price,
-                    givenBack + back,
-                    writtenOff + lost,
-                    writtenOffElsewhere + newlyBooked - lost,
+                    returned + newlyReturned,
+                    writtenOff + newlyWrittenOff,
+                    writtenOffElsewhere + newlyBooked - newlyWrittenOff,
                     taken,
                     restored,
                     promised);
@@ -183,19 +183,19 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
 
         /// The sale's orders take units from the allotment.
         ///
-        /// @param rest the number of units that no order has taken. They are held without an
+        /// @param remaining the number of units that no order has taken. They are held without an
         ///   expiry, because the sale returns them when it ends
-        record Open(Units units, int rest) implements State {}
+        record Open(Units units, int remaining) implements State {}
 
         /// The sale has ended.
         ///
-        /// @param rest the number of units that were returned to the stock
-        record Returned(Units units, int rest) implements State {}
+        /// @param remaining the number of units that were returned to the stock
+        record Returned(Units units, int remaining) implements State {}
 
         /// There were too few units. The rejection is stored, so that a duplicate command gets the same reply.
         ///
         /// @param available the number of units that a new order could have had at that moment
-        record Refused(int requested, int available) implements State {}
+        record Rejected(int requested, int available) implements State {}
 
         /// The sale ended before it requested units. This is stored, so that a late request is
         /// rejected.

@@ -32,14 +32,14 @@ final class Allotments {
     private final Map<SaleId, AllotmentTaken> notices = new LinkedHashMap<>();
     private final Map<SaleId, StockAllotted> restorations = new LinkedHashMap<>();
 
-    Allotments(Collection<Allotment> known) {
-        known.forEach(this::remember);
+    Allotments(Collection<Allotment> existing) {
+        existing.forEach(this::index);
     }
 
     /// Returns the allotment that this command made, or else the one that the sale has.
-    @Nullable Allotment answering(AllotStock command) {
-        var made = byCommand.get(new Key(command.saleId(), command.commandId()));
-        return made == null ? bySale.get(command.saleId()) : made;
+    @Nullable Allotment findFor(AllotStock command) {
+        var existing = byCommand.get(new Key(command.saleId(), command.commandId()));
+        return existing == null ? bySale.get(command.saleId()) : existing;
     }
 
     /// A sale without a price of its own gets the list price.
@@ -56,7 +56,7 @@ final class Allotments {
                         0,
                         0,
                         Promise.NONE);
-        return put(command, new State.Open(units, command.quantity())).answer(command, stock);
+        return put(command, new State.Open(units, command.quantity())).replyTo(command, stock);
     }
 
     /// Raises an open allotment to the command's quantity. Its price does not change.
@@ -64,20 +64,20 @@ final class Allotments {
         var allotment = Objects.requireNonNull(bySale.get(command.saleId()));
         var open = Objects.requireNonNull(open(command.saleId()));
         int more = command.quantity() - open.units().granted();
-        var grown = allotment.to(new State.Open(open.units().plus(more), open.rest() + more));
+        var grown = allotment.to(new State.Open(open.units().plus(more), open.remaining() + more));
         put(grown);
-        return grown.answer(command, stock);
+        return grown.replyTo(command, stock);
     }
 
     /// Takes units that no order has out of an open allotment.
-    void shrink(SaleId saleId, int givenBack, int writtenOff, int newlyBooked) {
+    void shrink(SaleId saleId, int returned, int writtenOff, int newlyBooked) {
         var allotment = Objects.requireNonNull(bySale.get(saleId));
         var open = Objects.requireNonNull(open(saleId));
         put(
                 allotment.to(
                         new State.Open(
-                                open.units().without(givenBack, writtenOff, newlyBooked),
-                                open.rest() - givenBack - writtenOff)));
+                                open.units().without(returned, writtenOff, newlyBooked),
+                                open.remaining() - returned - writtenOff)));
     }
 
     /// Removes units that were sold at the POS, and marks the sale for notification.
@@ -85,7 +85,7 @@ final class Allotments {
         var allotment = Objects.requireNonNull(bySale.get(saleId));
         var open = Objects.requireNonNull(open(saleId));
         var units = open.units().soldAtPos(sold);
-        put(allotment.to(new State.Open(units, open.rest() - sold)));
+        put(allotment.to(new State.Open(units, open.remaining() - sold)));
         var id = new CommandId(saleId + "/taken/" + units.taken());
         notices.put(saleId, new AllotmentTaken(id, saleId, units.taken()));
     }
@@ -94,24 +94,24 @@ final class Allotments {
     /// and marks these sales for notification. A sale accepts any reply with more units.
     ///
     /// @return how many of the units the sales got
-    int restore(Stock stock, int most) {
-        int left = most;
+    int restore(Stock stock, int max) {
+        int unassigned = max;
         for (var saleId : bySale.keySet().stream().sorted().toList()) {
             var open = open(saleId);
             if (open == null || !open.units().productId().equals(stock.productId())) {
                 continue;
             }
-            int back = Math.min(left, open.units().atPos());
-            if (back > 0) {
+            int restored = Math.min(unassigned, open.units().atPos());
+            if (restored > 0) {
                 var allotment = Objects.requireNonNull(bySale.get(saleId));
-                var units = open.units().restoring(back);
-                put(allotment.to(new State.Open(units, open.rest() + back)));
+                var units = open.units().restoring(restored);
+                put(allotment.to(new State.Open(units, open.remaining() + restored)));
                 var id = new CommandId(saleId + "/restored/" + units.restored());
                 restorations.put(saleId, allotment.allotted(id, units, stock));
-                left -= back;
+                unassigned -= restored;
             }
         }
-        return most - left;
+        return max - unassigned;
     }
 
     List<AllotmentReply> notices() {
@@ -124,9 +124,9 @@ final class Allotments {
     void promise(SaleId saleId, Promise promised) {
         var allotment = bySale.get(saleId);
         if (allotment != null
-                && allotment.state() instanceof State.Open(var units, int rest)
+                && allotment.state() instanceof State.Open(var units, int remaining)
                 && promised.replaces(units.promised())) {
-            put(allotment.to(new State.Open(units.promising(promised), rest)));
+            put(allotment.to(new State.Open(units.promising(promised), remaining)));
         }
     }
 
@@ -134,13 +134,13 @@ final class Allotments {
     int unpromised(SaleId saleId) {
         var open = Objects.requireNonNull(open(saleId));
         return Math.clamp(
-                (long) open.units().quantity() - open.units().promised().units(), 0, open.rest());
+                (long) open.units().quantity() - open.units().promised().units(), 0, open.remaining());
     }
 
     /// Returns the open sales that have units of this product left, the newest first.
     List<SaleId> openSales(ProductId productId) {
         return bySale.keySet().stream()
-                .filter(sale -> left(sale, productId) > 0)
+                .filter(sale -> remaining(sale, productId) > 0)
                 .sorted(Comparator.reverseOrder())
                 .toList();
     }
@@ -150,8 +150,8 @@ final class Allotments {
         return bySale.containsKey(saleId);
     }
 
-    AllotmentReply refuse(AllotStock command, int available) {
-        return put(command, new State.Refused(command.quantity(), available)).answer(command, null);
+    AllotmentReply reject(AllotStock command, int available) {
+        return put(command, new State.Rejected(command.quantity(), available)).replyTo(command, null);
     }
 
     private Allotment put(AllotStock command, State state) {
@@ -172,12 +172,12 @@ final class Allotments {
             return 0;
         }
         return switch (allotment.state()) {
-            case State.Open(var units, var rest) -> {
-                put(allotment.to(new State.Returned(units, rest)));
-                yield rest;
+            case State.Open(var units, var remaining) -> {
+                put(allotment.to(new State.Returned(units, remaining)));
+                yield remaining;
             }
-            case State.Returned(_, var rest) -> rest;
-            case State.Forgone _, State.Refused _ -> 0;
+            case State.Returned(_, var remaining) -> remaining;
+            case State.Forgone _, State.Rejected _ -> 0;
         };
     }
 
@@ -189,9 +189,9 @@ final class Allotments {
 
     /// Units of this product that an order of the sale can have; 0 if the sale is unknown, has
     /// ended or sells another product.
-    int left(SaleId saleId, ProductId productId) {
+    int remaining(SaleId saleId, ProductId productId) {
         var open = open(saleId);
-        return open != null && open.units().productId().equals(productId) ? open.rest() : 0;
+        return open != null && open.units().productId().equals(productId) ? open.remaining() : 0;
     }
 
     /// Moves units from an open sale to one of its orders.
@@ -202,7 +202,7 @@ final class Allotments {
     }
 
     /// Returns units from an order to its open sale.
-    void takeBack(SaleId saleId, int quantity) {
+    void returnUnits(SaleId saleId, int quantity) {
         change(saleId, quantity);
     }
 
@@ -212,19 +212,19 @@ final class Allotments {
         if (allotment == null || open == null) {
             throw new IllegalStateException("sale " + saleId + " is not open");
         }
-        var next = new State.Open(open.units(), open.rest() + by);
+        var next = new State.Open(open.units(), open.remaining() + by);
         put(allotment.to(next));
         return next;
     }
 
     private void put(Allotment allotment) {
-        remember(allotment);
+        index(allotment);
         changed.put(Key.of(allotment), allotment);
     }
 
-    private void remember(Allotment allotment) {
+    private void index(Allotment allotment) {
         byCommand.put(Key.of(allotment), allotment);
-        if (!(allotment.state() instanceof State.Refused)) {
+        if (!(allotment.state() instanceof State.Rejected)) {
             bySale.put(allotment.saleId(), allotment);
         }
     }

@@ -27,22 +27,22 @@ final class BackorderQueue {
     void serve(Stock stock) {
         shortages.settle(stock);
         for (var head = stock.head(); head != null; head = stock.head()) {
-            if (!(head.state() instanceof State.Backordered waiting)) {
+            if (!(head.state() instanceof State.Backordered backordered)) {
                 throw new IllegalStateException(
                         head + " is in the backorder queue, but not BACKORDERED");
             }
-            earmarks.fill(stock, waiting.sequence());
-            boolean tooLate = !now.isBefore(waiting.waitUntil());
-            if (!tooLate && head.quantity() > stock.free()) {
+            earmarks.fill(stock, backordered.sequence());
+            boolean isExpired = !now.isBefore(backordered.waitUntil());
+            if (!isExpired && head.quantity() > stock.free()) {
                 return;
             }
             stock.removeBackorder(head);
             Hold next;
-            if (tooLate) {
-                next = head.to(new State.Refused(CancelReason.WAIT_EXPIRED, stock.free()));
+            if (isExpired) {
+                next = head.to(new State.Rejected(CancelReason.WAIT_EXPIRED, stock.free()));
             } else {
                 stock.holdForBackorder(head.quantity());
-                next = head.served(stock, now.plus(waiting.holdWhenServed()));
+                next = head.served(stock, now.plus(backordered.holdWhenServed()));
             }
             holds.put(next);
             announcements.add(ReservationReplies.ofBackorder(next, stock));

@@ -35,7 +35,7 @@ public class CorrectStockHandler {
                                 batch -> batch.correct(productId, quantity, reason, reference))
                         .orElse(false);
         if (isCorrected) {
-            authors.note(productId, StockMovement.Kind.CORRECTED, reference, by);
+            authors.recordAuthor(productId, StockMovement.Kind.CORRECTED, reference, by);
             log.atInfo()
                     .addKeyValue("productId", productId)
                     .addKeyValue("quantity", quantity)

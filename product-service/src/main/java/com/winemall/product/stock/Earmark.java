@@ -9,7 +9,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 ///
 /// @param commandId the `EarmarkStock` that it replies to
 /// @param version the version of the sale's plan
-/// @param wanted the units that the sale requests; 0 once it has its allotment
+/// @param requested the units that the sale requests; 0 once it has its allotment
 /// @param units the units set aside so far; may exceed `wanted` if more were received for the sale
 /// @param behind a sequence in the product's backorder queue. Orders up to it came before the sale,
 ///   and get units first
@@ -18,30 +18,30 @@ public record Earmark(
         ProductId productId,
         CommandId commandId,
         int version,
-        int wanted,
+        int requested,
         int units,
         long behind) {
 
     int missing() {
-        return Math.max(0, wanted - units);
+        return Math.max(0, requested - units);
     }
 
     Earmark plus(int more) {
         return new Earmark(
-                saleId, productId, commandId, version, wanted, Math.addExact(units, more), behind);
+                saleId, productId, commandId, version, requested, Math.addExact(units, more), behind);
     }
 
     /// Returns the earmark after these units were sold at the POS. A sale that had all its units
     /// requests fewer from now on, because it would not open with one missing.
     Earmark without(int sold) {
-        int left = units - sold;
-        int stillWanted = missing() > 0 ? wanted : Math.min(wanted, Math.max(1, left));
-        return new Earmark(saleId, productId, commandId, version, stillWanted, left, behind);
+        int remaining = units - sold;
+        int stillRequested = missing() > 0 ? requested : Math.min(requested, Math.max(1, remaining));
+        return new Earmark(saleId, productId, commandId, version, stillRequested, remaining, behind);
     }
 
     /// Returns the earmark that is left after these units went to the sale's allotment.
-    Earmark allotted(int taken) {
-        return new Earmark(saleId, productId, commandId, version, 0, units - taken, behind);
+    Earmark allotted(int allottedUnits) {
+        return new Earmark(saleId, productId, commandId, version, 0, units - allottedUnits, behind);
     }
 
     StockEarmarked reply() {

@@ -23,8 +23,8 @@ final class Earmarks {
     private final Set<SaleId> grown = new LinkedHashSet<>();
     private final List<EarmarkTaken> notices = new ArrayList<>();
 
-    Earmarks(Collection<Earmark> known) {
-        known.forEach(earmark -> all.put(earmark.saleId(), earmark));
+    Earmarks(Collection<Earmark> existing) {
+        existing.forEach(earmark -> all.put(earmark.saleId(), earmark));
     }
 
     @Nullable Earmark of(SaleId saleId) {
@@ -56,11 +56,11 @@ final class Earmarks {
 
     /// Removes units that were sold at the POS, and marks a planned sale for notification.
     void take(Earmark earmark, int units) {
-        var left = earmark.without(units);
-        put(left);
-        if (left.wanted() > 0) {
+        var reduced = earmark.without(units);
+        put(reduced);
+        if (reduced.requested() > 0) {
             notices.add(
-                    new EarmarkTaken(left.commandId(), left.saleId(), left.wanted(), left.units()));
+                    new EarmarkTaken(reduced.commandId(), reduced.saleId(), reduced.requested(), reduced.units()));
         }
     }
 
@@ -99,7 +99,7 @@ final class Earmarks {
     /// Returns the messages for planned sales that got units outside of a reply to their command.
     List<StockEarmarked> announcements() {
         return changed().stream()
-                .filter(it -> grown.contains(it.saleId()) && it.wanted() > 0)
+                .filter(it -> grown.contains(it.saleId()) && it.requested() > 0)
                 .map(Earmark::reply)
                 .toList();
     }

@@ -38,7 +38,7 @@ public record Hold(
     }
 
     /// Returns the hold with only these units, for an order that is partially cancelled before it is paid.
-    Hold keeping(int units) {
+    Hold withQuantity(int units) {
         return with(units, title, unitPrice, state);
     }
 
@@ -50,14 +50,14 @@ public record Hold(
 
     /// Returns the units that the order has paid for and not cancelled.
     int paidUnits() {
-        return state instanceof State.Committed(_, int back, int lost) ? quantity - back - lost : 0;
+        return state instanceof State.Committed(_, int restocked, int writtenOff) ? quantity - restocked - writtenOff : 0;
     }
 
     int writtenOff() {
         if (state instanceof State.Committed sold) {
             return sold.writtenOff();
         }
-        return state instanceof State.Returned(int lost) ? lost : 0;
+        return state instanceof State.Returned(int writtenOff) ? writtenOff : 0;
     }
 
     private Hold with(int units, @Nullable LocalizedText newTitle, long price, State next) {
@@ -91,21 +91,21 @@ public record Hold(
         /// There were too few units. The rejection is stored, so that a duplicate command gets the same reply.
         ///
         /// @param available the number of units that a new order could have had at that moment
-        record Refused(CancelReason reason, int available) implements State {}
+        record Rejected(CancelReason reason, int available) implements State {}
 
         /// The order is paid and the units have left the stock.
         ///
         /// @param heldUntil when the hold would have expired
-        /// @param givenBack the number of units that were removed from the order and are for sale again
+        /// @param restocked the number of units that were removed from the order and are for sale again
         /// @param writtenOff the number of units that were removed from the order and cannot be sold again
-        record Committed(Instant heldUntil, int givenBack, int writtenOff) implements State {
+        record Committed(Instant heldUntil, int restocked, int writtenOff) implements State {
 
             /// Applies an adjustment. The units that the order keeps only ever fall, and those that are restocked only ever rise, so a duplicate or late command has no effect. The
             /// others are written off.
-            Committed adjusted(int sold, AdjustedLine left) {
-                int kept = Math.min(sold - givenBack - writtenOff, left.quantity());
-                int back = Math.max(givenBack, sold - left.quantity() - left.writtenOff());
-                return new Committed(heldUntil, back, sold - kept - back);
+            Committed adjusted(int sold, AdjustedLine line) {
+                int remaining = Math.min(sold - restocked - writtenOff, line.quantity());
+                int totalRestocked = Math.max(restocked, sold - line.quantity() - line.writtenOff());
+                return new Committed(heldUntil, totalRestocked, sold - remaining - totalRestocked);
             }
         }
 

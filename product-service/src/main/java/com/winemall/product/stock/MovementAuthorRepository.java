@@ -6,5 +6,5 @@ import com.winemall.contracts.ProductId;
 public interface MovementAuthorRepository {
 
     /// Call it in the transaction that has stored the movement.
-    void note(ProductId productId, StockMovement.Kind kind, String reference, String name);
+    void recordAuthor(ProductId productId, StockMovement.Kind kind, String reference, String name);
 }

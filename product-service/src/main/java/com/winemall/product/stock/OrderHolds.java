@@ -18,8 +18,8 @@ final class OrderHolds {
     private final Map<OrderId, Map<ProductId, Hold>> byOrder = new HashMap<>();
     private final Map<Key, Hold> changed = new LinkedHashMap<>();
 
-    OrderHolds(Collection<Hold> known) {
-        known.forEach(this::remember);
+    OrderHolds(Collection<Hold> existing) {
+        existing.forEach(this::index);
     }
 
     Collection<Hold> of(OrderId orderId) {
@@ -51,11 +51,11 @@ final class OrderHolds {
     }
 
     void put(Hold hold) {
-        remember(hold);
+        index(hold);
         changed.put(new Key(hold.orderId(), hold.productId()), hold);
     }
 
-    private void remember(Hold hold) {
+    private void index(Hold hold) {
         byOrder.computeIfAbsent(hold.orderId(), _ -> new LinkedHashMap<>())
                 .put(hold.productId(), hold);
     }

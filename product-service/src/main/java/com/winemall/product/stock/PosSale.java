@@ -51,11 +51,11 @@ final class PosSale {
     }
 
     private void takePromised(SaleId sale) {
-        takeAllotted(sale, allotments.left(sale, stock.productId()), true);
+        takeAllotted(sale, allotments.remaining(sale, stock.productId()), true);
     }
 
-    private void takeAllotted(SaleId sale, int most, boolean promised) {
-        int units = upTo(most);
+    private void takeAllotted(SaleId sale, int max, boolean promised) {
+        int units = upTo(max);
         if (units > 0) {
             allotments.take(sale, units);
             stock.writeOffHeld(units);
@@ -82,15 +82,15 @@ final class PosSale {
         if (sale == null) {
             stock.release(hold.quantity() - units);
         } else {
-            allotments.takeBack(sale, hold.quantity());
+            allotments.returnUnits(sale, hold.quantity());
             allotments.take(sale, units);
         }
         orders.add(new FromOrder(hold.orderId(), units));
     }
 
     /// Returns how many of these units are needed, and counts them as taken.
-    private int upTo(int most) {
-        int units = Math.min(needed, most);
+    private int upTo(int max) {
+        int units = Math.min(needed, max);
         needed -= units;
         return units;
     }

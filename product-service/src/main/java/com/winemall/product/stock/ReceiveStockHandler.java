@@ -48,34 +48,34 @@ public class ReceiveStockHandler {
     private Optional<Outcome> receiveFor(
             SaleId saleId, StockBatch batch, ProductId productId, int quantity, String reference) {
         if (stocks.isInLedger(productId, StockMovement.Kind.RECEIVED, reference)) {
-            return Optional.of(Outcome.COUNTED_BEFORE);
+            return Optional.of(Outcome.DUPLICATE);
         }
         return batch.receiveFor(saleId, productId, quantity, reference)
-                ? Optional.of(counted(productId, quantity, reference))
+                ? Optional.of(logReceived(productId, quantity, reference))
                 : Optional.empty();
     }
 
     private Outcome receive(StockBatch batch, ProductId productId, int quantity, String reference) {
         // With the stock locked, two receipts of one reference cannot both be new.
         if (stocks.isInLedger(productId, StockMovement.Kind.RECEIVED, reference)) {
-            return Outcome.COUNTED_BEFORE;
+            return Outcome.DUPLICATE;
         }
         batch.receive(productId, quantity, reference);
-        return counted(productId, quantity, reference);
+        return logReceived(productId, quantity, reference);
     }
 
-    private static Outcome counted(ProductId productId, int quantity, String reference) {
+    private static Outcome logReceived(ProductId productId, int quantity, String reference) {
         log.atInfo()
                 .addKeyValue("productId", productId)
                 .addKeyValue("quantity", quantity)
                 .addKeyValue("reference", reference)
                 .log("stock received");
-        return Outcome.COUNTED;
+        return Outcome.RECEIVED;
     }
 
     public enum Outcome {
-        COUNTED,
-        COUNTED_BEFORE,
+        RECEIVED,
+        DUPLICATE,
         UNKNOWN_PRODUCT
     }
 }

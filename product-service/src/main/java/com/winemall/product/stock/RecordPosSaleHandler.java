@@ -48,7 +48,7 @@ public class RecordPosSaleHandler {
     }
 
     /// See [StockBatch#returnAtPos].
-    public void takeBack(ProductId productId, int units, int found, String reference) {
+    public void restock(ProductId productId, int units, int found, String reference) {
         add(productId, units, batch -> batch.returnAtPos(productId, units, found, reference));
     }
 
@@ -81,16 +81,16 @@ public class RecordPosSaleHandler {
         if (stocks.isInLedger(loss.productId(), loss.kind(), loss.reference())) {
             return PosSaleSources.NOTHING;
         }
-        var taking = batch.take(loss);
+        var sources = batch.take(loss);
         changes.store(batch);
         log.atInfo()
                 .addKeyValue("productId", loss.productId())
                 .addKeyValue("kind", loss.kind())
                 .addKeyValue("quantity", loss.quantity())
-                .addKeyValue("unpaidOrders", taking.unpaidOrders().size())
-                .addKeyValue("paidOrders", taking.paidOrders().size())
+                .addKeyValue("unpaidOrders", sources.unpaidOrders().size())
+                .addKeyValue("paidOrders", sources.paidOrders().size())
                 .log("stock taken");
-        return taking.withOffers(items);
+        return sources.withOffers(items);
     }
 
     /// Loading ends expired holds. That is stored first, so the returned batch may be thrown away.

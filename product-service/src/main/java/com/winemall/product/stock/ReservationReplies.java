@@ -45,12 +45,12 @@ final class ReservationReplies {
                 case State.Taken _ -> {
                     return new StockTaken(commandId, orderId);
                 }
-                case State.Backordered waiting -> {
-                    return awaited(hold, waiting);
+                case State.Backordered backordered -> {
+                    return backorderedReply(hold, backordered);
                 }
-                case State.Refused(var why, var available) -> {
-                    reason = why;
-                    if (isShort(hold, why, available)) {
+                case State.Rejected(var rejectionReason, var available) -> {
+                    reason = rejectionReason;
+                    if (isShort(hold, rejectionReason, available)) {
                         shortages.add(shortage(hold, available));
                     }
                 }
@@ -78,22 +78,22 @@ final class ReservationReplies {
         return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of(hold.productId(), stock));
     }
 
-    private static StockReply awaited(Hold hold, State.Backordered waiting) {
+    private static StockReply backorderedReply(Hold hold, State.Backordered backordered) {
         return new StockBackordered(
                 hold.commandId(),
                 hold.orderId(),
                 hold.productId(),
                 titleOf(hold),
-                waiting.position(),
-                waiting.waitUntil());
+                backordered.position(),
+                backordered.waitUntil());
     }
 
-    private static boolean isShort(Hold hold, CancelReason why, int available) {
-        if (why == CancelReason.PRODUCT_NOT_FOUND) {
+    private static boolean isShort(Hold hold, CancelReason rejectionReason, int available) {
+        if (rejectionReason == CancelReason.PRODUCT_NOT_FOUND) {
             return available == 0;
         }
         // After an expired wait the line is listed even if units arrived at that moment.
-        return why == CancelReason.WAIT_EXPIRED || available < hold.quantity();
+        return rejectionReason == CancelReason.WAIT_EXPIRED || available < hold.quantity();
     }
 
     private static Shortage shortage(Hold hold, int available) {

@@ -41,29 +41,29 @@ final class ReservationRules {
     }
 
     private void decide(ReserveStock command) {
-        var wanted = StockBatch.merged(command.lines());
-        if (!wanted.keySet().stream().allMatch(product -> isForSale(command, product))) {
-            refuse(command, wanted, CancelReason.PRODUCT_NOT_FOUND);
+        var requested = StockBatch.merged(command.lines());
+        if (!requested.keySet().stream().allMatch(product -> isForSale(command, product))) {
+            reject(command, requested, CancelReason.PRODUCT_NOT_FOUND);
             return;
         }
-        var tooLow =
-                wanted.entrySet().stream()
+        var insufficient =
+                requested.entrySet().stream()
                         .filter(line -> available(command, line.getKey()) < line.getValue())
                         .map(line -> stock(line.getKey()))
                         .toList();
-        if (tooLow.isEmpty()) {
-            holdAll(command, wanted);
+        if (insufficient.isEmpty()) {
+            holdAll(command, requested);
         } else if (command.saleId() != null) {
             // Only the sale's allotment is too small, so nothing is reordered. The order does not
             // join the product's backorder queue, because sales have waitlists of their own.
-            refuse(command, wanted, CancelReason.STOCK_OUT);
-        } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && wanted.size() == 1) {
+            reject(command, requested, CancelReason.STOCK_OUT);
+        } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && requested.size() == 1) {
             // A new backorder triggers a reorder only if no units are left for sale.
-            tooLow.stream().filter(stock -> stock.available() == 0).forEach(Stock::markShort);
-            addBackorder(command, wanted);
+            insufficient.stream().filter(stock -> stock.available() == 0).forEach(Stock::markShort);
+            addBackorder(command, requested);
         } else {
-            tooLow.forEach(Stock::markShort);
-            refuse(command, wanted, CancelReason.STOCK_OUT);
+            insufficient.forEach(Stock::markShort);
+            reject(command, requested, CancelReason.STOCK_OUT);
         }
     }
 
@@ -78,9 +78,9 @@ final class ReservationRules {
                         || command.lines().stream().allMatch(line -> line.unitPrice() != null));
     }
 
-    private void holdAll(ReserveStock command, Map<ProductId, Integer> wanted) {
+    private void holdAll(ReserveStock command, Map<ProductId, Integer> requested) {
         var expiresAt = now.plus(command.holdFor());
-        wanted.forEach((productId, quantity) -> {
+        requested.forEach((productId, quantity) -> {
             long unitPrice = take(command, stock(productId), quantity);
             holds.put(newHold(command, productId, quantity, unitPrice, new State.Held(expiresAt)));
         });
@@ -103,11 +103,11 @@ final class ReservationRules {
     /// Returns the units available to this order, from general stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
         var sale = command.saleOf(productId);
-        return sale == null ? stock(productId).unclaimed() : allotments.left(sale, productId);
+        return sale == null ? stock(productId).unclaimed() : allotments.remaining(sale, productId);
     }
 
-    private void addBackorder(ReserveStock command, Map<ProductId, Integer> wanted) {
-        wanted.forEach((productId, quantity) -> {
+    private void addBackorder(ReserveStock command, Map<ProductId, Integer> requested) {
+        requested.forEach((productId, quantity) -> {
             var stock = stock(productId);
             long sequence = stock.addBackorder();
             holds.put(
@@ -124,11 +124,11 @@ final class ReservationRules {
         });
     }
 
-    private void refuse(ReserveStock command, Map<ProductId, Integer> wanted, CancelReason reason) {
-        wanted.forEach((productId, quantity) -> {
+    private void reject(ReserveStock command, Map<ProductId, Integer> requested, CancelReason reason) {
+        requested.forEach((productId, quantity) -> {
             int available = isForSale(command, productId) ? available(command, productId) : 0;
-            var refused = new State.Refused(reason, available);
-            holds.put(newHold(command, productId, quantity, 0, refused));
+            var rejected = new State.Rejected(reason, available);
+            holds.put(newHold(command, productId, quantity, 0, rejected));
         });
     }
 

@@ -26,9 +26,9 @@ final class Restoration {
     private final ReturnRules returns;
     private final List<StockMovement> movements;
     private final List<OrderLine> sold = new ArrayList<>();
-    private final List<OrderLine> takenBack = new ArrayList<>();
+    private final List<OrderLine> returned = new ArrayList<>();
     private final List<OrderLine> missing = new ArrayList<>();
-    private final List<OrderLine> givenUp = new ArrayList<>();
+    private final List<OrderLine> cancelled = new ArrayList<>();
     private boolean restocked = true;
 
     Restoration(
@@ -50,32 +50,32 @@ final class Restoration {
 
     RestoreStock.Outcome run() {
         command.lines().forEach(this::restore);
-        return new RestoreStock.Outcome(sold, takenBack, missing, givenUp, restocked);
+        return new RestoreStock.Outcome(sold, returned, missing, cancelled, restocked);
     }
 
     private void restore(AdjustedLine line) {
         var stock = stocks.get(line.productId());
         var hold = holds.of(command.orderId(), line.productId());
         if (stock == null) {
-            note(missing, line, line.quantity());
+            addLine(missing, line, line.quantity());
         } else if (hold == null) {
-            sellAnew(stock, line);
+            resell(stock, line);
         } else {
             switch (hold.state()) {
                 case State.Committed before -> compare(hold, before, line);
-                case State.Returned _ -> note(givenUp, line, line.quantity());
+                case State.Returned _ -> addLine(cancelled, line, line.quantity());
                 case State.Held _ -> {
                     holds.put(hold.to(new State.Released()));
-                    returns.giveBack(hold, hold.quantity());
-                    sellAnew(stock, line);
+                    returns.releaseUnits(hold, hold.quantity());
+                    resell(stock, line);
                 }
                 case State.Backordered _ -> {
                     stock.removeBackorder(hold);
                     holds.put(hold.to(new State.Released()));
-                    sellAnew(stock, line);
+                    resell(stock, line);
                 }
-                case State.Refused _, State.Released _, State.Expired _, State.Taken _ ->
-                        sellAnew(stock, line);
+                case State.Rejected _, State.Released _, State.Expired _, State.Taken _ ->
+                        resell(stock, line);
             }
         }
     }
@@ -85,27 +85,27 @@ final class Restoration {
         if (surplus > 0) {
             var id = new CommandId(command.orderId() + "/repair/" + line.quantity());
             returns.adjust(new AdjustHold(id, command.orderId(), 0, List.of(line)));
-            note(takenBack, line, surplus);
+            addLine(returned, line, surplus);
         } else if (surplus < 0) {
             restocked &= before.writtenOff() <= line.writtenOff();
-            note(givenUp, line, -surplus);
+            addLine(cancelled, line, -surplus);
         }
     }
 
     /// Units that the order has written off have left the stock, too.
-    private void sellAnew(Stock stock, AdjustedLine line) {
+    private void resell(Stock stock, AdjustedLine line) {
         int units = line.quantity() + line.writtenOff();
         if (units == 0) {
             return;
         }
         for (var other : command.displaced()) {
-            var theirs = holds.of(other, stock.productId());
-            if (theirs != null && available(stock) < units) {
-                displace(stock, theirs);
+            var otherHold = holds.of(other, stock.productId());
+            if (otherHold != null && available(stock) < units) {
+                displace(stock, otherHold);
             }
         }
         if (available(stock) < units) {
-            note(missing, line, units - available(stock));
+            addLine(missing, line, units - available(stock));
             return;
         }
         SaleId sale = inAllotment(stock) >= units ? saleOf(stock) : null;
@@ -129,20 +129,20 @@ final class Restoration {
                         new State.Committed(now, 0, line.writtenOff()));
         holds.put(hold);
         movements.add(StockMovement.of(hold, StockMovement.Kind.SOLD, -units));
-        note(sold, line, units);
+        addLine(sold, line, units);
     }
 
     /// Unlike [ReturnRules], this does not fill the backorders, which would take the units.
     private void displace(Stock stock, Hold hold) {
         if (hold.state() instanceof State.Held) {
             holds.put(hold.to(new State.Released()));
-            returns.giveBack(hold, hold.quantity());
+            returns.releaseUnits(hold, hold.quantity());
         } else if (hold.paidUnits() > 0) {
             int units = hold.paidUnits();
             holds.put(hold.to(new State.Returned(hold.writtenOff())));
-            stock.takeBack(units);
+            stock.restock(units);
             movements.add(StockMovement.of(hold, StockMovement.Kind.RETURNED, units));
-            returns.giveBack(hold, units);
+            returns.releaseUnits(hold, units);
         }
     }
 
@@ -153,14 +153,14 @@ final class Restoration {
 
     private int inAllotment(Stock stock) {
         var sale = saleOf(stock);
-        return sale == null ? 0 : allotments.left(sale, stock.productId());
+        return sale == null ? 0 : allotments.remaining(sale, stock.productId());
     }
 
     private @Nullable SaleId saleOf(Stock stock) {
         return command.sales().get(stock.productId().value());
     }
 
-    private static void note(List<OrderLine> list, AdjustedLine line, int units) {
+    private static void addLine(List<OrderLine> list, AdjustedLine line, int units) {
         if (units > 0) {
             list.add(new OrderLine(line.productId(), units));
         }

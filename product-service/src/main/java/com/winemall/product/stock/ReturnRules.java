@@ -38,34 +38,34 @@ final class ReturnRules {
 
     /// Returns the units that a partial cancellation removed. The others are returned when the order ends.
     StockReply adjust(AdjustHold command) {
-        for (var left : command.left()) {
-            var hold = holds.of(command.orderId(), left.productId());
+        for (var line : command.left()) {
+            var hold = holds.of(command.orderId(), line.productId());
             if (hold == null) {
                 continue;
             }
-            if (hold.state() instanceof State.Held && left.quantity() < hold.quantity()) {
+            if (hold.state() instanceof State.Held && line.quantity() < hold.quantity()) {
                 holds.put(
-                        left.quantity() == 0
+                        line.quantity() == 0
                                 ? hold.to(new State.Released())
-                                : hold.keeping(left.quantity()));
-                giveBack(hold, hold.quantity() - left.quantity());
+                                : hold.withQuantity(line.quantity()));
+                releaseUnits(hold, hold.quantity() - line.quantity());
                 backorders.serve(stock(hold.productId()));
             } else if (hold.state() instanceof State.Committed before) {
-                takeBack(command, hold, before, before.adjusted(hold.quantity(), left));
+                restockRemoved(command, hold, before, before.adjusted(hold.quantity(), line));
             }
         }
         return new HoldAdjusted(command.commandId(), command.orderId(), command.orderVersion());
     }
 
     /// Restocks units of a partially cancelled paid order. Units of an open sale must return to it, because it offers them again if the order ends later.
-    private void takeBack(
+    private void restockRemoved(
             AdjustHold command, Hold hold, State.Committed before, State.Committed after) {
         holds.put(hold.to(after));
-        int units = after.givenBack() - before.givenBack();
+        int units = after.restocked() - before.restocked();
         if (units > 0) {
             var stock = stock(hold.productId());
-            stock.takeBack(units);
-            giveBack(hold, units);
+            stock.restock(units);
+            releaseUnits(hold, units);
             movements.add(
                     new StockMovement(
                             hold.productId(),
@@ -95,14 +95,14 @@ final class ReturnRules {
         return new StockReleased(command.commandId(), command.orderId());
     }
 
-    StockReply takeBack(ReturnStock command) {
+    StockReply returnStock(ReturnStock command) {
         StockBatch.merged(command.lines())
                 .forEach((productId, quantity) -> {
                     var hold = holds.of(command.orderId(), productId);
                     if (hold == null) {
                         holds.put(tombstone(command, productId, quantity, new State.Returned(0)));
                     } else if (hold.state() instanceof State.Committed sold) {
-                        takeBackRest(hold, sold, writtenOff(command, productId));
+                        restockRemaining(hold, sold, writtenOff(command, productId));
                     } else {
                         endHold(hold);
                     }
@@ -110,15 +110,15 @@ final class ReturnRules {
         return new StockReturned(command.commandId(), command.orderId());
     }
 
-    private void takeBackRest(Hold hold, State.Committed sold, int writtenOff) {
-        int lost = Math.max(sold.writtenOff(), writtenOff);
-        int units = hold.quantity() - sold.givenBack() - lost;
-        holds.put(hold.to(new State.Returned(lost)));
+    private void restockRemaining(Hold hold, State.Committed sold, int writtenOff) {
+        int totalWrittenOff = Math.max(sold.writtenOff(), writtenOff);
+        int units = hold.quantity() - sold.restocked() - totalWrittenOff;
+        holds.put(hold.to(new State.Returned(totalWrittenOff)));
         if (units > 0) {
             var stock = stock(hold.productId());
-            stock.takeBack(units);
+            stock.restock(units);
             movements.add(StockMovement.of(hold, StockMovement.Kind.RETURNED, units));
-            giveBack(hold, units);
+            releaseUnits(hold, units);
         }
         backorders.serve(stock(hold.productId()));
     }
@@ -133,7 +133,7 @@ final class ReturnRules {
         switch (hold.state()) {
             case State.Held _ -> {
                 holds.put(hold.to(new State.Released()));
-                giveBack(hold, hold.quantity());
+                releaseUnits(hold, hold.quantity());
                 backorders.serve(stock(hold.productId()));
             }
             case State.Backordered _ -> {
@@ -143,7 +143,7 @@ final class ReturnRules {
                 backorders.serve(stock);
             }
             // These holds have already ended, so there is nothing to release.
-            case State.Refused _,
+            case State.Rejected _,
                     State.Committed _,
                     State.Released _,
                     State.Expired _,
@@ -153,9 +153,9 @@ final class ReturnRules {
     }
 
     /// Returns units to the sale that they came from if it is open, or else to the stock.
-    void giveBack(Hold hold, int units) {
+    void releaseUnits(Hold hold, int units) {
         if (hold.saleId() != null && allotments.open(hold.saleId()) != null) {
-            allotments.takeBack(hold.saleId(), units);
+            allotments.returnUnits(hold.saleId(), units);
         } else {
             stock(hold.productId()).release(units);
         }

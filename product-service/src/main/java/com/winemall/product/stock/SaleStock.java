@@ -78,12 +78,12 @@ final class SaleStock {
             return;
         }
         boolean isSameProduct = before != null && before.productId().equals(command.productId());
-        int wanted = before != null && isSameProduct ? before.wanted() : 0;
-        int had = earmarked(command.saleId(), command.productId());
-        int kept = command.quantity() < wanted ? Math.min(had, command.quantity()) : had;
-        int taken = Math.clamp((long) command.quantity() - kept, 0, stock.unclaimed());
-        if (taken > 0) {
-            stock.hold(taken);
+        int previouslyRequested = before != null && isSameProduct ? before.requested() : 0;
+        int previousUnits = earmarked(command.saleId(), command.productId());
+        int retained = command.quantity() < previouslyRequested ? Math.min(previousUnits, command.quantity()) : previousUnits;
+        int added = Math.clamp((long) command.quantity() - retained, 0, stock.unclaimed());
+        if (added > 0) {
+            stock.hold(added);
         }
         earmarks.put(
                 new Earmark(
@@ -92,29 +92,29 @@ final class SaleStock {
                         command.commandId(),
                         command.version(),
                         command.quantity(),
-                        kept + taken,
-                        before == null || command.quantity() > wanted
+                        retained + added,
+                        before == null || command.quantity() > previouslyRequested
                                 ? stock.lastSequence()
                                 : before.behind()));
         if (before != null) {
-            release(before.productId(), before.units() - kept);
+            release(before.productId(), before.units() - retained);
         }
     }
 
     AllotmentReply allot(AllotStock command) {
         var stock = stocks.get(command.productId());
-        var before = allotments.answering(command);
+        var before = allotments.findFor(command);
         if (before != null && !before.growsBy(command)) {
-            return before.answer(command, stock);
+            return before.replyTo(command, stock);
         }
         var open = allotments.open(command.saleId());
-        int has = open == null ? 0 : open.units().granted();
+        int granted = open == null ? 0 : open.units().granted();
         int earmarked = earmarked(command.saleId(), command.productId());
-        int available = has + earmarked + (stock == null ? 0 : stock.unclaimed());
+        int available = granted + earmarked + (stock == null ? 0 : stock.unclaimed());
         if (stock == null || available < command.quantity()) {
-            return allotments.refuse(command, available);
+            return allotments.reject(command, available);
         }
-        int needed = command.quantity() - has;
+        int needed = command.quantity() - granted;
         if (needed > earmarked) {
             stock.hold(needed - earmarked);
         }
@@ -122,10 +122,10 @@ final class SaleStock {
         if (earmark != null && earmark.productId().equals(command.productId())) {
             // This command may have overtaken the one that lowered the sale's quantity, so surplus
             // earmarked units are released here.
-            int unwanted =
-                    command.quantity() < earmark.wanted() ? Math.max(0, earmarked - needed) : 0;
-            earmarks.put(earmark.allotted(Math.min(needed, earmarked) + unwanted));
-            release(command.productId(), unwanted);
+            int surplus =
+                    command.quantity() < earmark.requested() ? Math.max(0, earmarked - needed) : 0;
+            earmarks.put(earmark.allotted(Math.min(needed, earmarked) + surplus));
+            release(command.productId(), surplus);
         } else {
             endEarmark(command.saleId());
         }
@@ -134,42 +134,42 @@ final class SaleStock {
 
     /// Has no effect on a sale that has ended.
     AllotmentReply reduce(ReduceAllotment command) {
-        shrink(command.saleId(), command.givenBack(), command.writtenOff(), command.reason());
-        return givenUp(command);
+        shrink(command.saleId(), command.returned(), command.writtenOff(), command.reason());
+        return reducedReply(command);
     }
 
     AllotmentReply promise(PromiseAllotment command) {
         allotments.promise(
                 command.saleId(), new Allotment.Promise(command.quantity(), command.at()));
-        return givenUp(command);
+        return reducedReply(command);
     }
 
-    private AllotmentReply givenUp(AllotmentCommand command) {
+    private AllotmentReply reducedReply(AllotmentCommand command) {
         var open = allotments.open(command.saleId());
         return new AllotmentReduced(
-                command.commandId(), command.saleId(), open == null ? 0 : open.units().givenUp());
+                command.commandId(), command.saleId(), open == null ? 0 : open.units().removed());
     }
 
     /// Raises an open allotment's returned and written-off units to these totals, as far as no order has
     /// them. Units are written off before the backorders are filled, so that no order gets them.
     /// Those that the POS has just taken are written off at the cost of the weakest claims, as if
     /// the POS had come second (ADR 88).
-    private void shrink(SaleId saleId, int givenBack, int writtenOff, @Nullable String reason) {
+    private void shrink(SaleId saleId, int returned, int writtenOff, @Nullable String reason) {
         var open = allotments.open(saleId);
         if (open == null) {
             return;
         }
         var units = open.units();
-        int lost = Math.clamp((long) writtenOff - units.writtenOff(), 0, open.rest());
-        int back = Math.clamp((long) givenBack - units.givenBack(), 0, open.rest() - lost);
-        int inLedger = Math.min(writtenOff, units.writtenOff() + lost + units.taken());
+        int newlyWrittenOff = Math.clamp((long) writtenOff - units.writtenOff(), 0, open.remaining());
+        int newlyReturned = Math.clamp((long) returned - units.returned(), 0, open.remaining() - newlyWrittenOff);
+        int inLedger = Math.min(writtenOff, units.writtenOff() + newlyWrittenOff + units.taken());
         int due = Math.max(0, inLedger - units.booked());
-        if (lost + back + due == 0) {
+        if (newlyWrittenOff + newlyReturned + due == 0) {
             return;
         }
         var stock = StockBatch.loaded(stocks, units.productId());
-        allotments.shrink(saleId, back, lost, due);
-        stock.release(lost + back);
+        allotments.shrink(saleId, newlyReturned, newlyWrittenOff, due);
+        stock.release(newlyWrittenOff + newlyReturned);
         if (due > 0) {
             shortages.take(
                     stock,
@@ -183,7 +183,7 @@ final class SaleStock {
         backorders.serve(stock);
     }
 
-    AllotmentReply takeBack(ReturnAllotment command) {
+    AllotmentReply returnAllotment(ReturnAllotment command) {
         if (command.writtenOff() != null) {
             shrink(command.saleId(), 0, command.writtenOff(), null);
         }
@@ -192,7 +192,7 @@ final class SaleStock {
         endEarmark(command.saleId());
         var targetRelease = command.targetReleaseId();
         if (open != null) {
-            passOn(open.units().productId(), open.rest(), targetRelease);
+            transfer(open.units().productId(), open.remaining(), targetRelease);
         }
         return targetRelease == null
                 ? reply
@@ -206,14 +206,14 @@ final class SaleStock {
     /// Transfers the remaining units of an allotment to another sale, or releases it if no sale can take it.
     /// The other sale gets the units ahead of the backorders, so that they are never on the shelf
     /// in between.
-    private void passOn(ProductId productId, int units, @Nullable SaleId targetRelease) {
+    private void transfer(ProductId productId, int units, @Nullable SaleId targetRelease) {
         if (targetRelease == null || units == 0 || !sells(targetRelease, productId)) {
             release(productId, units);
             return;
         }
         var stock = StockBatch.loaded(stocks, productId);
         stock.release(units);
-        keep(targetRelease, stock, units);
+        setAside(targetRelease, stock, units);
     }
 
     private int unitsOf(SaleId saleId) {
@@ -225,7 +225,7 @@ final class SaleStock {
 
     /// Sets free units aside for a planned or open sale, ahead of the backorders and of other
     /// sales.
-    void keep(SaleId saleId, Stock stock, int units) {
+    void setAside(SaleId saleId, Stock stock, int units) {
         var earmark = earmarks.of(saleId);
         stock.holdForBackorder(units);
         earmarks.add(
@@ -247,7 +247,7 @@ final class SaleStock {
         var earmark = earmarks.of(saleId);
         var open = allotments.open(saleId);
         return open == null
-                ? earmark != null && earmark.wanted() > 0 && earmark.productId().equals(productId)
+                ? earmark != null && earmark.requested() > 0 && earmark.productId().equals(productId)
                 : open.units().productId().equals(productId);
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// shop are short, and every unit that comes in goes to them first.
 final class Shortages {
 
-    private static final String NOT_IN_BOOKS = "More stock found than recorded";
+    private static final String NOT_IN_LEDGER = "More stock found than recorded";
     private static final String WRITTEN_OFF = "Missing units written off by a paid order";
 
     private final Instant now;
@@ -77,7 +77,7 @@ final class Shortages {
                             StockMovement.Kind.CORRECTED,
                             unknown,
                             StockMovement.FOUND + loss.kind() + "/" + loss.reference(),
-                            NOT_IN_BOOKS));
+                            NOT_IN_LEDGER));
         }
         book(stock, sum(paid));
         movements.add(loss);
@@ -98,15 +98,15 @@ final class Shortages {
             return;
         }
         // Staff may cancel an order without returning its bottle, because that bottle is not there.
-        forgive(
+        writeOffDeficit(
                 stock,
                 Math.min(stock.missing(), writtenOff(current) - writtenOff(before)),
                 "",
                 WRITTEN_OFF);
         book(stock, takeOnHand(stock, stock.missing()).unknown() - stock.missing());
         var lacking = lacking(stock, 0, stock.missing());
-        forgive(stock, stock.missing() - sum(lacking), StockMovement.FOUND, NOT_IN_BOOKS);
-        announce(stock, lacking.stream().map(FromOrder::orderId).toList());
+        writeOffDeficit(stock, stock.missing() - sum(lacking), StockMovement.FOUND, NOT_IN_LEDGER);
+        notifyIfChanged(stock, lacking.stream().map(FromOrder::orderId).toList());
     }
 
     private PosSaleSources takeOnHand(Stock stock, int units) {
@@ -130,7 +130,7 @@ final class Shortages {
         return orders;
     }
 
-    private void forgive(Stock stock, int units, String prefix, String reason) {
+    private void writeOffDeficit(Stock stock, int units, String prefix, String reason) {
         if (units > 0) {
             book(stock, -units);
             movements.add(
@@ -155,7 +155,7 @@ final class Shortages {
         }
     }
 
-    private void announce(Stock stock, List<OrderId> orders) {
+    private void notifyIfChanged(Stock stock, List<OrderId> orders) {
         if (!orders.equals(stock.deficit().orders())) {
             stock.setDeficit(stock.deficit().of(orders, now));
             var id = new CommandId(stock.productId() + "/" + reference(stock));

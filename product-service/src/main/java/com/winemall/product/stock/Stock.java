@@ -103,7 +103,7 @@ public final class Stock {
     }
 
     /// Adds the stored deficit.
-    public Stock lacking(Deficit stored) {
+    public Stock withDeficit(Deficit stored) {
         deficit = stored;
         return this;
     }
@@ -293,7 +293,7 @@ public final class Stock {
     }
 
     /// Restocks sold units. They stay held until the caller releases them to a sale or the stock.
-    void takeBack(int quantity) {
+    void restock(int quantity) {
         onHand += quantity;
         held += quantity;
         unitsChanged();
@@ -311,7 +311,7 @@ public final class Stock {
 
     void removeBackorder(Hold hold) {
         waiting--;
-        backorders.removeIf(known -> known.orderId().equals(hold.orderId()));
+        backorders.removeIf(backorder -> backorder.orderId().equals(hold.orderId()));
         changed = true;
     }
 

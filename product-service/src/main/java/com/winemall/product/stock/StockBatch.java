@@ -87,7 +87,7 @@ public final class StockBatch {
                 new ReturnRules(
                         this.stocks, this.allotments, this.holds, this.backorders, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
-        expired.forEach(hold -> returns.giveBack(hold, hold.quantity()));
+        expired.forEach(hold -> returns.releaseUnits(hold, hold.quantity()));
         this.stocks.values().forEach(backorders::serve);
     }
 
@@ -105,7 +105,7 @@ public final class StockBatch {
             case CommitStock commit -> commit(commit);
             case AdjustHold adjust -> returns.adjust(adjust);
             case ReleaseStock release -> returns.release(release);
-            case ReturnStock giveBack -> returns.takeBack(giveBack);
+            case ReturnStock returnCommand -> returns.returnStock(returnCommand);
         };
     }
 
@@ -115,7 +115,7 @@ public final class StockBatch {
             case AllotStock allot -> saleStock.allot(allot);
             case PromiseAllotment promise -> saleStock.promise(promise);
             case ReduceAllotment reduce -> saleStock.reduce(reduce);
-            case ReturnAllotment giveBack -> saleStock.takeBack(giveBack);
+            case ReturnAllotment returnCommand -> saleStock.returnAllotment(returnCommand);
         };
     }
 
@@ -180,7 +180,7 @@ public final class StockBatch {
         movements.add(
                 new StockMovement(productId, StockMovement.Kind.RECEIVED, quantity, reference));
         shortages.settle(stock);
-        saleStock.keep(saleId, stock, Math.min(quantity, stock.free()));
+        saleStock.setAside(saleId, stock, Math.min(quantity, stock.free()));
         return true;
     }
 
@@ -257,9 +257,9 @@ public final class StockBatch {
             throw new IllegalArgumentException(loss + " takes no units");
         }
         var stock = stock(loss.productId());
-        var taking = shortages.take(stock, loss);
+        var sources = shortages.take(stock, loss);
         backorders.serve(stock);
-        return taking;
+        return sources;
     }
 
     /// Takes a product off sale, or puts it on sale again. Orders that have units or are backordered continue.
@@ -353,11 +353,11 @@ public final class StockBatch {
     /// Messages to the sagas of backorders, and of those that lost their units. They need the
     /// outbox because they reply to no command, so a redelivered poll would not produce them again.
     public List<StockReply> announcements() {
-        var taken =
+        var takenReplies =
                 holds.changed().stream()
                         .filter(hold -> hold.state() instanceof State.Taken)
                         .map(hold -> new StockTaken(hold.commandId(), hold.orderId()));
-        return Stream.concat(backorders.announcements().stream(), taken).toList();
+        return Stream.concat(backorders.announcements().stream(), takenReplies).toList();
     }
 
     /// Events about products, for the outbox. Availability is compared before and after the whole

@@ -58,19 +58,19 @@ class StockChangeService {
 
     void store(StockBatch batch) {
         stocks.store(batch);
-        announce(batch);
+        publish(batch);
     }
 
     /// @return false after a conflict; nothing is stored or sent then
     boolean tryStore(StockRepository.Snapshot snapshot) {
         boolean stored = snapshot.tryStore();
         if (stored) {
-            announce(snapshot.batch());
+            publish(snapshot.batch());
         }
         return stored;
     }
 
-    private void announce(StockBatch batch) {
+    private void publish(StockBatch batch) {
         outbox.add(
                 Stream.concat(
                                 batch.announcements().stream().map(StockReplies::outgoing),

@@ -74,7 +74,7 @@ public class StockCommandHandler {
         var batch = stocks.load(scope.products(), scope.orders(), scope.sales(), writesOff, now);
         var replies = decide(commands, batch);
         changes.store(batch);
-        commands.forEach(this::noteOffer);
+        commands.forEach(this::recordOffer);
         return replies;
     }
 
@@ -84,15 +84,15 @@ public class StockCommandHandler {
         for (var command : commands) {
             replies.add(
                     switch (command) {
-                        case StockCommand ofOrder -> StockReplies.outgoing(batch.handle(ofOrder));
-                        case AllotmentCommand ofSale -> StockReplies.outgoing(batch.handle(ofSale));
+                        case StockCommand stockCommand -> StockReplies.outgoing(batch.handle(stockCommand));
+                        case AllotmentCommand allotmentCommand -> StockReplies.outgoing(batch.handle(allotmentCommand));
                         case ExtendHold extend -> StockReplies.outgoing(batch.handle(extend));
                     });
         }
         return replies;
     }
 
-    private void noteOffer(ProductCommand command) {
+    private void recordOffer(ProductCommand command) {
         if (command instanceof EarmarkStock earmark && earmark.offerId() != null) {
             items.add(earmark.offerId(), earmark.saleId());
         } else if (command instanceof AllotStock allot && allot.offerId() != null) {
@@ -106,10 +106,10 @@ public class StockCommandHandler {
         Set<SaleId> sales = new HashSet<>();
         for (var command : commands) {
             switch (command) {
-                case StockCommand ofOrder -> {
-                    orders.add(ofOrder.orderId());
-                    ofOrder.lines().stream().map(OrderLine::productId).forEach(products::add);
-                    if (ofOrder instanceof ReserveStock reserve) {
+                case StockCommand stockCommand -> {
+                    orders.add(stockCommand.orderId());
+                    stockCommand.lines().stream().map(OrderLine::productId).forEach(products::add);
+                    if (stockCommand instanceof ReserveStock reserve) {
                         reserve.lines().stream()
                                 .flatMap(it -> Stream.ofNullable(reserve.saleOf(it.productId())))
                                 .forEach(sales::add);
@@ -125,10 +125,10 @@ public class StockCommandHandler {
                 }
                 case PromiseAllotment promise -> sales.add(promise.saleId());
                 case ReduceAllotment reduce -> sales.add(reduce.saleId());
-                case ReturnAllotment giveBack -> {
-                    sales.add(giveBack.saleId());
-                    if (giveBack.targetReleaseId() != null) {
-                        sales.add(giveBack.targetReleaseId());
+                case ReturnAllotment returnCommand -> {
+                    sales.add(returnCommand.saleId());
+                    if (returnCommand.targetReleaseId() != null) {
+                        sales.add(returnCommand.targetReleaseId());
                     }
                 }
                 case ExtendHold extend -> {
@@ -144,6 +144,6 @@ public class StockCommandHandler {
 
     private static boolean writesOff(ProductCommand command) {
         return (command instanceof ReduceAllotment reduce && reduce.writtenOff() > 0)
-                || (command instanceof ReturnAllotment giveBack && giveBack.writtenOff() != null);
+                || (command instanceof ReturnAllotment returnCommand && returnCommand.writtenOff() != null);
     }
 }

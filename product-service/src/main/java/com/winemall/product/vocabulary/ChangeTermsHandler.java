@@ -34,34 +34,34 @@ class ChangeTermsHandler {
     }
 
     /// Adds the term, or replaces the merchant's term of the same kind and English name.
-    public Outcome save(NewTerm wanted) {
+    public Outcome save(NewTerm newTerm) {
         own.lock();
         var before = new TermLists(own.all());
-        var list = before.of(wanted.kind());
-        var wrong = contradictions(wanted, list);
-        if (!wrong.isEmpty()) {
-            return new Refused(wrong);
+        var list = before.of(newTerm.kind());
+        var violations = contradictions(newTerm, list);
+        if (!violations.isEmpty()) {
+            return new Rejected(violations);
         }
-        var under = wanted.under() == null ? null : list.find(wanted.under());
+        var under = newTerm.under() == null ? null : list.find(newTerm.under());
         var id =
                 before.own().stream()
                         .filter(term ->
-                                term.kind() == wanted.kind()
-                                        && TermList.isSameName(term.en(), wanted.en()))
+                                term.kind() == newTerm.kind()
+                                        && TermList.isSameName(term.en(), newTerm.en()))
                         .map(OwnTerm::id)
                         .findFirst()
                         .orElseGet(ids::next);
         var term =
                 new OwnTerm(
                         id,
-                        wanted.kind(),
-                        wanted.name(),
-                        Objects.requireNonNullElse(wanted.others(), List.<String>of()).stream()
+                        newTerm.kind(),
+                        newTerm.name(),
+                        Objects.requireNonNullElse(newTerm.others(), List.<String>of()).stream()
                                 .map(String::strip)
                                 .toList(),
                         under == null ? null : under.en());
         own.save(term);
-        announce(term.kind(), before);
+        publishChange(term.kind(), before);
         return new Saved(term);
     }
 
@@ -72,40 +72,40 @@ class ChangeTermsHandler {
         own.delete(id);
         before.own().stream()
                 .filter(term -> term.id().equals(id))
-                .forEach(term -> announce(term.kind(), before));
+                .forEach(term -> publishChange(term.kind(), before));
     }
 
-    private static List<InvalidField> contradictions(NewTerm wanted, TermList list) {
-        List<InvalidField> wrong = new ArrayList<>();
-        wanted.name()
+    private static List<InvalidField> contradictions(NewTerm newTerm, TermList list) {
+        List<InvalidField> violations = new ArrayList<>();
+        newTerm.name()
                 .byCode()
                 .forEach((field, name) -> {
                     var holder = list.find(name);
                     if (TermList.key(name).isEmpty()) {
-                        wrong.add(new InvalidField(field, "must have a letter"));
+                        violations.add(new InvalidField(field, "must have a letter"));
                     } else if (holder != null
-                            && !TermList.isSameName(holder.en(), wanted.en())
+                            && !TermList.isSameName(holder.en(), newTerm.en())
                             && holder.mainNames().anyMatch(it -> TermList.isSameName(it, name))) {
-                        wrong.add(
+                        violations.add(
                                 new InvalidField(
                                         field,
                                         "is the name of %1$s; save %1$s with further names instead"
                                                 .formatted(holder.en())));
                     }
                 });
-        if (wanted.under() != null) {
-            var under = list.find(wanted.under());
+        if (newTerm.under() != null) {
+            var under = list.find(newTerm.under());
             if (under == null) {
-                wrong.add(new InvalidField("under", "is not in the list; add that term first"));
+                violations.add(new InvalidField("under", "is not in the list; add that term first"));
             } else if (list.lineage(under).stream()
-                    .anyMatch(term -> TermList.isSameName(term.en(), wanted.en()))) {
-                wrong.add(new InvalidField("under", "is this term, or belongs to it"));
+                    .anyMatch(term -> TermList.isSameName(term.en(), newTerm.en()))) {
+                violations.add(new InvalidField("under", "is this term, or belongs to it"));
             }
         }
-        return wrong;
+        return violations;
     }
 
-    private void announce(TermKind kind, TermLists before) {
+    private void publishChange(TermKind kind, TermLists before) {
         var old = before.of(kind);
         var now = new TermLists(own.all()).of(kind);
         var names =
@@ -122,5 +122,5 @@ class ChangeTermsHandler {
 
     record Saved(OwnTerm term) implements Outcome {}
 
-    record Refused(List<InvalidField> fields) implements Outcome {}
+    record Rejected(List<InvalidField> fields) implements Outcome {}
 }

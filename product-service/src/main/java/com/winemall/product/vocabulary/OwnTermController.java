@@ -60,7 +60,7 @@ class OwnTermController {
     @PutMapping("/own")
     OwnTerm save(@Valid @RequestBody NewTerm body) {
         return switch (changing.save(body)) {
-            case ChangeTermsHandler.Refused(var fields) -> throw ProblemException.invalid(fields);
+            case ChangeTermsHandler.Rejected(var fields) -> throw ProblemException.invalid(fields);
             case ChangeTermsHandler.Saved(var term) -> {
                 terms.reload();
                 yield term;
@@ -105,7 +105,7 @@ class OwnTermController {
     }
 
     private static <T> PageOf<T> page(List<T> all, Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return PageOf.of(
                 all.stream().skip(paging.offset()).limit(paging.size()).toList(),
                 paging,

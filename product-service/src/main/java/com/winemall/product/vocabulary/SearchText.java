@@ -85,8 +85,8 @@ public final class SearchText {
     }
 
     /// The folded words of a search.
-    public static List<String> words(String typed) {
-        return Arrays.stream(folded(replaced(typed, JOINED_CONSONANTS)).split(" "))
+    public static List<String> words(String query) {
+        return Arrays.stream(folded(replaced(query, JOINED_CONSONANTS)).split(" "))
                 .filter(word -> !word.isEmpty())
                 .toList();
     }

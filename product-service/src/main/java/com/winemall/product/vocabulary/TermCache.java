@@ -12,11 +12,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class TermCache {
 
-    private static final Duration KEPT_FOR = Duration.ofSeconds(1);
+    private static final Duration TTL = Duration.ofSeconds(1);
 
     private final OwnTermRepository own;
     private final Clock clock;
-    private volatile Kept kept = new Kept(TermLists.BUILT_IN, Instant.EPOCH);
+    private volatile Snapshot snapshot = new Snapshot(TermLists.BUILT_IN, Instant.EPOCH);
 
     TermCache(OwnTermRepository own, Clock clock) {
         this.own = own;
@@ -24,20 +24,20 @@ public class TermCache {
     }
 
     public TermLists get() {
-        var last = kept;
-        return Duration.between(last.readAt(), clock.instant()).abs().compareTo(KEPT_FOR) < 0
+        var last = snapshot;
+        return Duration.between(last.readAt(), clock.instant()).abs().compareTo(TTL) < 0
                 ? last.lists()
                 : reload();
     }
 
     /// Returns the lists as they are stored now.
     public TermLists reload() {
-        var last = kept.lists();
+        var last = snapshot.lists();
         var stored = own.all();
         var lists = stored.equals(last.own()) ? last : new TermLists(stored);
-        kept = new Kept(lists, clock.instant());
+        snapshot = new Snapshot(lists, clock.instant());
         return lists;
     }
 
-    private record Kept(TermLists lists, Instant readAt) {}
+    private record Snapshot(TermLists lists, Instant readAt) {}
 }

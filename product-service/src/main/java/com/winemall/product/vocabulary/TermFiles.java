@@ -81,15 +81,15 @@ public final class TermFiles {
     /// @param names a function that returns the name that is shown in a language, followed by its
     ///   other spellings
     private static Term term(Function<Language, List<String>> names, @Nullable Term above) {
-        Map<Language, String> shown = new HashMap<>();
+        Map<Language, String> displayNames = new HashMap<>();
         List<String> others = new ArrayList<>();
         for (var language : Languages.all()) {
             var all = names.apply(language);
-            shown.put(language, all.getFirst());
+            displayNames.put(language, all.getFirst());
             others.addAll(all.subList(1, all.size()));
         }
         return new Term(
-                new LocalizedText(shown),
+                new LocalizedText(displayNames),
                 others.stream().distinct().toList(),
                 above == null ? null : above.en());
     }

@@ -135,13 +135,13 @@ public final class TermList {
         var qualified = QUALIFIED.matcher(name);
         if (qualified.matches()) {
             var place = of(qualified.group(1));
-            var rest = qualified.group(2);
-            var words = Arrays.stream(rest.split(" ")).map(LABEL_WORDS::of).toList();
+            var qualifier = qualified.group(2);
+            var words = Arrays.stream(qualifier.split(" ")).map(LABEL_WORDS::of).toList();
             return Term.unlisted(language ->
                     place.name().in(language)
                             + " "
                             + (language.equals(Language.ENGLISH)
-                                    ? rest
+                                    ? qualifier
                                     : joined(words, language, " ")));
         }
         var parts = alternatives(name).map(this::of).distinct().toList();
@@ -193,9 +193,9 @@ public final class TermList {
 
     /// Returns the terms that have a name with this prefix, shorter names first.
     ///
-    /// @param begun the folded prefix, without spaces
-    public List<Term> beginningWith(String begun) {
-        var keys = PhoneticKey.isKorean(begun) ? PhoneticKey.soundsBegun(begun) : List.of(begun);
+    /// @param prefix the folded prefix, without spaces
+    public List<Term> beginningWith(String prefix) {
+        var keys = PhoneticKey.isKorean(prefix) ? PhoneticKey.soundsBegun(prefix) : List.of(prefix);
         return byName.entrySet().stream()
                 .filter(name -> keys.stream().anyMatch(name.getKey()::startsWith))
                 .sorted(Map.Entry.comparingByKey(SHORTER_FIRST))

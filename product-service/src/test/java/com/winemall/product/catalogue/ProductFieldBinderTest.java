@@ -48,7 +48,7 @@ class ProductFieldBinderTest {
     }
 
     @Test
-    void a_change_refuses_an_unknown_field_of_a_nested_object() {
+    void a_change_rejects_an_unknown_field_of_a_nested_object() {
         var fields =
                 new ProductChange(
                                 json("{\"scores\":[{\"critic\":\"JR\",\"of\":20,\"points\":17}]}"))

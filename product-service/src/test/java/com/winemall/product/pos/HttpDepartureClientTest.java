@@ -14,7 +14,7 @@ import org.springframework.web.client.RestClient;
 class HttpDepartureClientTest {
 
     @Test
-    void a_count_is_refused_while_order_service_does_not_answer() {
+    void a_count_is_rejected_while_order_service_does_not_respond() {
         var clients =
                 new ServiceClientFactory(
                         _ -> Instances.valueOf("http://127.0.0.1:1"), "key", RestClient.builder());

@@ -7,10 +7,10 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
 import com.winemall.product.replenishment.HttpSupplierClient.SupplierSettings;
 import com.winemall.product.replenishment.SupplierClient.Accepted;
-import com.winemall.product.replenishment.SupplierClient.Answer;
+import com.winemall.product.replenishment.SupplierClient.Result;
 import com.winemall.product.replenishment.SupplierClient.Failed;
-import com.winemall.product.replenishment.SupplierClient.NotCalled;
-import com.winemall.product.replenishment.SupplierClient.Refused;
+import com.winemall.product.replenishment.SupplierClient.CircuitOpen;
+import com.winemall.product.replenishment.SupplierClient.Rejected;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.io.IOException;
@@ -85,25 +85,25 @@ class HttpSupplierClientTest {
 
     @ParameterizedTest
     @ValueSource(ints = {408, 429, 500, 503})
-    void temporary_errors_can_be_retried(int answer) {
-        assertThat(answerTo(answer)).isEqualTo(new Failed("HTTP " + answer));
+    void temporary_errors_can_be_retried(int responseStatus) {
+        assertThat(resultOf(responseStatus)).isEqualTo(new Failed("HTTP " + responseStatus));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {400, 409, 422})
-    void permanent_errors_are_refusals(int answer) {
-        assertThat(answerTo(answer)).isEqualTo(new Refused("HTTP " + answer));
+    void permanent_errors_are_rejections(int responseStatus) {
+        assertThat(resultOf(responseStatus)).isEqualTo(new Rejected("HTTP " + responseStatus));
     }
 
     @Test
-    void a_late_answer_is_a_failure() {
+    void a_late_response_is_a_failure() {
         silent = true;
 
         assertThat(supplier().order(REQUEST)).isEqualTo(new Failed("timeout"));
     }
 
     @Test
-    void a_refused_connection_is_a_failure() {
+    void a_rejected_connection_is_a_failure() {
         server.stop(0);
 
         assertThat(supplier().order(REQUEST)).isEqualTo(new Failed("ConnectException"));
@@ -117,12 +117,12 @@ class HttpSupplierClientTest {
             supplier.order(REQUEST);
         }
 
-        assertThat(supplier.order(REQUEST)).isEqualTo(new NotCalled());
+        assertThat(supplier.order(REQUEST)).isEqualTo(new CircuitOpen());
         assertThat(keys).hasSize(4);
     }
 
-    private Answer answerTo(int answer) {
-        status = answer;
+    private Result resultOf(int responseStatus) {
+        status = responseStatus;
         return supplier().order(REQUEST);
     }
 

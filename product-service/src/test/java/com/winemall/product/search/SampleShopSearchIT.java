@@ -36,7 +36,7 @@ class SampleShopSearchIT {
     private static final Path WINES = Path.of("../tools/local-mall/src/main/resources/wines.json");
 
     private final ProductWriter products;
-    private final ProductSearchRepository finder;
+    private final ProductSearchRepository productSearchRepository;
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final ProductFieldBinder fields;
@@ -44,12 +44,12 @@ class SampleShopSearchIT {
 
     SampleShopSearchIT(
             ProductWriter products,
-            ProductSearchRepository finder,
+            ProductSearchRepository productSearchRepository,
             JdbcClient jdbc,
             JsonMapper json,
             Validator validator) {
         this.products = products;
-        this.finder = finder;
+        this.productSearchRepository = productSearchRepository;
         this.jdbc = jdbc;
         this.json = json;
         this.fields = new ProductFieldBinder(json, validator);
@@ -128,17 +128,17 @@ class SampleShopSearchIT {
                 });
     }
 
-    private List<String> missing(String term, Stream<String> typed, int edits) {
+    private List<String> missing(String term, Stream<String> queries, int edits) {
         return jdbc.sql(
                         "select word from unnest(?::text[]) word where ? <> all(terms_near(word, ?))")
-                .params(typed.distinct().toArray(String[]::new), term, edits)
+                .params(queries.distinct().toArray(String[]::new), term, edits)
                 .query((row, _) -> row.getString("word"))
                 .list();
     }
 
     private List<String> found(String words, int first) {
         var search = ProductSearch.of(words, true);
-        return finder
+        return productSearchRepository
                 .find(search, false, new Paging(0, first, null), TestClock.now())
                 .content()
                 .stream()

@@ -32,13 +32,13 @@ class AdjustHoldTest {
     private static final OrderId ORDER = new OrderId(new UUID(1, 1));
     private static final OrderLine[] LINES = {new OrderLine(ALMAVIVA, 3), new OrderLine(BAROLO, 1)};
 
-    private final RememberedStocks stocks = new RememberedStocks();
+    private final InMemoryStocks stocks = new InMemoryStocks();
 
     @BeforeEach
     void reserve() {
         stocks.put(ALMAVIVA, 5);
         stocks.put(BAROLO, 1);
-        handle(Asked.reserve(ORDER, null, LINES));
+        handle(StockCommands.reserve(ORDER, null, LINES));
     }
 
     @Test
@@ -48,7 +48,7 @@ class AdjustHoldTest {
         assertThat(reply).isEqualTo(new HoldAdjusted(id(4), ORDER, 4));
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(3);
         assertThat(stocks.stock(BAROLO).available()).isEqualTo(1);
-        assertThat(handle(Asked.commit(ORDER, LINES))).isInstanceOf(StockCommitted.class);
+        assertThat(handle(StockCommands.commit(ORDER, LINES))).isInstanceOf(StockCommitted.class);
         assertThat(stocks.movements())
                 .containsExactly(new StockMovement(ALMAVIVA, Kind.SOLD, -2, ORDER.toString()));
     }
@@ -60,15 +60,15 @@ class AdjustHoldTest {
 
         var replies =
                 stocks.inOneTransaction(
-                        NOON, batch -> List.of(batch.handle(Asked.extend(ORDER, later, LINES))));
+                        NOON, batch -> List.of(batch.handle(StockCommands.extend(ORDER, later, LINES))));
 
         assertThat(replies).first().isInstanceOf(HoldExtended.class);
         assertThat(stocks.stock(BAROLO).available()).isEqualTo(1);
     }
 
     @Test
-    void an_adjustment_delivered_twice_gives_the_units_back_once() {
-        handle(Asked.commit(ORDER, LINES));
+    void an_adjustment_delivered_twice_returns_the_units_once() {
+        handle(StockCommands.commit(ORDER, LINES));
 
         handle(adjust(6, left(ALMAVIVA, 2, 0)));
         handle(adjust(6, left(ALMAVIVA, 2, 0)));
@@ -80,7 +80,7 @@ class AdjustHoldTest {
 
     @Test
     void adjustments_have_the_same_result_in_any_order() {
-        handle(Asked.commit(ORDER, LINES));
+        handle(StockCommands.commit(ORDER, LINES));
 
         handle(adjust(7, left(ALMAVIVA, 1, 1)));
         handle(adjust(6, left(ALMAVIVA, 2, 0)));
@@ -90,7 +90,7 @@ class AdjustHoldTest {
 
     @Test
     void an_adjustment_from_before_the_payment_may_arrive_after_it() {
-        handle(Asked.commit(ORDER, LINES));
+        handle(StockCommands.commit(ORDER, LINES));
 
         handle(adjust(4, left(ALMAVIVA, 1, 0), left(BAROLO, 0, 0)));
 
@@ -100,11 +100,11 @@ class AdjustHoldTest {
 
     @Test
     void the_end_of_an_adjusted_order_returns_only_its_remaining_units() {
-        handle(Asked.commit(ORDER, LINES));
+        handle(StockCommands.commit(ORDER, LINES));
         handle(adjust(6, left(ALMAVIVA, 2, 0)));
         handle(adjust(7, left(ALMAVIVA, 1, 1)));
 
-        handle(Asked.takeBack(ORDER, LINES));
+        handle(StockCommands.returnStock(ORDER, LINES));
         handle(adjust(7, left(ALMAVIVA, 1, 1)));
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
@@ -113,7 +113,7 @@ class AdjustHoldTest {
 
     @Test
     void written_off_units_are_not_restocked_in_any_order_of_messages() {
-        handle(Asked.commit(ORDER, LINES));
+        handle(StockCommands.commit(ORDER, LINES));
 
         handle(
                 new ReturnStock(
@@ -134,9 +134,9 @@ class AdjustHoldTest {
         var order = new OrderId(new UUID(1, 2));
         var line = new OrderLine(ALMAVIVA, 2);
         stocks.inOneTransaction(
-                NOON, batch -> List.of(batch.handle(Asked.allot(sale, ALMAVIVA, 2, null, 1))));
-        handle(Asked.reserve(order, sale, line));
-        handle(Asked.commit(order, line));
+                NOON, batch -> List.of(batch.handle(StockCommands.allot(sale, ALMAVIVA, 2, null, 1))));
+        handle(StockCommands.reserve(order, sale, line));
+        handle(StockCommands.commit(order, line));
 
         handle(new AdjustHold(id(6), order, 6, List.of(left(ALMAVIVA, 1, 0))));
 
@@ -145,29 +145,29 @@ class AdjustHoldTest {
     }
 
     @Test
-    void units_that_an_order_gives_up_go_to_the_backorders_at_once() {
+    void units_that_an_order_releases_go_to_the_backorders_at_once() {
         var until = NOON.plus(Duration.ofDays(1));
         var first = new OrderId(new UUID(1, 2));
         var second = new OrderId(new UUID(1, 3));
         var third = new OrderId(new UUID(1, 4));
-        handle(Asked.reserve(new OrderId(new UUID(1, 5)), null, new OrderLine(ALMAVIVA, 2)));
-        handle(Asked.reserveOrBackorder(first, null, until, new OrderLine(ALMAVIVA, 1)));
-        handle(Asked.reserveOrBackorder(second, null, until, new OrderLine(ALMAVIVA, 1)));
-        handle(Asked.reserveOrBackorder(third, null, until, new OrderLine(ALMAVIVA, 1)));
+        handle(StockCommands.reserve(new OrderId(new UUID(1, 5)), null, new OrderLine(ALMAVIVA, 2)));
+        handle(StockCommands.reserveOrBackorder(first, null, until, new OrderLine(ALMAVIVA, 1)));
+        handle(StockCommands.reserveOrBackorder(second, null, until, new OrderLine(ALMAVIVA, 1)));
+        handle(StockCommands.reserveOrBackorder(third, null, until, new OrderLine(ALMAVIVA, 1)));
         assertThat(stocks.stock(ALMAVIVA).lastSequence()).isEqualTo(3);
 
         handle(adjust(4, left(ALMAVIVA, 2, 0)));
         assertThat(served()).containsExactly(first);
-        handle(Asked.commit(ORDER, LINES));
+        handle(StockCommands.commit(ORDER, LINES));
         handle(adjust(6, left(ALMAVIVA, 1, 0)));
         assertThat(served()).containsExactly(first, second);
-        handle(Asked.takeBack(ORDER, LINES));
+        handle(StockCommands.returnStock(ORDER, LINES));
         assertThat(served()).containsExactly(first, second, third);
     }
 
     @Test
     void a_unit_that_was_written_off_is_restocked_once_when_it_comes_back() {
-        handle(Asked.commit(ORDER, LINES));
+        handle(StockCommands.commit(ORDER, LINES));
         handle(adjust(6, left(ALMAVIVA, 2, 1)));
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(2);
 
@@ -176,18 +176,18 @@ class AdjustHoldTest {
         handle(adjust(7, left(ALMAVIVA, 2, 0)));
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(3);
-        handle(Asked.takeBack(ORDER, LINES));
+        handle(StockCommands.returnStock(ORDER, LINES));
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(5);
     }
 
     @Test
-    void a_return_that_overtakes_its_reservation_refuses_it() {
+    void a_return_that_overtakes_its_reservation_rejects_it() {
         var order = new OrderId(new UUID(1, 2));
         var line = new OrderLine(ALMAVIVA, 1);
 
-        handle(Asked.takeBack(order, line));
+        handle(StockCommands.returnStock(order, line));
 
-        assertThat(handle(Asked.reserve(order, null, line)))
+        assertThat(handle(StockCommands.reserve(order, null, line)))
                 .isInstanceOf(StockReply.StockRejected.class);
     }
 

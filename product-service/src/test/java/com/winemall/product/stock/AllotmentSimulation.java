@@ -85,7 +85,7 @@ class AllotmentSimulation {
 
         private final long seed;
         private final Random random;
-        private final RememberedStocks stocks = new RememberedStocks();
+        private final InMemoryStocks stocks = new InMemoryStocks();
         private final NaiveStock naive = new NaiveStock();
         private final List<ReserveStock> orders;
         private final List<Object> story = new ArrayList<>();
@@ -122,7 +122,7 @@ class AllotmentSimulation {
                 } else if (random.nextInt(20) == 0) {
                     publishOrHide(batch);
                 } else {
-                    replies.add(ask(batch, aCommand()));
+                    replies.add(request(batch, aCommand()));
                 }
             }
             return replies;
@@ -144,51 +144,51 @@ class AllotmentSimulation {
             naive.receive(wine, units, now);
         }
 
-        private Message ask(StockBatch batch, ProductCommand command) {
+        private Message request(StockBatch batch, ProductCommand command) {
             story.add(command);
-            Message answer;
+            Message reply;
             Message expected;
             switch (command) {
                 case AllotmentCommand ofSale -> {
-                    answer = batch.handle(ofSale);
+                    reply = batch.handle(ofSale);
                     expected = naive.handle(ofSale, now);
                 }
                 case StockCommand ofOrder -> {
-                    answer = batch.handle(ofOrder);
+                    reply = batch.handle(ofOrder);
                     expected = naive.handle(ofOrder, now);
                 }
                 case ExtendHold extend -> {
-                    answer = batch.handle(extend);
+                    reply = batch.handle(extend);
                     expected = naive.handle(extend);
                 }
             }
-            story.add(answer);
-            assertThat(answer).as(this::tell).isEqualTo(expected);
-            notice(command, answer);
-            return answer;
+            story.add(reply);
+            assertThat(reply).as(this::deliver).isEqualTo(expected);
+            notice(command, reply);
+            return reply;
         }
 
         private ProductCommand aCommand() {
             if (random.nextInt(4) == 0) {
                 var sale = sale(random.nextInt(SALES));
                 return switch (random.nextInt(8)) {
-                    case 0 -> Asked.returnAllotment(sale);
-                    case 1 -> Asked.returnAllotment(sale, 1 + random.nextInt(2));
-                    case 2, 3 -> Asked.reduce(sale, random.nextInt(3), random.nextInt(3));
+                    case 0 -> StockCommands.returnAllotment(sale);
+                    case 1 -> StockCommands.returnAllotment(sale, 1 + random.nextInt(2));
+                    case 2, 3 -> StockCommands.reduce(sale, random.nextInt(3), random.nextInt(3));
                     default -> aTry(sale);
                 };
             }
             var order = orders.get(random.nextInt(ORDERS));
             var line = order.lines().getFirst();
             return switch (random.nextInt(7)) {
-                case 6 -> Asked.extend(order.orderId(), now.plusSeconds(random.nextInt(900)), line);
-                case 0 -> Asked.commit(order.orderId(), line);
-                case 1 -> Asked.takeBack(order.orderId(), line);
+                case 6 -> StockCommands.extend(order.orderId(), now.plusSeconds(random.nextInt(900)), line);
+                case 0 -> StockCommands.commit(order.orderId(), line);
+                case 1 -> StockCommands.returnStock(order.orderId(), line);
                 // Sold units are not released: the saga never does that.
                 case 2 ->
                         naive.isSold(order.orderId())
                                 ? order
-                                : Asked.release(order.orderId(), line);
+                                : StockCommands.release(order.orderId(), line);
                 default -> order;
             };
         }
@@ -196,7 +196,7 @@ class AllotmentSimulation {
         /// The first request is often too large; the next one is smaller.
         private AllotStock aTry(SaleId sale) {
             int attempt = 1 + random.nextInt(3);
-            return Asked.allot(sale, wineOf(sale), 7 - 2 * attempt, SALE_PRICE, attempt);
+            return StockCommands.allot(sale, wineOf(sale), 7 - 2 * attempt, SALE_PRICE, attempt);
         }
 
         private ReserveStock order(int number) {
@@ -204,18 +204,18 @@ class AllotmentSimulation {
             var sale = sale(random.nextInt(SALES));
             int quantity = 1 + random.nextInt(3);
             return switch (random.nextInt(8)) {
-                case 0 -> Asked.reserve(id, null, new OrderLine(wine(number % WINES), quantity));
+                case 0 -> StockCommands.reserve(id, null, new OrderLine(wine(number % WINES), quantity));
                 case 1, 2 ->
-                        Asked.reserveOrBackorder(
+                        StockCommands.reserveOrBackorder(
                                 id,
                                 null,
                                 NOON.plusSeconds(random.nextInt(3_000)),
                                 new OrderLine(wine(number % WINES), quantity));
-                case 3 -> Asked.reserve(id, sale, new OrderLine(wine(number % WINES), quantity));
+                case 3 -> StockCommands.reserve(id, sale, new OrderLine(wine(number % WINES), quantity));
                 case 4 ->
-                        Asked.reserveOrBackorder(
+                        StockCommands.reserveOrBackorder(
                                 id, sale, Instant.MAX, new OrderLine(wineOf(sale), quantity));
-                default -> Asked.reserve(id, sale, new OrderLine(wineOf(sale), quantity));
+                default -> StockCommands.reserve(id, sale, new OrderLine(wineOf(sale), quantity));
             };
         }
 
@@ -223,27 +223,27 @@ class AllotmentSimulation {
             wines().forEach(wine -> {
                 var stock = stocks.stock(wine);
                 assertThat(List.of(stock.onHand(), stock.held(), stock.waiting()))
-                        .as(this::tell)
+                        .as(this::deliver)
                         .isEqualTo(
                                 List.of(naive.onHand(wine), naive.held(wine), naive.waiting(wine)));
-                assertThat(stocks.allotted(wine)).as(this::tell).isEqualTo(naive.allotted(wine));
+                assertThat(stocks.allotted(wine)).as(this::deliver).isEqualTo(naive.allotted(wine));
             });
             assertThat(stocks.announcements())
-                    .as(this::tell)
+                    .as(this::deliver)
                     .containsExactlyInAnyOrderElementsOf(naive.announcements());
         }
 
-        private void notice(ProductCommand command, Message answer) {
-            var what = answer.getClass().getSimpleName();
+        private void notice(ProductCommand command, Message reply) {
+            var description = reply.getClass().getSimpleName();
             boolean ofSale = command instanceof ReserveStock reserve && reserve.saleId() != null;
-            boolean withRest = answer instanceof AllotmentReturned back && back.quantity() > 0;
-            if (answer instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
-                happened.add(what + " by some");
+            boolean withRest = reply instanceof AllotmentReturned returned && returned.quantity() > 0;
+            if (reply instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
+                happened.add(description + " by some");
             }
-            happened.add(what + (ofSale ? " of a sale" : "") + (withRest ? " with a rest" : ""));
+            happened.add(description + (ofSale ? " of a sale" : "") + (withRest ? " with a rest" : ""));
         }
 
-        private String tell() {
+        private String deliver() {
             return story.stream()
                     .map(Object::toString)
                     .collect(Collectors.joining("\n", "world " + seed + "\n", ""));

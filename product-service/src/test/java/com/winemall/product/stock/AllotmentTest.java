@@ -1,12 +1,12 @@
 package com.winemall.product.stock;
 
-import static com.winemall.product.stock.Asked.HOLD;
-import static com.winemall.product.stock.Asked.commit;
-import static com.winemall.product.stock.Asked.release;
-import static com.winemall.product.stock.Asked.reserve;
-import static com.winemall.product.stock.Asked.reserveOrBackorder;
-import static com.winemall.product.stock.Asked.returnAllotment;
-import static com.winemall.product.stock.Asked.takeBack;
+import static com.winemall.product.stock.StockCommands.HOLD;
+import static com.winemall.product.stock.StockCommands.commit;
+import static com.winemall.product.stock.StockCommands.release;
+import static com.winemall.product.stock.StockCommands.reserve;
+import static com.winemall.product.stock.StockCommands.reserveOrBackorder;
+import static com.winemall.product.stock.StockCommands.returnAllotment;
+import static com.winemall.product.stock.StockCommands.returnStock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -52,7 +52,7 @@ class AllotmentTest {
     private static final SaleId OTHER_SALE = new SaleId(new UUID(7, 2));
     private static final long SALE_PRICE = 19_000;
 
-    private final RememberedStocks stocks = new RememberedStocks();
+    private final InMemoryStocks stocks = new InMemoryStocks();
 
     private Instant now = NOON;
 
@@ -98,11 +98,11 @@ class AllotmentTest {
     }
 
     /// @return the units that the allotment has given up so far
-    private int reduce(int givenBack, int writtenOff) {
+    private int reduce(int returned, int writtenOff) {
         var replies =
                 stocks.inOneTransaction(
                         now,
-                        batch -> List.of(batch.handle(Asked.reduce(SALE, givenBack, writtenOff))));
+                        batch -> List.of(batch.handle(StockCommands.reduce(SALE, returned, writtenOff))));
         return ((AllotmentReduced) replies.getFirst()).quantity();
     }
 
@@ -176,7 +176,7 @@ class AllotmentTest {
     }
 
     @Test
-    void an_open_allotment_grows_once_by_all_that_is_asked_or_not_at_all() {
+    void an_open_allotment_grows_once_by_all_that_is_requested_or_not_at_all() {
         stocks.put(ALMAVIVA, 10);
         allot(SALE, ALMAVIVA, 6);
 
@@ -206,7 +206,7 @@ class AllotmentTest {
 
     @Test
     void the_volume_of_a_case_is_that_of_all_its_bottles() {
-        var stock = new Stock(ALMAVIVA, RememberedStocks.TITLE, 1, 0, 0, 0, 0, true, 0, 0, null);
+        var stock = new Stock(ALMAVIVA, InMemoryStocks.TITLE, 1, 0, 0, 0, 0, true, 0, 0, null);
 
         assertThat(stock.inPacksOf(3).inBottlesOf(1_500).unitMl()).isEqualTo(4_500);
     }
@@ -215,7 +215,7 @@ class AllotmentTest {
     void a_sale_without_a_price_sells_at_the_list_price() {
         stocks.put(ALMAVIVA, 10);
 
-        var reply = handle(Asked.allot(SALE, ALMAVIVA, 8, null, 1));
+        var reply = handle(StockCommands.allot(SALE, ALMAVIVA, 8, null, 1));
 
         assertThat(reply)
                 .isEqualTo(
@@ -223,13 +223,13 @@ class AllotmentTest {
                                 reply.commandId(),
                                 SALE,
                                 8,
-                                RememberedStocks.PRICE,
-                                RememberedStocks.TITLE,
+                                InMemoryStocks.PRICE,
+                                InMemoryStocks.TITLE,
                                 750));
     }
 
     @Test
-    void more_units_than_are_for_sale_are_refused_with_the_available_number() {
+    void more_units_than_are_for_sale_are_rejected_with_the_available_number() {
         stocks.put(ALMAVIVA, 10);
         handle(reserve(order(1), null, units(ALMAVIVA, 3)));
 
@@ -254,7 +254,7 @@ class AllotmentTest {
     }
 
     @Test
-    void a_repeated_request_gets_the_same_answer_and_no_more_units() {
+    void a_duplicate_request_gets_the_same_reply_and_no_more_units() {
         stocks.put(ALMAVIVA, 10);
         var first = allot(SALE, ALMAVIVA, 8);
 
@@ -266,14 +266,14 @@ class AllotmentTest {
     }
 
     @Test
-    void a_refusal_is_repeated_and_a_retry_is_a_new_request() {
+    void a_rejection_is_repeated_and_a_retry_is_a_new_request() {
         stocks.put(ALMAVIVA, 5);
-        var refused = allot(SALE, ALMAVIVA, 8);
+        var rejected = allot(SALE, ALMAVIVA, 8);
         receive(ALMAVIVA, 5);
 
-        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(refused);
+        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(rejected);
         assertThat(allot(SALE, ALMAVIVA, 8, 2)).isEqualTo(allotted(SALE, 2, 8));
-        assertThat(allot(SALE, ALMAVIVA, 8)).as("a late one").isEqualTo(refused);
+        assertThat(allot(SALE, ALMAVIVA, 8)).as("a late one").isEqualTo(rejected);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(8);
     }
 
@@ -319,7 +319,7 @@ class AllotmentTest {
     }
 
     @Test
-    void more_units_than_the_sale_has_are_refused_although_others_are_in_stock() {
+    void more_units_than_the_sale_has_are_rejected_although_others_are_in_stock() {
         stocks.put(ALMAVIVA, 100);
         allot(SALE, ALMAVIVA, 2);
 
@@ -413,7 +413,7 @@ class AllotmentTest {
 
         handle(release(order(1), units(ALMAVIVA, 1)));
         assertThat(stocks.allotted(ALMAVIVA)).as("released").isEqualTo(1);
-        handle(takeBack(order(2), units(ALMAVIVA, 2)));
+        handle(returnStock(order(2), units(ALMAVIVA, 2)));
         assertThat(stocks.allotted(ALMAVIVA)).as("returned after payment").isEqualTo(3);
         now = NOON.plus(HOLD);
         stocks.inOneTransaction(now, _ -> List.of());
@@ -485,7 +485,7 @@ class AllotmentTest {
     }
 
     @Test
-    void returning_an_allotment_twice_has_one_effect_and_the_same_answer() {
+    void returning_an_allotment_twice_has_one_effect_and_the_same_reply() {
         stocks.put(ALMAVIVA, 6);
         allot(SALE, ALMAVIVA, 6);
         var first = handle(returnAllotment(SALE));
@@ -508,7 +508,7 @@ class AllotmentTest {
         handle(release(order(1), units(ALMAVIVA, 1)));
         assertThat(stocks.stock(ALMAVIVA).available()).as("released").isEqualTo(1);
         handle(commit(order(2), units(ALMAVIVA, 2)));
-        handle(takeBack(order(2), units(ALMAVIVA, 2)));
+        handle(returnStock(order(2), units(ALMAVIVA, 2)));
         assertThat(stocks.stock(ALMAVIVA).available()).as("returned").isEqualTo(3);
         now = NOON.plus(HOLD);
         handle(reserveOrBackorder(order(4), null, TOMORROW, units(ALMAVIVA, 6)));
@@ -530,7 +530,7 @@ class AllotmentTest {
     }
 
     @Test
-    void an_allotment_after_its_return_is_refused() {
+    void an_allotment_after_its_return_is_rejected() {
         stocks.put(ALMAVIVA, 10);
 
         var reply = handle(returnAllotment(SALE));
@@ -552,14 +552,14 @@ class AllotmentTest {
     }
 
     @Test
-    void a_sale_that_never_got_units_returns_none_and_its_refusal_stays() {
+    void a_sale_that_never_got_units_returns_none_and_its_rejection_stays() {
         stocks.put(ALMAVIVA, 5);
-        var refused = allot(SALE, ALMAVIVA, 8);
+        var rejected = allot(SALE, ALMAVIVA, 8);
 
         var reply = handle(returnAllotment(SALE));
 
         assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), SALE, 0));
-        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(refused);
+        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(rejected);
         assertThat(allot(SALE, ALMAVIVA, 3, 2)).isEqualTo(rejected(SALE, 2, 3, 0));
     }
 
@@ -583,7 +583,7 @@ class AllotmentTest {
 
     /// @return the units that the sale has
     private int earmark(ProductId wine, int quantity, int version) {
-        return ((StockEarmarked) handle(Asked.earmark(SALE, wine, quantity, version))).quantity();
+        return ((StockEarmarked) handle(StockCommands.earmark(SALE, wine, quantity, version))).quantity();
     }
 
     private AllotmentReply allot(SaleId sale, ProductId wine, int quantity) {
@@ -591,7 +591,7 @@ class AllotmentTest {
     }
 
     private AllotmentReply allot(SaleId sale, ProductId wine, int quantity, int attempt) {
-        return handle(Asked.allot(sale, wine, quantity, SALE_PRICE, attempt));
+        return handle(StockCommands.allot(sale, wine, quantity, SALE_PRICE, attempt));
     }
 
     private AllotmentReply handle(AllotmentCommand command) {
@@ -622,27 +622,27 @@ class AllotmentTest {
     // Then.
 
     private static StockAllotted allotted(SaleId sale, int attempt, int quantity) {
-        var asked = Asked.allot(sale, ALMAVIVA, quantity, SALE_PRICE, attempt);
+        var command = StockCommands.allot(sale, ALMAVIVA, quantity, SALE_PRICE, attempt);
         return new StockAllotted(
-                asked.commandId(), sale, quantity, SALE_PRICE, RememberedStocks.TITLE, 750);
+                command.commandId(), sale, quantity, SALE_PRICE, InMemoryStocks.TITLE, 750);
     }
 
     private static AllotmentRejected rejected(
             SaleId sale, int attempt, int requested, int available) {
-        var asked = Asked.allot(sale, ALMAVIVA, requested, SALE_PRICE, attempt);
-        return new AllotmentRejected(asked.commandId(), sale, requested, available);
+        var command = StockCommands.allot(sale, ALMAVIVA, requested, SALE_PRICE, attempt);
+        return new AllotmentRejected(command.commandId(), sale, requested, available);
     }
 
     private static StockRejected stockOut(OrderId order, Shortage... shortages) {
-        ReserveStock asked = reserve(order, SALE);
+        ReserveStock command = reserve(order, SALE);
         return new StockRejected(
-                asked.commandId(), order, CancelReason.STOCK_OUT, List.of(shortages));
+                command.commandId(), order, CancelReason.STOCK_OUT, List.of(shortages));
     }
 
     private static Shortage shortage(ProductId wine, int requested, int available) {
         return new Shortage(
                 wine,
-                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                LocalizedText.of(InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                 requested,
                 available);
     }
@@ -650,7 +650,7 @@ class AllotmentTest {
     private static PricedLine line(ProductId wine, long price, int quantity) {
         return new PricedLine(
                 wine,
-                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                LocalizedText.of(InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                 price,
                 quantity);
     }

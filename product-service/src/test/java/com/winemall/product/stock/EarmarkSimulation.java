@@ -52,7 +52,7 @@ class EarmarkSimulation {
         private final long seed;
         private final Random random;
         private final Set<String> happened;
-        private final RememberedStocks stocks = new RememberedStocks();
+        private final InMemoryStocks stocks = new InMemoryStocks();
         private final List<AllotmentCommand> sent = new ArrayList<>();
         private final List<ReserveStock> orders = new ArrayList<>();
         private Instant now = NOON;
@@ -75,7 +75,7 @@ class EarmarkSimulation {
                 }
                 adds_up();
             }
-            SALES.forEach(sale -> handle(Asked.returnAllotment(sale)));
+            SALES.forEach(sale -> handle(StockCommands.returnAllotment(sale)));
             sent.forEach(this::handle);
             adds_up();
             assertThat(stocks.earmarks()).as(where()).isEmpty();
@@ -90,10 +90,10 @@ class EarmarkSimulation {
             int quantity = 1 + random.nextInt(6);
             sent.add(
                     switch (random.nextInt(12)) {
-                        case 0 -> Asked.returnAllotment(sale);
-                        case 4 -> Asked.reduce(sale, random.nextInt(3), random.nextInt(3));
-                        case 1, 2, 3 -> Asked.allot(sale, any(WINES), quantity, null, step);
-                        default -> Asked.earmark(sale, any(WINES), quantity, step);
+                        case 0 -> StockCommands.returnAllotment(sale);
+                        case 4 -> StockCommands.reduce(sale, random.nextInt(3), random.nextInt(3));
+                        case 1, 2, 3 -> StockCommands.allot(sale, any(WINES), quantity, null, step);
+                        default -> StockCommands.earmark(sale, any(WINES), quantity, step);
                     });
             var command = random.nextBoolean() ? sent.getLast() : any(sent);
             boolean isPromised =
@@ -103,7 +103,7 @@ class EarmarkSimulation {
                                     .anyMatch(it ->
                                             it.saleId().equals(allot.saleId())
                                                     && it.productId().equals(allot.productId())
-                                                    && it.wanted() > 0
+                                                    && it.requested() > 0
                                                     && it.units() >= allot.quantity());
             var reply = handle(command);
             if (reply instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
@@ -142,14 +142,14 @@ class EarmarkSimulation {
                         happened.add("received for it");
                     }
                 }
-                case 2 -> order(batch, Asked.reserveOrBackorder(id, null, Instant.MAX, line));
-                case 3 -> order(batch, Asked.reserve(id, any(SALES), line));
-                case 4 -> order(batch, Asked.reserve(id, null, line));
+                case 2 -> order(batch, StockCommands.reserveOrBackorder(id, null, Instant.MAX, line));
+                case 3 -> order(batch, StockCommands.reserve(id, any(SALES), line));
+                case 4 -> order(batch, StockCommands.reserve(id, null, line));
                 case 5 -> batch.correct(wine, -units, "broken", "correction " + step);
                 default -> {
                     if (!orders.isEmpty()) {
                         var order = any(orders);
-                        batch.handle(Asked.release(order.orderId(), order.lines().getFirst()));
+                        batch.handle(StockCommands.release(order.orderId(), order.lines().getFirst()));
                     }
                 }
             }

@@ -60,7 +60,7 @@ final class NaiveStock {
     private final Map<ProductId, Boolean> takingOrders = new HashMap<>();
     private final Map<OrderId, Owner> owners = new LinkedHashMap<>();
     private final Map<SaleId, Sale> sales = new LinkedHashMap<>();
-    private final Map<AllotStock, AllotmentReply> refusedTries = new HashMap<>();
+    private final Map<AllotStock, AllotmentReply> rejectedAttempts = new HashMap<>();
     private final List<StockReply> announcements = new ArrayList<>();
 
     void put(ProductId wine, int units) {
@@ -85,7 +85,7 @@ final class NaiveStock {
                     case PromiseAllotment it ->
                             reduce(new ReduceAllotment(it.commandId(), it.saleId(), 0, 0, null));
                     case ReduceAllotment reduce -> reduce(reduce);
-                    case ReturnAllotment giveBack -> giveBack(giveBack);
+                    case ReturnAllotment returnCommand -> returnUnits(returnCommand);
                 };
         serveLines(now);
         return reply;
@@ -102,9 +102,9 @@ final class NaiveStock {
                         endHold(release, State.RELEASED);
                         yield new StockReleased(release.commandId(), release.orderId());
                     }
-                    case ReturnStock giveBack -> {
-                        endHold(giveBack, State.RETURNED);
-                        yield new StockReturned(giveBack.commandId(), giveBack.orderId());
+                    case ReturnStock returnCommand -> {
+                        endHold(returnCommand, State.RETURNED);
+                        yield new StockReturned(returnCommand.commandId(), returnCommand.orderId());
                     }
                 };
         serveLines(now);
@@ -152,7 +152,7 @@ final class NaiveStock {
     int allotted(ProductId wine) {
         return sales.values().stream()
                 .filter(it -> it.wine.equals(wine))
-                .mapToInt(this::rest)
+                .mapToInt(this::remaining)
                 .sum();
     }
 
@@ -160,10 +160,10 @@ final class NaiveStock {
         return announcements;
     }
 
-    private int rest(Sale sale) {
+    private int remaining(Sale sale) {
         return sale.isOpen()
                 ? sale.quantity
-                        - sale.givenBack
+                        - sale.returnedWhileOpen
                         - sale.writtenOff
                         - withOrders(sale.wine, sale.id, State.HELD)
                         - withOrders(sale.wine, sale.id, State.COMMITTED)
@@ -197,15 +197,15 @@ final class NaiveStock {
     }
 
     private AllotmentReply allot(AllotStock command) {
-        var refused = refusedTries.get(command);
-        if (refused != null) {
-            return refused;
+        var rejection = rejectedAttempts.get(command);
+        if (rejection != null) {
+            return rejection;
         }
         var sale = sales.get(command.saleId());
         if (sale != null && sale.isOpen() && sale.quantity < command.quantity()) {
             int possible = sale.quantity + forNewcomers(sale.wine);
             if (possible < command.quantity()) {
-                refusedTries.put(command, rejected(command, possible));
+                rejectedAttempts.put(command, rejected(command, possible));
                 return rejected(command, possible);
             }
             sellOpenUnits(sale.wine, command.quantity() - sale.quantity);
@@ -218,7 +218,7 @@ final class NaiveStock {
         }
         if (sale == null) {
             var no = rejected(command, forNewcomers(command.productId()));
-            refusedTries.put(command, no);
+            rejectedAttempts.put(command, no);
             return no;
         }
         return sale.isOpen() || command.equals(sale.madeBy)
@@ -227,7 +227,7 @@ final class NaiveStock {
                         sale.id,
                         sale.quantity,
                         command.price(),
-                        RememberedStocks.TITLE,
+                        InMemoryStocks.TITLE,
                         750)
                 : rejected(command, 0);
     }
@@ -243,32 +243,32 @@ final class NaiveStock {
             return new AllotmentReduced(command.commandId(), command.saleId(), 0);
         }
         writeOff(sale, command.writtenOff());
-        while (sale.givenBack < command.givenBack() && rest(sale) > 0) {
-            sale.givenBack++;
+        while (sale.returnedWhileOpen < command.returned() && remaining(sale) > 0) {
+            sale.returnedWhileOpen++;
         }
-        return new AllotmentReduced(command.commandId(), sale.id, sale.givenBack + sale.writtenOff);
+        return new AllotmentReduced(command.commandId(), sale.id, sale.returnedWhileOpen + sale.writtenOff);
     }
 
     private void writeOff(Sale sale, int inAll) {
-        while (sale.writtenOff < inAll && rest(sale) > 0) {
+        while (sale.writtenOff < inAll && remaining(sale) > 0) {
             sale.writtenOff++;
             onHand.merge(sale.wine, -1, Integer::sum);
         }
     }
 
-    private AllotmentReply giveBack(ReturnAllotment command) {
+    private AllotmentReply returnUnits(ReturnAllotment command) {
         var sale = sales.computeIfAbsent(command.saleId(), id -> new Sale(id, NO_WINE, 0, null));
         if (sale.isOpen()) {
             writeOff(sale, command.writtenOff() == null ? 0 : command.writtenOff());
-            sale.returned = rest(sale);
+            sale.returned = remaining(sale);
         }
         return new AllotmentReturned(command.commandId(), sale.id, sale.returned);
     }
 
     private StockReply reserve(ReserveStock command, Instant now) {
-        var known = owners.get(command.orderId());
-        if (known != null) {
-            return known.answer(command);
+        var existing = owners.get(command.orderId());
+        if (existing != null) {
+            return existing.reply(command);
         }
         var line = command.lines().getFirst();
         var owner =
@@ -278,11 +278,11 @@ final class NaiveStock {
                         line.quantity(),
                         command.saleId(),
                         command.saleId() == null
-                                ? RememberedStocks.PRICE
+                                ? InMemoryStocks.PRICE
                                 : AllotmentSimulation.SALE_PRICE);
         int available = available(command, line.productId());
         if (owner.sale == null && !takingOrders.getOrDefault(owner.wine, true)) {
-            owner.refuse(CancelReason.PRODUCT_NOT_FOUND, 0);
+            owner.reject(CancelReason.PRODUCT_NOT_FOUND, 0);
         } else if (available >= line.quantity()) {
             owner.hold(now.plus(command.holdFor()));
             if (owner.sale == null) {
@@ -295,11 +295,11 @@ final class NaiveStock {
             owner.state = State.BACKORDERED;
             owner.position = line(owner.wine).size() + 1;
         } else {
-            owner.refuse(CancelReason.STOCK_OUT, available);
+            owner.reject(CancelReason.STOCK_OUT, available);
         }
         // At the end of the map, which is the end of the backorder queue.
         owners.put(command.orderId(), owner);
-        return owner.answer(command);
+        return owner.reply(command);
     }
 
     private int available(ReserveStock command, ProductId wine) {
@@ -307,7 +307,7 @@ final class NaiveStock {
             return forNewcomers(wine);
         }
         var sale = sales.get(command.saleId());
-        return sale != null && sale.wine.equals(wine) ? rest(sale) : 0;
+        return sale != null && sale.wine.equals(wine) ? remaining(sale) : 0;
     }
 
     private StockReply commit(CommitStock command) {
@@ -334,7 +334,7 @@ final class NaiveStock {
                 owner.state = last;
                 onHand.merge(owner.wine, owner.quantity, Integer::sum);
             }
-            case EXPIRED, REFUSED, RELEASED, RETURNED -> {}
+            case EXPIRED, REJECTED, RELEASED, RETURNED -> {}
         }
     }
 
@@ -346,7 +346,7 @@ final class NaiveStock {
                 }
                 var command = head.command;
                 if (!command.waitUntil().isAfter(now)) {
-                    head.refuse(CancelReason.WAIT_EXPIRED, free(wine));
+                    head.reject(CancelReason.WAIT_EXPIRED, free(wine));
                 } else if (free(wine) >= head.quantity) {
                     head.isBackorder = true;
                     head.hold(now.plus(command.holdForWhenServed()));
@@ -354,7 +354,7 @@ final class NaiveStock {
                 } else {
                     break;
                 }
-                announcements.add(head.answer(command));
+                announcements.add(head.reply(command));
             }
         }
     }
@@ -363,7 +363,7 @@ final class NaiveStock {
         NONE,
         HELD,
         BACKORDERED,
-        REFUSED,
+        REJECTED,
         COMMITTED,
         EXPIRED,
         RELEASED,
@@ -378,7 +378,7 @@ final class NaiveStock {
         private final ProductId wine;
         private final @Nullable AllotStock madeBy;
         private int quantity;
-        private int givenBack;
+        private int returnedWhileOpen;
         private int writtenOff;
         private int returned;
 
@@ -432,38 +432,38 @@ final class NaiveStock {
             heldUntil = until;
         }
 
-        private void refuse(CancelReason why, int there) {
-            state = State.REFUSED;
-            reason = why;
+        private void reject(CancelReason rejectionReason, int there) {
+            state = State.REJECTED;
+            reason = rejectionReason;
             available = there;
         }
 
-        private StockReply answer(ReserveStock asked) {
+        private StockReply reply(ReserveStock request) {
             return switch (state) {
                 case HELD, COMMITTED, EXPIRED ->
                         new StockReserved(
-                                asked.commandId(),
-                                asked.orderId(),
+                                request.commandId(),
+                                request.orderId(),
                                 List.of(
                                         new PricedLine(
                                                 wine,
                                                 LocalizedText.of(
-                                                        RememberedStocks.NAME,
-                                                        RememberedStocks.NAME_KO),
+                                                        InMemoryStocks.NAME,
+                                                        InMemoryStocks.NAME_KO),
                                                 price,
                                                 quantity)),
                                 isBackorder,
                                 heldUntil);
                 case BACKORDERED ->
                         new StockBackordered(
-                                asked.commandId(),
-                                asked.orderId(),
+                                request.commandId(),
+                                request.orderId(),
                                 wine,
-                                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                                LocalizedText.of(InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                                 position,
-                                asked.waitUntil());
-                case REFUSED -> rejected(asked, reason, shortages());
-                case NONE, RELEASED, RETURNED -> rejected(asked, CancelReason.OVERDUE, List.of());
+                                request.waitUntil());
+                case REJECTED -> rejected(request, reason, shortages());
+                case NONE, RELEASED, RETURNED -> rejected(request, CancelReason.OVERDUE, List.of());
             };
         }
 
@@ -475,15 +475,15 @@ final class NaiveStock {
                             new Shortage(
                                     wine,
                                     LocalizedText.of(
-                                            RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                                            InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                                     quantity,
                                     available))
                     : List.of();
         }
 
         private static StockRejected rejected(
-                ReserveStock asked, CancelReason why, List<Shortage> shortages) {
-            return new StockRejected(asked.commandId(), asked.orderId(), why, shortages);
+                ReserveStock request, CancelReason rejectionReason, List<Shortage> shortages) {
+            return new StockRejected(request.commandId(), request.orderId(), rejectionReason, shortages);
         }
     }
 }

@@ -35,7 +35,7 @@ class PosSaleTest {
     private static final ProductId WINE = new ProductId(new UUID(1, 1));
     private static final SaleId SALE = new SaleId(new UUID(2, 1));
 
-    private final RememberedStocks stocks = new RememberedStocks();
+    private final InMemoryStocks stocks = new InMemoryStocks();
     private int references;
 
     @AfterEach
@@ -63,8 +63,8 @@ class PosSaleTest {
     void the_weakest_claims_go_first() {
         stockOf(7);
         paid(1, null);
-        handle(Asked.reserve(order(2), null, units(1)));
-        handle(Asked.reserve(order(3), null, units(1)));
+        handle(StockCommands.reserve(order(2), null, units(1)));
+        handle(StockCommands.reserve(order(3), null, units(1)));
         allot(3);
         promise(2, 1);
 
@@ -97,26 +97,26 @@ class PosSaleTest {
     @Test
     void an_order_that_lost_a_bottle_cannot_be_paid_and_its_other_bottles_go_to_the_backorders() {
         stockOf(3);
-        var reserve = Asked.reserve(order(1), null, units(3));
+        var reserve = StockCommands.reserve(order(1), null, units(3));
         handle(reserve);
-        handle(Asked.reserveOrBackorder(order(2), null, Instant.MAX, units(2)));
+        handle(StockCommands.reserveOrBackorder(order(2), null, Instant.MAX, units(2)));
 
         sell(1);
 
         var taken = new StockTaken(reserve.commandId(), order(1));
         assertThat(stocks.announcements()).hasSize(2).contains(taken);
         assertThat(handle(reserve)).isEqualTo(taken);
-        assertThat(handle(Asked.commit(order(1), units(3)))).isInstanceOf(StockTaken.class);
-        handle(Asked.takeBack(order(1), units(3)));
-        handle(Asked.release(order(1), units(3)));
+        assertThat(handle(StockCommands.commit(order(1), units(3)))).isInstanceOf(StockTaken.class);
+        handle(StockCommands.returnStock(order(1), units(3)));
+        handle(StockCommands.release(order(1), units(3)));
         assertThat(stocks.heldByOrders(WINE)).isEqualTo(2);
         assertThat(stock().onHand()).isEqualTo(2);
     }
 
     @Test
-    void a_planned_sale_becomes_smaller_also_if_its_command_is_repeated() {
+    void a_planned_sale_becomes_smaller_also_if_its_command_is_redelivered() {
         stockOf(5);
-        var earmark = Asked.earmark(SALE, WINE, 5, 1);
+        var earmark = StockCommands.earmark(SALE, WINE, 5, 1);
         change(it -> it.handle(earmark));
 
         sell(2);
@@ -129,10 +129,10 @@ class PosSaleTest {
     }
 
     @Test
-    void a_repeated_request_does_not_refill_an_allotment() {
+    void a_duplicate_request_does_not_refill_an_allotment() {
         stockOf(3);
         allot(3);
-        handle(Asked.reserve(order(1), SALE, units(2)));
+        handle(StockCommands.reserve(order(1), SALE, units(2)));
 
         sell(2);
         receive(5);
@@ -148,7 +148,7 @@ class PosSaleTest {
         stockOf(3);
         allot(2);
         sell(3);
-        handle(Asked.reserveOrBackorder(order(1), null, Instant.MAX, units(1)));
+        handle(StockCommands.reserveOrBackorder(order(1), null, Instant.MAX, units(1)));
 
         voidSale(1);
         assertThat(stocks.allotted(WINE)).isEqualTo(1);
@@ -186,7 +186,7 @@ class PosSaleTest {
     @Test
     void a_short_order_gets_new_bottles_before_the_backorders_and_before_a_sale() {
         oneOfTwoIsShort();
-        handle(Asked.reserveOrBackorder(order(3), null, Instant.MAX, units(1)));
+        handle(StockCommands.reserveOrBackorder(order(3), null, Instant.MAX, units(1)));
 
         change(it -> it.receiveFor(SALE, WINE, 1, "delivery"));
 
@@ -231,7 +231,7 @@ class PosSaleTest {
     void a_write_off_whose_units_the_pos_has_just_taken_ends_an_unpaid_order_once() {
         stockOf(4);
         allot(4);
-        handle(Asked.reserve(order(1), SALE, units(2)));
+        handle(StockCommands.reserve(order(1), SALE, units(2)));
         sell(2);
 
         writeOff(1);
@@ -254,7 +254,7 @@ class PosSaleTest {
         writeOff(1);
         assertThat(stock().available()).isEqualTo(2);
 
-        handle(Asked.takeBack(order(1), units(1)));
+        handle(StockCommands.returnStock(order(1), units(1)));
         writeOff(1);
         assertThat(stock().available()).isEqualTo(3);
         assertThat(stocks.allotted(WINE)).isZero();
@@ -264,19 +264,19 @@ class PosSaleTest {
     void a_write_off_leaves_an_order_short_that_was_paid_in_the_same_poll() {
         stockOf(2);
         allot(2);
-        handle(Asked.reserve(order(1), SALE, units(1)));
+        handle(StockCommands.reserve(order(1), SALE, units(1)));
         sell(1);
 
         change(it ->
                 List.of(
-                        it.handle(Asked.commit(order(1), units(1))),
-                        it.handle(Asked.reduce(SALE, 0, 1))));
+                        it.handle(StockCommands.commit(order(1), units(1))),
+                        it.handle(StockCommands.reduce(SALE, 0, 1))));
 
         assertThat(shortOrders()).containsExactly(order(1));
     }
 
     private void writeOff(int inAll) {
-        change(it -> it.handle(Asked.reduce(SALE, 0, inAll)));
+        change(it -> it.handle(StockCommands.reduce(SALE, 0, inAll)));
     }
 
     @Test
@@ -292,10 +292,10 @@ class PosSaleTest {
             switch (random.nextInt(9)) {
                 case 0, 1, 2 ->
                         handle(
-                                Asked.reserveOrBackorder(
+                                StockCommands.reserveOrBackorder(
                                         order, number % 4 == 0 ? SALE : null, Instant.MAX, line));
-                case 3, 4, 5 -> handle(Asked.commit(order, line));
-                case 6 -> handle(Asked.takeBack(order(Math.max(0, number - 3)), line));
+                case 3, 4, 5 -> handle(StockCommands.commit(order, line));
+                case 6 -> handle(StockCommands.returnStock(order(Math.max(0, number - 3)), line));
                 case 7 -> {
                     receive(3);
                     shelf += 3;
@@ -341,12 +341,12 @@ class PosSaleTest {
     }
 
     private void allot(int units) {
-        change(it -> it.handle(Asked.allot(SALE, WINE, units, null, 1)));
+        change(it -> it.handle(StockCommands.allot(SALE, WINE, units, null, 1)));
     }
 
     private void paid(int order, SaleId sale) {
-        handle(Asked.reserve(order(order), sale, units(1)));
-        handle(Asked.commit(order(order), units(1)));
+        handle(StockCommands.reserve(order(order), sale, units(1)));
+        handle(StockCommands.commit(order(order), units(1)));
     }
 
     private PosSaleSources sell(int units) {

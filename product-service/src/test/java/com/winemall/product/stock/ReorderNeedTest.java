@@ -32,7 +32,7 @@ class ReorderNeedTest {
     }
 
     @Test
-    void there_is_a_shortfall_when_an_order_is_refused() {
+    void there_is_a_shortfall_when_an_order_is_rejected() {
         assertThat(batchAfterReserving(6, stockOf(5, new ReorderPolicy(-1, 12))).reorderNeeds())
                 .containsExactly(TWELVE_MORE);
     }
@@ -65,7 +65,7 @@ class ReorderNeedTest {
                 batchOf(
                         new Stock(
                                 ALMAVIVA,
-                                RememberedStocks.TITLE,
+                                InMemoryStocks.TITLE,
                                 1,
                                 2,
                                 0,
@@ -86,7 +86,7 @@ class ReorderNeedTest {
         var backordered =
                 new Stock(
                         ALMAVIVA,
-                        RememberedStocks.TITLE,
+                        InMemoryStocks.TITLE,
                         1,
                         2,
                         0,
@@ -129,7 +129,7 @@ class ReorderNeedTest {
         var backordered =
                 new Stock(
                         ALMAVIVA,
-                        RememberedStocks.TITLE,
+                        InMemoryStocks.TITLE,
                         1,
                         0,
                         0,
@@ -149,7 +149,7 @@ class ReorderNeedTest {
         var enough =
                 new Stock(
                         barolo,
-                        RememberedStocks.TITLE,
+                        InMemoryStocks.TITLE,
                         1,
                         9,
                         0,
@@ -175,7 +175,7 @@ class ReorderNeedTest {
         var batch = batchAfterReserving(5, stockOf(5, null));
 
         assertThat(batch.events())
-                .containsExactly(new StockDepleted(ALMAVIVA, 1, RememberedStocks.NAME, NOON));
+                .containsExactly(new StockDepleted(ALMAVIVA, 1, InMemoryStocks.NAME, NOON));
         assertThat(batchAfterReserving(1, stockOf(0, null)).events()).isEmpty();
     }
 
@@ -196,7 +196,7 @@ class ReorderNeedTest {
     }
 
     private static Stock stockOf(int units, @Nullable ReorderPolicy reorder) {
-        return new Stock(ALMAVIVA, RememberedStocks.TITLE, 1, units, 0, 0, 0, true, 0, 0, reorder);
+        return new Stock(ALMAVIVA, InMemoryStocks.TITLE, 1, units, 0, 0, 0, true, 0, 0, reorder);
     }
 
     private static ReserveStock reserve(int quantity, WhenOutOfStock whenOutOfStock) {

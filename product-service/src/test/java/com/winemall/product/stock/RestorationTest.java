@@ -28,7 +28,7 @@ class RestorationTest {
     private static final OrderId LATER = new OrderId(new UUID(1, 2));
     private static final OrderLine TWO = new OrderLine(WINE, 2);
 
-    private final RememberedStocks stocks = new RememberedStocks();
+    private final InMemoryStocks stocks = new InMemoryStocks();
 
     @BeforeEach
     void stock() {
@@ -41,7 +41,7 @@ class RestorationTest {
         assertThat(restore(2).sold()).isEmpty();
         assertStock(1);
 
-        handle(Asked.takeBack(ORDER, TWO));
+        handle(StockCommands.returnStock(ORDER, TWO));
 
         assertStock(3);
     }
@@ -60,7 +60,7 @@ class RestorationTest {
                 NOON,
                 batch -> {
                     items.forEach((wine, item) ->
-                            batch.handle(Asked.allot(item, new ProductId(wine), 3, null, 1)));
+                            batch.handle(StockCommands.allot(item, new ProductId(wine), 3, null, 1)));
                     return List.of();
                 });
         var lines = List.of(new AdjustedLine(WINE, 2, 0), new AdjustedLine(second, 1, 0));
@@ -75,7 +75,7 @@ class RestorationTest {
 
     @Test
     void a_hold_whose_commit_was_lost_is_sold() {
-        handle(Asked.reserve(ORDER, null, TWO));
+        handle(StockCommands.reserve(ORDER, null, TWO));
 
         assertThat(restore(2).sold()).containsExactly(TWO);
 
@@ -88,7 +88,7 @@ class RestorationTest {
 
         assertThat(restore(2).missing()).containsExactly(new OrderLine(WINE, 1));
         assertThat(restore(2, LATER).sold()).containsExactly(TWO);
-        handle(Asked.takeBack(LATER, TWO));
+        handle(StockCommands.returnStock(LATER, TWO));
 
         assertStock(1);
     }
@@ -98,15 +98,15 @@ class RestorationTest {
         var one = new OrderLine(WINE, 1);
         sell(ORDER);
 
-        assertThat(restore(1).takenBack()).containsExactly(one);
-        assertThat(restore(2).givenUp()).containsExactly(one);
+        assertThat(restore(1).reclaimed()).containsExactly(one);
+        assertThat(restore(2).alreadyReturned()).containsExactly(one);
 
         assertStock(2);
     }
 
     private void sell(OrderId order) {
-        handle(Asked.reserve(order, null, TWO));
-        handle(Asked.commit(order, TWO));
+        handle(StockCommands.reserve(order, null, TWO));
+        handle(StockCommands.commit(order, TWO));
     }
 
     private void assertStock(int bottles) {

@@ -49,7 +49,7 @@ class StockBatchTest {
     private static final ProductId BAROLO = new ProductId(new UUID(0, 2));
     private static final ProductId NO_SUCH_WINE = new ProductId(new UUID(0, 9));
 
-    private final RememberedStocks stocks = new RememberedStocks();
+    private final InMemoryStocks stocks = new InMemoryStocks();
 
     private Instant now = NOON;
 
@@ -66,7 +66,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_reservation_delivered_twice_takes_the_units_once_and_gets_the_same_answer() {
+    void a_reservation_delivered_twice_takes_the_units_once_and_gets_the_same_reply() {
         stocks.put(ALMAVIVA, 5);
         var first = reserve(order(1), units(ALMAVIVA, 4));
         now = NOON.plusSeconds(30);
@@ -78,7 +78,7 @@ class StockBatchTest {
     }
 
     @Test
-    void more_units_than_available_are_refused_with_the_available_number() {
+    void more_units_than_available_are_rejected_with_the_available_number() {
         stocks.put(ALMAVIVA, 1);
 
         var reply = reserve(order(1), units(ALMAVIVA, 2));
@@ -100,7 +100,7 @@ class StockBatchTest {
                                 new PricedLine(
                                         ALMAVIVA,
                                         LocalizedText.of(
-                                                RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                                                InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                                         9_000,
                                         1)));
         waitFor(order(2), units(ALMAVIVA, 2));
@@ -109,7 +109,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_repeated_command_is_refused_again_although_units_have_arrived() {
+    void a_duplicate_command_is_rejected_again_although_units_have_arrived() {
         stocks.put(ALMAVIVA, 1);
         var first = reserve(order(1), units(ALMAVIVA, 2));
         receive(ALMAVIVA, 10);
@@ -139,7 +139,7 @@ class StockBatchTest {
     }
 
     @Test
-    void an_order_with_an_unknown_wine_is_refused_without_an_effect() {
+    void an_order_with_an_unknown_wine_is_rejected_without_an_effect() {
         stocks.put(ALMAVIVA, 5);
 
         var reply = reserve(order(1), units(ALMAVIVA, 1), units(NO_SUCH_WINE, 1));
@@ -190,7 +190,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_reservation_after_its_release_is_refused() {
+    void a_reservation_after_its_release_is_rejected() {
         stocks.put(ALMAVIVA, 5);
 
         assertThat(release(order(1), units(ALMAVIVA, 4)))
@@ -248,9 +248,9 @@ class StockBatchTest {
         reserve(order(1), units(ALMAVIVA, 4));
         commit(order(1), units(ALMAVIVA, 4));
 
-        assertThat(takeBack(order(1), units(ALMAVIVA, 4)))
+        assertThat(returnStock(order(1), units(ALMAVIVA, 4)))
                 .isEqualTo(new StockReturned(returnId(order(1)), order(1)));
-        takeBack(order(1), units(ALMAVIVA, 4));
+        returnStock(order(1), units(ALMAVIVA, 4));
         release(order(1), units(ALMAVIVA, 4));
 
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(5);
@@ -258,11 +258,11 @@ class StockBatchTest {
     }
 
     @Test
-    void a_commit_after_its_return_is_refused() {
+    void a_commit_after_its_return_is_rejected() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
 
-        takeBack(order(1), units(ALMAVIVA, 4));
+        returnStock(order(1), units(ALMAVIVA, 4));
 
         assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockLost.class);
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(5);
@@ -301,20 +301,20 @@ class StockBatchTest {
     }
 
     @Test
-    void a_wine_off_sale_refuses_new_orders_and_keeps_existing_ones() {
+    void a_wine_off_sale_rejects_new_orders_and_keeps_existing_ones() {
         stocks.put(ALMAVIVA, 5);
         stocks.put(BAROLO, 5);
         reserve(order(1), units(ALMAVIVA, 2));
 
         setForSale(ALMAVIVA, false);
 
-        var refused =
+        var rejected =
                 new StockRejected(
                         reserveId(order(2)),
                         order(2),
                         CancelReason.PRODUCT_NOT_FOUND,
                         List.of(shortage(ALMAVIVA, 1, 0)));
-        assertThat(reserve(order(2), units(ALMAVIVA, 1), units(BAROLO, 1))).isEqualTo(refused);
+        assertThat(reserve(order(2), units(ALMAVIVA, 1), units(BAROLO, 1))).isEqualTo(rejected);
         assertThat(waitFor(order(3), units(ALMAVIVA, 1))).isInstanceOf(StockRejected.class);
         assertThat(commit(order(1), units(ALMAVIVA, 2))).isInstanceOf(StockCommitted.class);
         assertThat(stocks.stock(ALMAVIVA).available()).isZero();
@@ -367,7 +367,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_repeated_command_with_an_expired_hold_gets_the_same_answer() {
+    void a_duplicate_command_with_an_expired_hold_gets_the_same_reply() {
         stocks.put(ALMAVIVA, 5);
         var first = reserve(order(1), units(ALMAVIVA, 4));
         now = NOON.plus(HOLD.multipliedBy(2));
@@ -593,7 +593,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_repeated_command_after_an_expired_wait_gets_the_same_answer() {
+    void a_duplicate_command_after_an_expired_wait_gets_the_same_reply() {
         stocks.put(ALMAVIVA, 1);
         reserve(order(1), units(ALMAVIVA, 1));
         waitFor(order(2), units(ALMAVIVA, 1));
@@ -607,7 +607,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_repeated_command_of_a_served_order_gets_the_same_answer() {
+    void a_duplicate_command_of_a_served_order_gets_the_same_reply() {
         stocks.put(ALMAVIVA, 0);
         waitFor(order(1), units(ALMAVIVA, 1));
         receive(ALMAVIVA, 1);
@@ -625,7 +625,7 @@ class StockBatchTest {
         release(order(1), units(ALMAVIVA, 1));
         reserve(order(2), units(ALMAVIVA, 1));
         commit(order(2), units(ALMAVIVA, 1));
-        takeBack(order(2), units(ALMAVIVA, 1));
+        returnStock(order(2), units(ALMAVIVA, 1));
         reserve(order(3), units(ALMAVIVA, 1));
         now = NOON.plus(HOLD);
         stocks.inOneTransaction(now, _ -> List.of());
@@ -726,7 +726,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_repeated_command_is_not_announced_again() {
+    void a_duplicate_command_is_not_announced_again() {
         stocks.put(ALMAVIVA, 1);
         reserve(order(1), units(ALMAVIVA, 1));
 
@@ -755,11 +755,11 @@ class StockBatchTest {
     }
 
     private Message extend(OrderId order, Instant until) {
-        var command = Asked.extend(order, until, units(ALMAVIVA, 4));
+        var command = StockCommands.extend(order, until, units(ALMAVIVA, 4));
         return stocks.inOneTransaction(now, batch -> List.of(batch.handle(command))).getFirst();
     }
 
-    private StockReply takeBack(OrderId order, OrderLine... lines) {
+    private StockReply returnStock(OrderId order, OrderLine... lines) {
         return handle(new ReturnStock(returnId(order), order, List.of(lines), null));
     }
 
@@ -849,20 +849,20 @@ class StockBatchTest {
                 reserveId(order),
                 order,
                 ALMAVIVA,
-                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                LocalizedText.of(InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                 position,
                 WAIT_UNTIL);
     }
 
     private static StockDepleted depleted(long version, Instant at) {
-        return new StockDepleted(ALMAVIVA, version, RememberedStocks.NAME, at);
+        return new StockDepleted(ALMAVIVA, version, InMemoryStocks.NAME, at);
     }
 
     private static StockReplenished replenished(long version, int available, Instant at) {
         return new StockReplenished(
                 ALMAVIVA,
                 version,
-                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                LocalizedText.of(InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                 available,
                 at);
     }
@@ -870,7 +870,7 @@ class StockBatchTest {
     private static Shortage shortage(ProductId wine, int requested, int available) {
         return new Shortage(
                 wine,
-                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                LocalizedText.of(InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                 requested,
                 available);
     }
@@ -878,8 +878,8 @@ class StockBatchTest {
     private static PricedLine line(ProductId wine, int quantity) {
         return new PricedLine(
                 wine,
-                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
-                RememberedStocks.PRICE,
+                LocalizedText.of(InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
+                InMemoryStocks.PRICE,
                 quantity);
     }
 }

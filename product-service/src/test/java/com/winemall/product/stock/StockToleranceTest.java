@@ -23,7 +23,7 @@ class StockToleranceTest {
     void plentiful_stock_tolerates_any_number_that_leaves_a_unit() {
         var stock = stock(100, null);
 
-        outcome(stock, List.of(Asked.reserve(order(1), null, new OrderLine(WINE, 4))));
+        outcome(stock, List.of(StockCommands.reserve(order(1), null, new OrderLine(WINE, 4))));
 
         assertThat(stock.tolerance()).isEqualTo(new Stock.Tolerance(5, Long.MAX_VALUE));
     }
@@ -58,10 +58,10 @@ class StockToleranceTest {
         var order = order(random.nextInt(3));
         var line = new OrderLine(WINE, random.nextInt(1, 6));
         return switch (random.nextInt(4)) {
-            case 0 -> Asked.reserve(order, null, line);
-            case 1 -> Asked.reserveOrBackorder(order, null, Instant.MAX, line);
-            case 2 -> Asked.commit(order, line);
-            default -> Asked.takeBack(order, line);
+            case 0 -> StockCommands.reserve(order, null, line);
+            case 1 -> StockCommands.reserveOrBackorder(order, null, Instant.MAX, line);
+            case 2 -> StockCommands.commit(order, line);
+            default -> StockCommands.returnStock(order, line);
         };
     }
 
@@ -85,8 +85,8 @@ class StockToleranceTest {
     private static Stock stock(int free, @Nullable ReorderPolicy reorder) {
         return new Stock(
                 WINE,
-                RememberedStocks.TITLE,
-                RememberedStocks.PRICE,
+                InMemoryStocks.TITLE,
+                InMemoryStocks.PRICE,
                 free,
                 0,
                 0,

@@ -31,10 +31,10 @@ class SearchTextTest {
                 "각시, ㄳ",
                 "Łódź 2020, lodz ２０２０",
             })
-    void text_is_found_as_customers_type_it(String text, String typed) {
+    void text_is_found_as_customers_type_it(String text, String query) {
         var stored = SearchText.of(List.of(text));
 
-        assertThat(stored).contains(SearchText.words(typed));
+        assertThat(stored).contains(SearchText.words(query));
     }
 
     @Test

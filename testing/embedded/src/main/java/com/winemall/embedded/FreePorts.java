@@ -17,7 +17,7 @@ public final class FreePorts {
 
     /// Chooses a random port below the range that the operating system gives to clients. So no
     /// outgoing connection takes it before the server starts.
-    public static int one() {
+    public static int next() {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
             try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {

@@ -29,10 +29,10 @@ public final class KafkaCluster implements AutoCloseable {
         var cluster = new KafkaCluster(directory);
         cluster.createCertificate();
         var id = Uuid.randomUuid();
-        int controllerPort = FreePorts.one();
+        int controllerPort = FreePorts.next();
         for (int number = 1; number <= 3; number++) {
             var data = directory.resolve("broker-" + number);
-            var node = new KafkaBroker.Node(id, number, data, FreePorts.one(), controllerPort);
+            var node = new KafkaBroker.Node(id, number, data, FreePorts.next(), controllerPort);
             cluster.brokers.add(KafkaBroker.start(node, cluster::configure));
         }
         return cluster;
@@ -112,7 +112,7 @@ public final class KafkaCluster implements AutoCloseable {
 
     /// @return its address
     private static String addListener(Properties broker, String name, String protocol) {
-        var address = "127.0.0.1:" + FreePorts.one();
+        var address = "127.0.0.1:" + FreePorts.next();
         append(broker, "listeners", name + "://" + address);
         append(broker, "advertised.listeners", name + "://" + address);
         append(broker, "listener.security.protocol.map", name + ":" + protocol);

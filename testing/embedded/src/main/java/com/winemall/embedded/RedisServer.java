@@ -41,13 +41,13 @@ public final class RedisServer implements AutoCloseable {
     /// @throws UncheckedIOException if it is not ready in time
     public static RedisServer start(Path binaries, Path data, int port, Path log) {
         try {
-            return start(RedisProgram.preferred(binaries), data, port, log);
+            return start(RedisExecutable.preferred(binaries), data, port, log);
         } catch (IOException e) {
             throw new UncheckedIOException("Redis not started; see " + log, e);
         }
     }
 
-    static RedisServer start(RedisProgram program, Path data, int port, Path log)
+    static RedisServer start(RedisExecutable program, Path data, int port, Path log)
             throws IOException {
         Files.createDirectories(data);
         if (!lastVersion(data).equals(Optional.of(program.version()))) {
@@ -110,7 +110,7 @@ public final class RedisServer implements AutoCloseable {
     /// Versions cannot all read each other's files: Redis 6 ignores Valkey's `appendonlydir`, which
     /// Valkey would later load again although it is stale. An empty server is always safe, because
     /// the shop rebuilds its content from PostgreSQL.
-    private static void discardData(Path data, RedisProgram program, Path log) throws IOException {
+    private static void discardData(Path data, RedisExecutable program, Path log) throws IOException {
         try (var all = Files.walk(data)) {
             var files =
                     all.filter(file -> data.relativize(file).toString().startsWith("appendonly"))
@@ -131,7 +131,7 @@ public final class RedisServer implements AutoCloseable {
 
     private void awaitReady(Path log) throws IOException {
         long deadline = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
-        while (!answers()) {
+        while (!respondsToPing()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
                 process.destroyForcibly();
                 throw new IOException("no response from Redis on port " + port + "; see " + log);
@@ -140,12 +140,12 @@ public final class RedisServer implements AutoCloseable {
         }
     }
 
-    private boolean answers() {
+    private boolean respondsToPing() {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) STARTUP_TIMEOUT.toMillis());
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
-            var answer = socket.getInputStream().readNBytes(5);
-            return new String(answer, StandardCharsets.US_ASCII).equals("+PONG");
+            var reply = socket.getInputStream().readNBytes(5);
+            return new String(reply, StandardCharsets.US_ASCII).equals("+PONG");
         } catch (IOException _) {
             return false;
         }

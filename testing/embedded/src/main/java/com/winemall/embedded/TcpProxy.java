@@ -21,16 +21,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// distance for its clients only.
 public final class TcpProxy implements AutoCloseable {
 
-    private final Set<Socket> passing = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
     private volatile Route route;
     private volatile Duration delay = Duration.ZERO;
-    private ServerSocket entrance;
+    private ServerSocket listener;
     private Thread acceptor;
 
     private TcpProxy(InetSocketAddress server) {
         this.route = new Route(server, new AtomicBoolean());
-        this.entrance = listen(0);
-        this.acceptor = acceptOn(entrance);
+        this.listener = listen(0);
+        this.acceptor = acceptOn(listener);
     }
 
     /// A proxy for the server with this port on localhost.
@@ -46,16 +46,16 @@ public final class TcpProxy implements AutoCloseable {
     /// The address with the proxy's port.
     public String through(URI address) {
         return address.toString()
-                .replaceFirst(":" + address.getPort(), ":" + entrance.getLocalPort());
+                .replaceFirst(":" + address.getPort(), ":" + listener.getLocalPort());
     }
 
     public int port() {
-        return entrance.getLocalPort();
+        return listener.getLocalPort();
     }
 
     /// Keeps the connections to the present server open, and accepts new ones, but passes nothing
     /// on them, not even their end.
-    public void silence() {
+    public void blackhole() {
         route.isSilent().set(true);
     }
 
@@ -70,8 +70,8 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /// Closes all connections and accepts no new ones.
-    public void shut() {
-        close(entrance);
+    public void stopListening() {
+        close(listener);
         // The JDK closes the port only when the thread has left `accept`, and that thread may
         // still take one more connection.
         try {
@@ -79,18 +79,18 @@ public final class TcpProxy implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        passing.forEach(TcpProxy::close);
-        passing.clear();
+        openSockets.forEach(TcpProxy::close);
+        openSockets.clear();
     }
 
-    public void open() {
-        entrance = listen(entrance.getLocalPort());
-        acceptor = acceptOn(entrance);
+    public void resumeListening() {
+        listener = listen(listener.getLocalPort());
+        acceptor = acceptOn(listener);
     }
 
     @Override
     public void close() {
-        shut();
+        stopListening();
     }
 
     private Thread acceptOn(ServerSocket listening) {
@@ -118,43 +118,43 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
-    private void connect(Socket client, Route by) throws IOException {
-        passing.add(client);
-        if (by.isSilent().get()) {
+    private void connect(Socket client, Route via) throws IOException {
+        openSockets.add(client);
+        if (via.isSilent().get()) {
             return;
         }
         try {
-            var target = new Socket(by.server().getAddress(), by.server().getPort());
-            passing.add(target);
-            forward(client, target, by);
-            forward(target, client, by);
+            var target = new Socket(via.server().getAddress(), via.server().getPort());
+            openSockets.add(target);
+            forward(client, target, via);
+            forward(target, client, via);
         } catch (IOException e) {
             close(client);
             throw e;
         }
     }
 
-    private void forward(Socket from, Socket to, Route by) throws IOException {
+    private void forward(Socket from, Socket to, Route via) throws IOException {
         to.setTcpNoDelay(true);
-        var underWay = new LinkedBlockingQueue<Chunk>();
-        Thread.ofPlatform().daemon().start(() -> read(from, underWay));
+        var inFlight = new LinkedBlockingQueue<Chunk>();
+        Thread.ofPlatform().daemon().start(() -> read(from, inFlight));
         Thread.ofPlatform()
                 .daemon()
                 .start(() -> {
-                    write(underWay, to, by);
-                    if (!by.isSilent().get()) {
+                    write(inFlight, to, via);
+                    if (!via.isSilent().get()) {
                         close(from);
                         close(to);
                     }
                 });
     }
 
-    private void read(Socket from, BlockingQueue<Chunk> underWay) {
+    private void read(Socket from, BlockingQueue<Chunk> inFlight) {
         var buffer = new byte[65_536];
         try {
             var input = from.getInputStream();
             for (int count = input.read(buffer); count > 0; count = input.read(buffer)) {
-                underWay.add(
+                inFlight.add(
                         new Chunk(
                                 ByteBuffer.wrap(Arrays.copyOf(buffer, count)),
                                 System.nanoTime() + delay.toNanos()));
@@ -162,16 +162,16 @@ public final class TcpProxy implements AutoCloseable {
         } catch (IOException _) {
             // A broken connection ends like a closed one.
         }
-        underWay.add(new Chunk(ByteBuffer.allocate(0), 0));
+        inFlight.add(new Chunk(ByteBuffer.allocate(0), 0));
     }
 
-    private static void write(BlockingQueue<Chunk> underWay, Socket to, Route by) {
+    private static void write(BlockingQueue<Chunk> inFlight, Socket to, Route via) {
         try {
-            for (var chunk = underWay.take();
+            for (var chunk = inFlight.take();
                     chunk.bytes().hasRemaining();
-                    chunk = underWay.take()) {
+                    chunk = inFlight.take()) {
                 TimeUnit.NANOSECONDS.sleep(chunk.dueNanos() - System.nanoTime());
-                if (!by.isSilent().get()) {
+                if (!via.isSilent().get()) {
                     to.getOutputStream().write(chunk.bytes().array());
                 }
             }
@@ -186,9 +186,9 @@ public final class TcpProxy implements AutoCloseable {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
-    private static void close(AutoCloseable thing) {
+    private static void close(AutoCloseable resource) {
         try {
-            thing.close();
+            resource.close();
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

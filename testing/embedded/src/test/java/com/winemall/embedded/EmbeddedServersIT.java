@@ -20,23 +20,23 @@ class EmbeddedServersIT {
 
     @Test
     void postgres_keeps_its_data_and_has_durable_settings() throws Exception {
-        int port = FreePorts.one();
+        int port = FreePorts.next();
         try (var server = startPostgres(port)) {
             execute(server, "create table bottle (name text)");
             execute(server, "insert into bottle values ('Almaviva')");
         }
 
         try (var server = startPostgres(port)) {
-            assertThat(ask(server, "select name from bottle")).isEqualTo("Almaviva");
-            assertThat(ask(server, "show fsync")).isEqualTo("on");
-            assertThat(ask(server, "show synchronous_commit")).isEqualTo("on");
+            assertThat(query(server, "select name from bottle")).isEqualTo("Almaviva");
+            assertThat(query(server, "show fsync")).isEqualTo("on");
+            assertThat(query(server, "show synchronous_commit")).isEqualTo("on");
         }
     }
 
     @Test
     void kafka_keeps_its_topics_after_a_restart() throws Exception {
-        int port = FreePorts.one();
-        int controllerPort = FreePorts.one();
+        int port = FreePorts.next();
+        int controllerPort = FreePorts.next();
         try (var broker = KafkaBroker.start(directory.resolve("kafka"), port, controllerPort);
                 var admin = admin(broker)) {
             admin.createTopics(List.of(new NewTopic("bottles", 2, (short) 1)))
@@ -69,7 +69,7 @@ class EmbeddedServersIT {
         }
     }
 
-    private static String ask(PostgresServer server, String sql) throws SQLException {
+    private static String query(PostgresServer server, String sql) throws SQLException {
         try (var connection = server.database("postgres").getConnection();
                 var statement = connection.createStatement();
                 var rows = statement.executeQuery(sql)) {

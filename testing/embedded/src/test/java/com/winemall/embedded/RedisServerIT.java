@@ -17,7 +17,7 @@ class RedisServerIT {
 
     @TempDir Path directory;
 
-    private final int port = FreePorts.one();
+    private final int port = FreePorts.next();
 
     @Test
     void the_server_is_the_installed_valkey() throws IOException {
@@ -25,7 +25,7 @@ class RedisServerIT {
 
         try (var server = start()) {
             assertThat(server.version()).isEqualTo(version);
-            assertThat(ask("INFO server")).contains(version.replace("Valkey ", "valkey_version:"));
+            assertThat(execute("INFO server")).contains(version.replace("Valkey ", "valkey_version:"));
             assertThat(RedisServer.lastVersion(data())).contains(version);
         }
     }
@@ -33,11 +33,11 @@ class RedisServerIT {
     @Test
     void a_restart_keeps_the_data() throws IOException {
         try (var _ = start()) {
-            assertThat(ask("SET bottle Opus")).isEqualTo("+OK\r\n");
+            assertThat(execute("SET bottle Opus")).isEqualTo("+OK\r\n");
         }
 
         try (var _ = start()) {
-            assertThat(ask("GET bottle")).isEqualTo("$4\r\nOpus\r\n");
+            assertThat(execute("GET bottle")).isEqualTo("$4\r\nOpus\r\n");
         }
     }
 
@@ -45,19 +45,19 @@ class RedisServerIT {
     void a_server_starts_empty_after_another_one_and_never_with_its_own_stale_data()
             throws IOException {
         var valkey = valkey();
-        var bundled = RedisProgram.preferred(directory, "");
+        var bundled = RedisExecutable.preferred(directory, "");
 
         for (var program : List.of(bundled, valkey, bundled, valkey)) {
             try (var _ = RedisServer.start(program, data(), port, log())) {
-                assertThat(ask("INCR starts")).as(program.version()).isEqualTo(":1\r\n");
+                assertThat(execute("INCR starts")).as(program.version()).isEqualTo(":1\r\n");
             }
         }
 
         assertThat(log()).content().contains(valkey.version() + " starts empty");
     }
 
-    private static RedisProgram valkey() {
-        var valkey = RedisProgram.installedValkey();
+    private static RedisExecutable valkey() {
+        var valkey = RedisExecutable.installedValkey();
         assumeTrue(valkey.isPresent(), "Install valkey-server");
         return valkey.orElseThrow();
     }
@@ -74,7 +74,7 @@ class RedisServerIT {
         return directory.resolve("redis.log");
     }
 
-    private String ask(String command) throws IOException {
+    private String execute(String command) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write((command + "\r\nQUIT\r\n").getBytes(US_ASCII));
             var replies = new String(socket.getInputStream().readAllBytes(), US_ASCII);

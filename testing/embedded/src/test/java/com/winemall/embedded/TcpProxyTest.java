@@ -25,7 +25,7 @@ class TcpProxyTest {
                 var _ = server.accept()) {
             occupyAllCarrierThreads(Duration.ofMillis(200));
 
-            proxy.shut();
+            proxy.stopListening();
 
             assertThatThrownBy(() -> new Socket(LOOPBACK, proxy.port()).close())
                     .isInstanceOf(ConnectException.class);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class AccessPagesIT extends ConsoleTest {
 
     @Test
-    void the_console_asks_once_for_the_password_and_repeats_the_change() {
+    void the_console_asks_once_for_the_password_and_retries_the_change() {
         var name = unique("Books");
         logInAfresh();
         shop.advanceClock(Duration.ofMinutes(6));
@@ -25,7 +25,7 @@ class AccessPagesIT extends ConsoleTest {
         var form = openAction(page, "Create API key");
         form.locator("[name=name]").fill(name);
         form.locator("[value=ACCOUNTING]").check();
-        form.getByLabel("Valid until").fill(typed(atHour(30, 12)));
+        form.getByLabel("Valid until").fill(timeInput(atHour(30, 12)));
         var question = byRole(AriaRole.DIALOG, "Confirm your identity");
 
         button("Generate key").click();

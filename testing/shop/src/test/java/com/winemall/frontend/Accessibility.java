@@ -126,7 +126,7 @@ final class Accessibility {
     private Accessibility() {}
 
     /// @param page a logged-in user's page
-    static Map<String, Object> faults(
+    static Map<String, Object> violations(
             Page page, String address, List<String> paths, String language, ColorScheme scheme) {
         // Without motion: text that still fades in has too little contrast.
         page.emulateMedia(
@@ -134,7 +134,7 @@ final class Accessibility {
                         .setColorScheme(scheme)
                         .setReducedMotion(ReducedMotion.REDUCE));
         page.evaluate("language => localStorage.setItem('language', language)", language);
-        Map<String, Object> faults = new LinkedHashMap<>();
+        Map<String, Object> violations = new LinkedHashMap<>();
         var browser = page.context().newCDPSession(page);
         for (var path : paths) {
             page.setViewportSize(1280, 800);
@@ -144,62 +144,62 @@ final class Accessibility {
             var shift = (Number) page.evaluate(LAYOUT_SHIFT);
             // The parts of a page of the console come from several services, each when it can.
             if (shift.doubleValue() > LAYOUT_SHIFT_MAX && !path.startsWith("/console")) {
-                faults.put(path + " shifts while it loads", shift);
+                violations.put(path + " shifts while it loads", shift);
             }
             if (path.startsWith("/console")) {
                 var main = Console.mainAction(page).allTextContents();
                 if (main.size() > 1) {
-                    faults.put(path + " has several main actions", main);
+                    violations.put(path + " has several main actions", main);
                 }
                 var hidden = Console.mainAction(page).and(Console.moreActions(page));
                 if (hidden.count() > 0) {
-                    faults.put(path + " has its main action in a menu", hidden.allTextContents());
+                    violations.put(path + " has its main action in a menu", hidden.allTextContents());
                 }
-                note(page, CROWDED_BUTTONS, path + " needs a menu for its buttons", faults);
+                note(page, CROWDED_BUTTONS, path + " needs a menu for its buttons", violations);
                 var folded = page.locator("details:has(form) > summary").allTextContents();
                 if (!folded.isEmpty()) {
-                    faults.put(path + " folds actions away", folded);
+                    violations.put(path + " folds actions away", folded);
                 }
             }
             page.evaluate(Console.SHOW_ALL);
-            for (var fault : violations(page)) {
-                faults.put(path + " " + fault.getId(), fault.getNodes());
+            for (var violation : violations(page)) {
+                violations.put(path + " " + violation.getId(), violation.getNodes());
             }
-            noteOverlaps(page, path + " on a desktop", faults);
+            noteOverlaps(page, path + " on a desktop", violations);
             page.setViewportSize(PHONE_WIDTH, 640);
             var width = page.evaluate("document.documentElement.scrollWidth");
             if (!width.equals(PHONE_WIDTH)) {
-                faults.put(path + " is too wide for a phone", page.evaluate(TOO_WIDE));
+                violations.put(path + " is too wide for a phone", page.evaluate(TOO_WIDE));
             }
-            noteOverlaps(page, path + " on a phone", faults);
+            noteOverlaps(page, path + " on a phone", violations);
             if (path.startsWith("/console")) {
-                note(page, CRAMPED_TABLES, path + " has tables that do not fit a phone", faults);
+                note(page, CRAMPED_TABLES, path + " has tables that do not fit a phone", violations);
             }
             page.setViewportSize(COMMON_PHONE_WIDTH, 640);
             setTextSize(browser, 2 * TEXT_PIXELS);
             width = page.evaluate("document.documentElement.scrollWidth");
             if (!width.equals(COMMON_PHONE_WIDTH)) {
-                faults.put(path + " is too wide with text at 200 %", page.evaluate(TOO_WIDE));
+                violations.put(path + " is too wide with text at 200 %", page.evaluate(TOO_WIDE));
             }
-            noteOverlaps(page, path + " with text at 200 %", faults);
+            noteOverlaps(page, path + " with text at 200 %", violations);
             setTextSize(browser, TEXT_PIXELS);
         }
-        return faults;
+        return violations;
     }
 
     static List<String> overlaps(Page page) {
         return ((List<?>) page.evaluate(OVERLAPS)).stream().map(Object::toString).toList();
     }
 
-    private static void noteOverlaps(Page page, String where, Map<String, Object> faults) {
-        note(page, OVERLAPS, where + " has overlapping texts", faults);
+    private static void noteOverlaps(Page page, String where, Map<String, Object> violations) {
+        note(page, OVERLAPS, where + " has overlapping texts", violations);
     }
 
     /// @param script a script that returns a list of violations
-    private static void note(Page page, String script, String fault, Map<String, Object> faults) {
+    private static void note(Page page, String script, String violation, Map<String, Object> violations) {
         var found = (List<?>) page.evaluate(script);
         if (!found.isEmpty()) {
-            faults.put(fault, found);
+            violations.put(violation, found);
         }
     }
 

@@ -38,7 +38,7 @@ class AdultsOnlyCrawlersIT {
     }
 
     @Test
-    void where_only_adults_see_wines_no_document_tells_of_them() throws Exception {
+    void where_only_adults_see_wines_no_document_mentions_them() throws Exception {
         assertThat(get("/products/" + wine.id())).contains("noindex").doesNotContain("og:");
         assertThat(get("/sales/" + release.id())).contains("noindex").doesNotContain("og:");
         assertThat(get("/sitemap.xml")).contains("/terms").doesNotContain("/products/", "/sales/");
@@ -56,12 +56,12 @@ class AdultsOnlyCrawlersIT {
                         "access=" + ShoppingTest.signUp(shop).token());
         var visitors = get("/sales/" + release.id());
 
-        assertThat(PageRoutesIT.answersIn(adults).propertyNames())
+        assertThat(PageRoutesIT.preloadedResponsesIn(adults).propertyNames())
                 .contains(release.path(), release.path() + "/story")
                 .hasSize(6);
-        assertThat(PageRoutesIT.answersIn(others).propertyNames())
+        assertThat(PageRoutesIT.preloadedResponsesIn(others).propertyNames())
                 .containsExactly("/api/holiday", "/api/fulfilment", "/api/stores");
-        assertThat(PageRoutesIT.answersIn(visitors).propertyNames())
+        assertThat(PageRoutesIT.preloadedResponsesIn(visitors).propertyNames())
                 .containsExactly("/api/holiday", "/api/fulfilment");
     }
 

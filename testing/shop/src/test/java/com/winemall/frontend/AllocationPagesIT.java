@@ -171,7 +171,7 @@ class AllocationPagesIT extends ShoppingTest {
         page.route(
                 "**/allocations/preview",
                 route ->
-                        changeAnswer(
+                        changeResponse(
                                 route,
                                 preview ->
                                         preview.get("rows")
@@ -197,7 +197,7 @@ class AllocationPagesIT extends ShoppingTest {
                         // A list that is too large would be rejected before its rows are read.
                         assertThat(forward(route).text()).contains("\"row\":1,");
                     }
-                    answer(route, saved);
+                    respond(route, saved);
                 });
 
         button("Save and send offers").click();
@@ -268,7 +268,7 @@ class AllocationPagesIT extends ShoppingTest {
         offer(3, customer);
         logInWithForm(customer.login());
         assertThat(
-                        Accessibility.faults(
+                        Accessibility.violations(
                                 page,
                                 address,
                                 List.of("/", "/allocations"),
@@ -278,7 +278,7 @@ class AllocationPagesIT extends ShoppingTest {
 
         logIn(merchant.login());
         var pages = List.of("/console/allocations", console);
-        assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
     }
 
     private void offer(int bottles, Shopper... customers) {

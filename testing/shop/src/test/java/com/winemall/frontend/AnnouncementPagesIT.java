@@ -71,7 +71,7 @@ class AnnouncementPagesIT extends ConsoleTest {
         assertThat(page.getByText("Save your changes before")).isVisible();
         button("Save").click();
         var late = release.startsAt().plus(Duration.ofMinutes(10));
-        page.getByLabel("Send at").fill(typed(late));
+        page.getByLabel("Send at").fill(timeInput(late));
         assertThat(
                         page.getByText("The last emails would arrive after the release has opened")
                                 .first())

@@ -45,7 +45,7 @@ class CacheInFrontIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Shop shop;
-    private final int port = FreePorts.one();
+    private final int port = FreePorts.next();
 
     @TempDir private Path directory;
     private Process nginx;
@@ -133,7 +133,7 @@ class CacheInFrontIT {
     }
 
     @Test
-    void a_document_that_lacks_an_answer_is_not_stored() throws Exception {
+    void a_document_that_lacks_a_preloaded_response_is_not_stored() throws Exception {
         assertThat(get("/products/" + FailingWine.ID).statusCode()).isEqualTo(200);
 
         assertThat(stored()).isEmpty();

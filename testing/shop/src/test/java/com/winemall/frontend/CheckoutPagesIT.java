@@ -123,10 +123,10 @@ class CheckoutPagesIT extends ShoppingTest {
         open(addWine(7, LONG_TITLE));
         checkOut();
 
-        var faults =
-                Accessibility.faults(page, address, List.of("/basket"), "en", ColorScheme.LIGHT);
+        var violations =
+                Accessibility.violations(page, address, List.of("/basket"), "en", ColorScheme.LIGHT);
 
-        assertThat(faults).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     @Test
@@ -193,7 +193,7 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_reload_before_the_answer_goes_on_with_the_same_order() {
+    void a_reload_before_the_response_continues_with_the_same_order() {
         var customer = logIn();
         giveCoupon(customer, 100_000);
         open(addWine(7));
@@ -295,7 +295,7 @@ class CheckoutPagesIT extends ShoppingTest {
         for (var url : List.of(".*/api/orders$", ".*/api/orders/[\\w-]+$")) {
             page.route(
                     Pattern.compile(url),
-                    route -> changeAnswer(route, order -> order.put("status", "PENDING")));
+                    route -> changeResponse(route, order -> order.put("status", "PENDING")));
         }
         orderAndPay("250,000 won");
         assertThat(heading("Checking availability")).isVisible();
@@ -349,7 +349,7 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
-    void after_a_refused_coupon_the_button_has_the_full_price() {
+    void after_a_rejected_coupon_the_button_has_the_full_price() {
         var customer = logIn();
         var code = giveCoupon(customer, 100_000);
         open(addWine(7));
@@ -384,7 +384,7 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_who_loses_the_last_use_of_a_code_is_told_why() {
+    void a_customer_who_loses_the_last_use_of_a_code_sees_why() {
         var code = merchant.addDiscountCode(50_000, Map.of("usesMax", 1));
         logIn();
         open(addWine(7));

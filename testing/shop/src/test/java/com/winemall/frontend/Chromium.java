@@ -54,7 +54,7 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
                     "--no-first-run");
 
     /// The browser reports each failed request as an error. The frontend cannot prevent that.
-    private static final Pattern REFUSALS =
+    private static final Pattern FAILED_REQUESTS =
             Pattern.compile("Failed to load resource: (net::|.* status of (4\\d\\d|503)).*");
 
     /// Gives the page a virtual authenticator for passkeys, whose user agrees to everything at
@@ -155,7 +155,7 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
             context.onPage(page -> page.onPageError(complaints::add));
             context.onConsoleMessage(message -> {
                 boolean isWorse = List.of("error", "warning").contains(message.type());
-                if (isWorse && !REFUSALS.matcher(message.text()).matches()) {
+                if (isWorse && !FAILED_REQUESTS.matcher(message.text()).matches()) {
                     complaints.add(message.text());
                 }
             });

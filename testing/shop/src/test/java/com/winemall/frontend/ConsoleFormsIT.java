@@ -265,7 +265,7 @@ class ConsoleFormsIT extends ConsoleTest {
         page.locator("input[type=file]")
                 .setInputFiles(csv("SKU,Quantity\n%s,2\nB-2,1".formatted(sku)));
         page.getByLabel("Stock count: everything").check();
-        page.getByLabel("Counted at").fill(typed(countedAt));
+        page.getByLabel("Counted at").fill(timeInput(countedAt));
 
         button("Preview changes").click();
         assertThat(page.getByText("Customers lose bottles of 1 wine.")).isVisible();
@@ -280,7 +280,7 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     @Test
-    void a_wrong_field_that_is_folded_away_is_unfolded() {
+    void an_invalid_field_that_is_collapsed_is_expanded() {
         open("/console/new-wine");
         var more = page.getByText("More: size");
         more.click();
@@ -527,7 +527,7 @@ class ConsoleFormsIT extends ConsoleTest {
 
     @Test
     void a_finding_is_repaired_as_its_preview_shows_or_acknowledged_with_a_reason() {
-        new SystemFaults(this).finding();
+        new IncidentStubs(this).finding();
         open("/console/audit");
         var dialog = dialog();
 
@@ -543,7 +543,7 @@ class ConsoleFormsIT extends ConsoleTest {
         assertThat(dialog).hasCount(0);
         assertThat(sentChanges()).hasSize(2);
         assertThat(sentChanges().getFirst())
-                .contains(SystemFaults.FINDING + "/repairs", "END_ORDER", "fedcba9876543210");
+                .contains(IncidentStubs.FINDING + "/repairs", "END_ORDER", "fedcba9876543210");
         assertThat(sentChanges().getLast()).contains("/acknowledgement", "counted by hand");
     }
 
@@ -559,7 +559,7 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     private String validForAMonth() {
-        return "validUntil=" + typed(atHour(30, 23));
+        return "validUntil=" + timeInput(atHour(30, 23));
     }
 
     private static Stream<String> valuesOf(JsonNode wine, String... pointers) {

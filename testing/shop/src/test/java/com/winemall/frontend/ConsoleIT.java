@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("slow")
 class ConsoleIT extends ConsoleTest {
 
-    /// [#fillThePages] adds the pages that need an id, and [#showTrouble] those that show incidents.
+    /// [#fillThePages] adds the pages that need an id, and [#showIncidents] those that show incidents.
     private static final List<String> PAGES =
             List.of(
                     "/console/customers",
@@ -110,12 +110,12 @@ class ConsoleIT extends ConsoleTest {
         var paths = fillThePages();
         logInAfresh();
 
-        var faults = Accessibility.faults(page, address, paths, language, scheme);
+        var violations = Accessibility.violations(page, address, paths, language, scheme);
         // These come last, because the browser caches nothing once a test stubs its requests.
-        var faultsInTrouble = Accessibility.faults(page, address, showTrouble(), language, scheme);
+        var violationsInIncidents = Accessibility.violations(page, address, showIncidents(), language, scheme);
 
-        assertThat(faults).isEmpty();
-        assertThat(faultsInTrouble).isEmpty();
+        assertThat(violations).isEmpty();
+        assertThat(violationsInIncidents).isEmpty();
     }
 
     /// Gives the lists of the console rows with a wine whose title has a hundred letters, and
@@ -175,12 +175,12 @@ class ConsoleIT extends ConsoleTest {
     }
 
     /// Returns the paths of the pages that show incidents, and stubs such incidents.
-    private List<String> showTrouble() {
-        var faults = new SystemFaults(this);
-        var stuck = faults.stuckOrder(shop.newShopper(), addWineWithLongTitle(0));
-        faults.deadLetters();
-        faults.failedEmail();
-        faults.finding();
+    private List<String> showIncidents() {
+        var incidents = new IncidentStubs(this);
+        var stuck = incidents.stuckOrder(shop.newShopper(), addWineWithLongTitle(0));
+        incidents.deadLetters();
+        incidents.failedEmail();
+        incidents.finding();
         return List.of(
                 "/console",
                 "/console/system",
@@ -262,10 +262,10 @@ class ConsoleIT extends ConsoleTest {
     @Test
     @Tag("smoke")
     void a_stuck_order_is_found_explained_and_cancelled_with_the_keyboard_alone() {
-        var faults = new SystemFaults(this);
-        var order = faults.stuckOrder(shop.newShopper(), merchant.addWine(0));
-        faults.deadLetters();
-        faults.failedEmail();
+        var incidents = new IncidentStubs(this);
+        var order = incidents.stuckOrder(shop.newShopper(), merchant.addWine(0));
+        incidents.deadLetters();
+        incidents.failedEmail();
         openAsAdministrator("/console");
         press(page.getByText("1 order stuck"), "Enter");
         assertThat(page.locator("h1"))
@@ -295,7 +295,7 @@ class ConsoleIT extends ConsoleTest {
     @Tag("nightly")
     void the_tab_key_reaches_every_control_of_every_page() {
         List<String> paths = new ArrayList<>(fillThePages());
-        paths.addAll(showTrouble());
+        paths.addAll(showIncidents());
         Map<String, List<?>> unreached = new HashMap<>();
 
         for (var path : paths) {
@@ -404,7 +404,7 @@ class ConsoleIT extends ConsoleTest {
     void enter_in_the_search_for_a_wine_does_not_plan_the_release() {
         openAsAdministrator("/console/sales");
         page.getByText("Create release").click();
-        Map.of("Bottles", "6", "Opens", typed(atHour(30, 14)), "Closes", typed(atHour(30, 20)))
+        Map.of("Bottles", "6", "Opens", timeInput(atHour(30, 14)), "Closes", timeInput(atHour(30, 20)))
                 .forEach((label, value) -> field(label).fill(value));
         assertThat(page.locator("#productId option").nth(1)).isAttached();
 
@@ -441,8 +441,8 @@ class ConsoleIT extends ConsoleTest {
                         List.of(clock));
         var resolution = "/api/databases/order-service/data-losses/%s/resolution".formatted(id);
         var resolved = Map.of("service", "order-service", "differingClocks", List.of());
-        answer(resolution, () -> resolved);
-        answer(
+        stubResponse(resolution, () -> resolved);
+        stubResponse(
                 "/api/databases",
                 () ->
                         Map.of(
@@ -466,15 +466,15 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void new_rows_wait_until_they_are_asked_for() {
-        var faults = new SystemFaults(this);
-        var letters = faults.deadLetters();
+    void new_rows_wait_until_they_are_requested() {
+        var incidents = new IncidentStubs(this);
+        var letters = incidents.deadLetters();
         page.clock().install();
         openAsAdministrator("/console/dead-letters");
         var rows = page.locator("tbody tr");
         assertThat(rows).hasCount(2);
 
-        letters.addFirst(faults.deadLetter("Out of paper", "WAITING"));
+        letters.addFirst(incidents.deadLetter("Out of paper", "WAITING"));
         skipToNextPoll();
         var more = page.getByText("+1");
 
@@ -485,13 +485,13 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void a_list_that_is_refused_says_so() {
-        var refusal =
+    void a_list_that_is_rejected_says_so() {
+        var rejection =
                 new Route.FulfillOptions()
                         .setStatus(403)
                         .setContentType("application/problem+json")
                         .setBody("{\"status\":403,\"code\":\"FORBIDDEN\"}");
-        page.route(Pattern.compile("/api/staff/changes"), route -> route.fulfill(refusal));
+        page.route(Pattern.compile("/api/staff/changes"), route -> route.fulfill(rejection));
 
         openAsAdministrator("/console/staff");
 
@@ -502,11 +502,11 @@ class ConsoleIT extends ConsoleTest {
 
     @Test
     void all_dead_letters_that_match_are_tried_again() {
-        var faults = new SystemFaults(this);
-        var match = faults.deadLetters().getLast();
+        var incidents = new IncidentStubs(this);
+        var match = incidents.deadLetters().getLast();
         var redrive = "/api/dead-letters/%s/redrive".formatted(match.get("id"));
-        answer("/api/dead-letters\\?.*q=database.*", () -> SystemFaults.pageOf(List.of(match)));
-        answer(redrive, () -> faults.deadLetter(match.get("error").toString(), "REDRIVEN"));
+        stubResponse("/api/dead-letters\\?.*q=database.*", () -> IncidentStubs.pageOf(List.of(match)));
+        stubResponse(redrive, () -> incidents.deadLetter(match.get("error").toString(), "REDRIVEN"));
         openAsAdministrator("/console/dead-letters");
         page.getByLabel("Search").fill("database");
         assertThat(page).hasURL(Pattern.compile("q=database"));
@@ -579,8 +579,8 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void a_stuck_order_is_asked_again_paused_and_resumed() {
-        var order = new SystemFaults(this).stuckOrder(shop.newShopper(), merchant.addWine(0));
+    void a_stuck_order_is_retried_paused_and_resumed() {
+        var order = new IncidentStubs(this).stuckOrder(shop.newShopper(), merchant.addWine(0));
         openAsAdministrator("/console/orders/" + order.id());
         var reason = Map.of("Reason", "restart");
 
@@ -808,7 +808,7 @@ class ConsoleIT extends ConsoleTest {
         choose(wine);
         field("Bottles").fill("60");
         var start = atHour(30, 14);
-        field("Opens").fill(typed(start));
+        field("Opens").fill(timeInput(start));
         button("Schedule release").click();
         var release = awaitPlannedSale();
         action(page, "Edit release").click();
@@ -954,7 +954,7 @@ class ConsoleIT extends ConsoleTest {
                         "Name", "New year",
                         "Discount value (%)", "10",
                         "Coupons", "500",
-                        "Valid until", typed(end)));
+                        "Valid until", timeInput(end)));
         assertThat(page.getByText("Saved.")).isVisible();
         button(row(name), "Issue more").click();
         dialog().getByLabel("Coupons").fill("100");

@@ -35,7 +35,7 @@ class ConsoleInvoicesIT extends ConsoleTest {
     }
 
     @Test
-    void support_mends_an_address_and_downloads_the_month() throws IOException {
+    void support_corrects_an_address_and_downloads_the_month() throws IOException {
         merchant.issueInvoices();
         var order = buy(newCustomer("Kim Seoyeon"), merchant.addWine(1), 1, DELIVERY);
         order.awaitInvoices(1);
@@ -71,7 +71,7 @@ class ConsoleInvoicesIT extends ConsoleTest {
                         "user-service did not answer",
                         "nextAttemptAt",
                         now);
-        answer(
+        stubResponse(
                 "/api/invoices/status",
                 () ->
                         Map.of(

@@ -44,9 +44,9 @@ class ConsoleOffersIT extends ConsoleTest {
         page.getByLabel("Minimum order quantity").fill("2");
         page.getByLabel("Maximum wines per winner").fill("1");
         var start = atHour(30, 14);
-        page.getByLabel("Entries open").fill(typed(start));
+        page.getByLabel("Entries open").fill(timeInput(start));
         assertThat(page.locator("[name=drawAt]"))
-                .hasAttribute("min", typed(start.plus(Duration.ofDays(8).plusHours(1))));
+                .hasAttribute("min", timeInput(start.plus(Duration.ofDays(8).plusHours(1))));
         button("Schedule ballot").click();
 
         var ballot = awaitPlannedSale();
@@ -194,7 +194,7 @@ class ConsoleOffersIT extends ConsoleTest {
                         "/console/sales/" + ballot.id());
         logInAfresh();
 
-        assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
     }
 
     private void exclude(Shopper entrant) {

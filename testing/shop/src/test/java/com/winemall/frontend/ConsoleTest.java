@@ -78,7 +78,7 @@ abstract class ConsoleTest extends BrowserTest {
     }
 
     @AfterEach
-    void no_page_asked_for_more_than_its_reader_may_do() {
+    void no_page_requested_more_than_its_reader_may_do() {
         // A route cannot fetch its response while the browser closes.
         page.unrouteAll();
         assertThat(forbidden).isEmpty();
@@ -223,12 +223,12 @@ abstract class ConsoleTest extends BrowserTest {
         page.route(
                 matching(path),
                 route -> {
-                    var answer = route.fetch();
-                    var body = JsonMapper.shared().readTree(answer.body());
+                    var response = route.fetch();
+                    var body = JsonMapper.shared().readTree(response.body());
                     change.accept(body);
                     route.fulfill(
                             new Route.FulfillOptions()
-                                    .setResponse(answer)
+                                    .setResponse(response)
                                     .setBody(body.toString()));
                 });
     }
@@ -236,7 +236,7 @@ abstract class ConsoleTest extends BrowserTest {
     /// Stubs the shop's response to requests.
     ///
     /// @param path a regular expression for the whole path and query
-    void answer(String path, Supplier<?> body) {
+    void stubResponse(String path, Supplier<?> body) {
         page.route(matching(path), route -> fulfill(route, body.get()));
     }
 
@@ -274,7 +274,7 @@ abstract class ConsoleTest extends BrowserTest {
     }
 
     /// Returns a time as staff type it.
-    static String typed(Instant time) {
+    static String timeInput(Instant time) {
         return time.atZone(SHOP_ZONE).toLocalDateTime().truncatedTo(ChronoUnit.MINUTES).toString();
     }
 

@@ -191,15 +191,15 @@ class CrawlersIT {
 
     @Test
     void the_substitute_for_a_picture_that_could_not_be_read_is_not_stored() throws Exception {
-        var answer = get("/products/" + FailingWine.ID + "/picture", BodyHandlers.discarding());
+        var response = get("/products/" + FailingWine.ID + "/picture", BodyHandlers.discarding());
 
-        assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
+        assertThat(response.headers().firstValue("Cache-Control")).contains("no-store");
     }
 
     private String pictureOf(String wine) throws Exception {
-        var answer = get(wine + "/picture", BodyHandlers.discarding());
-        assertThat(answer.statusCode()).isEqualTo(302);
-        return answer.headers().firstValue("Location").orElseThrow();
+        var response = get(wine + "/picture", BodyHandlers.discarding());
+        assertThat(response.statusCode()).isEqualTo(302);
+        return response.headers().firstValue("Location").orElseThrow();
     }
 
     @Test
@@ -214,7 +214,7 @@ class CrawlersIT {
     @ParameterizedTest
     @ValueSource(strings = {"/products/1", "/products/countries", "/products/a%20b", "/sales/none"})
     void an_unknown_wine_or_release_is_a_page_with_status_404(String path) {
-        var page = answer(path, 404);
+        var page = awaitDocument(path, 404);
 
         assertThat(page).contains("noindex", "<script type=\"module\"");
     }
@@ -231,11 +231,11 @@ class CrawlersIT {
 
     @Test
     void only_public_pages_are_for_search_engines() {
-        assertThat(answer("/", 200))
+        assertThat(awaitDocument("/", 200))
                 .contains("<title>와인 – Test &quot;Cellar&quot;</title>", "og:description");
-        assertThat(answer("/terms", 200)).contains("<title>이용약관 – Test &quot;Cellar&quot;</title>");
-        assertThat(answer("/orders", 200)).contains("noindex");
-        assertThat(answer("/console", 200)).contains("noindex");
+        assertThat(awaitDocument("/terms", 200)).contains("<title>이용약관 – Test &quot;Cellar&quot;</title>");
+        assertThat(awaitDocument("/orders", 200)).contains("noindex");
+        assertThat(awaitDocument("/console", 200)).contains("noindex");
     }
 
     @Test
@@ -243,7 +243,7 @@ class CrawlersIT {
         var wine = wineLikeAlmaviva(7, Map.of());
         merchant.login().patch(wine.path(), Map.of("status", "ARCHIVED")).expect(200);
 
-        assertThat(answer(pageOf(wine), 200)).contains("noindex").doesNotContain("schema.org");
+        assertThat(awaitDocument(pageOf(wine), 200)).contains("noindex").doesNotContain("schema.org");
     }
 
     @Test
@@ -259,8 +259,8 @@ class CrawlersIT {
                         .at("/content/0/id")
                         .asString();
 
-        assertThat(answer("/robots.txt", 200)).contains("Sitemap: " + address + "/sitemap.xml\n");
-        assertThat(answer("/sitemap.xml", 200))
+        assertThat(awaitDocument("/robots.txt", 200)).contains("Sitemap: " + address + "/sitemap.xml\n");
+        assertThat(awaitDocument("/sitemap.xml", 200))
                 .contains(
                         "<loc>" + address + "/</loc>",
                         pageOf(open) + "<",
@@ -300,7 +300,7 @@ class CrawlersIT {
                 .until(() -> get(path, BodyHandlers.ofString()).body(), PRODUCT.asPredicate());
     }
 
-    private String answer(String path, int status) {
+    private String awaitDocument(String path, int status) {
         return await().atMost(Duration.ofSeconds(30))
                 .until(
                         () -> get(path, BodyHandlers.ofString()),

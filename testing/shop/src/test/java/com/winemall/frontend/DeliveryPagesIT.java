@@ -36,7 +36,7 @@ class DeliveryPagesIT extends ShoppingTest {
 
     @Test
     void the_last_address_is_filled_in_and_an_earlier_one_is_chosen_or_removed() {
-        remember();
+        addEarlierAddresses();
         checkOutForDelivery();
         assertThat(field("Street and town")).hasValue("1 Home-ro");
         assertThat(field("Delivery instructions (optional)")).hasValue("Ring twice");
@@ -63,13 +63,13 @@ class DeliveryPagesIT extends ShoppingTest {
         // The local mall's directory is never down, and finds no search too vague.
         page.route(
                 "**/api/addresses/searches",
-                route -> refuse(route, 422, "ADDRESS_SEARCH_TOO_VAGUE"),
+                route -> reject(route, 422, "ADDRESS_SEARCH_TOO_VAGUE"),
                 new Page.RouteOptions().setTimes(1));
         search("서울");
         assertThat(page.getByText("Please enter a street and number")).isVisible();
         page.route(
                 "**/api/addresses/searches",
-                route -> refuse(route, 503, "ADDRESS_SEARCH_UNAVAILABLE"),
+                route -> reject(route, 503, "ADDRESS_SEARCH_UNAVAILABLE"),
                 new Page.RouteOptions().setTimes(1));
         search("while it is down");
         assertThat(page.getByText("Address search is unavailable")).isVisible();
@@ -81,7 +81,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_refused_phone_number_and_post_code_are_marked_at_their_fields() {
+    void a_rejected_phone_number_and_post_code_are_marked_at_their_fields() {
         checkOutForDelivery();
         field("Name").fill("Kim");
         field("Phone").fill("none");
@@ -139,10 +139,10 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void the_price_follows_the_place_and_the_bottles_and_a_place_without_a_zone_is_refused() {
+    void the_price_follows_the_place_and_the_bottles_and_a_place_without_a_zone_is_rejected() {
         chargeByZone();
         giveCoupon(customer, 300_000);
-        remember();
+        addEarlierAddresses();
         checkOutForDelivery();
         assertThat(button("Order and pay 253,000 won")).isVisible();
 
@@ -222,7 +222,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void each_parcel_is_tracked_and_wine_is_given_back_before_it_counts_as_delivered() {
+    void each_parcel_is_tracked_and_wine_is_returned_before_it_counts_as_delivered() {
         var order = paid();
         var second = newTrackingNumber();
         merchant.post(
@@ -253,7 +253,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_who_cancels_one_bottle_of_two_is_told_first_that_the_coupon_is_lost() {
+    void a_customer_who_cancels_one_bottle_of_two_is_warned_first_that_the_coupon_is_lost() {
         visit(pageOf(paidWithCoupon()));
 
         button("Remove bottles").click();
@@ -355,7 +355,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_refund_changes_nothing_that_the_timeline_has_told() {
+    void a_refund_changes_nothing_that_the_timeline_has_shown() {
         var order = paidWithCoupon();
         merchant.post(
                 order.path() + "/refunds",
@@ -380,7 +380,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void an_order_is_repeated_as_far_as_its_wine_is_in_stock() {
+    void an_order_is_reordered_as_far_as_its_wine_is_in_stock() {
         var wine = addWine(3);
         var order = ship(customer.order(wine, 2, Map.of("fulfilment", HOME)).pay());
         merchant.post(order.path() + "/delivery", Map.of());
@@ -473,12 +473,12 @@ class DeliveryPagesIT extends ShoppingTest {
         var preparing = paid();
         var shipping = ship(paid());
         logInWithForm(customer.login());
-        var own = List.of(pageOf(preparing), pageOf(shipping));
-        assertThat(Accessibility.faults(page, address, own, "ko", ColorScheme.LIGHT)).isEmpty();
+        var orderPages = List.of(pageOf(preparing), pageOf(shipping));
+        assertThat(Accessibility.violations(page, address, orderPages, "ko", ColorScheme.LIGHT)).isEmpty();
 
         logIn(newStaff("CELLAR"));
         var console = List.of("/console/packing?q=" + customer.id(), "/console" + pageOf(shipping));
-        assertThat(Accessibility.faults(page, address, console, "ko", ColorScheme.LIGHT)).isEmpty();
+        assertThat(Accessibility.violations(page, address, console, "ko", ColorScheme.LIGHT)).isEmpty();
     }
 
     private static Map<String, ?> delivery(String recipient, String street) {
@@ -496,7 +496,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     /// Gives the customer two earlier addresses. The last one is [#HOME].
-    private void remember() {
+    private void addEarlierAddresses() {
         unpaidOrder(customer, Map.of("fulfilment", delivery("Lee Jun", "2 Office-ro")));
         unpaidOrder(customer, Map.of("fulfilment", HOME));
     }

@@ -42,9 +42,9 @@ class DeskPagesIT extends ConsoleTest {
         merchant.post(paused.path() + "/pause", Map.of());
         var soldOut = merchant.addWine(0);
         var lacking = planRelease(soldOut, 6, Map.of());
-        var faults = new SystemFaults(this);
-        faults.stuckOrder(customer, soldOut);
-        faults.deadLetters();
+        var incidents = new IncidentStubs(this);
+        incidents.stuckOrder(customer, soldOut);
+        incidents.deadLetters();
         openAsAdministrator("/console");
 
         eventually().untilAsserted(this::assertFiguresOfToday);
@@ -78,7 +78,7 @@ class DeskPagesIT extends ConsoleTest {
     }
 
     @Test
-    void a_caller_is_found_and_told_why_there_was_no_bottle() {
+    void a_caller_is_found_with_the_reason_why_there_was_no_bottle() {
         var caller = newCustomer("Kim Seoyeon");
         var sales = missEverySale(caller);
         var digits = Integer.toString(new Random().nextInt(1_000, 10_000));
@@ -188,7 +188,7 @@ class DeskPagesIT extends ConsoleTest {
     }
 
     @Test
-    void an_order_for_a_caller_is_placed_once_although_its_answer_is_lost() {
+    void an_order_for_a_caller_is_placed_once_although_its_response_is_lost() {
         var caller = newCustomer("Kim Seoyeon");
         var title = titleOf(merchant.addWine(6));
         page.route(

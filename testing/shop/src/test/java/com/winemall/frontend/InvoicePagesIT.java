@@ -50,7 +50,7 @@ class InvoicePagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_mends_the_address_of_an_invoice_on_the_orders_page() {
+    void a_customer_corrects_the_address_of_an_invoice_on_the_orders_page() {
         merchant.issueInvoices();
         var home = deliveryTo("Kim Seoyeon", "010-1234-5678", "1 Home-ro");
         var order = unpaidOrder(logIn(), Map.of("fulfilment", home)).pay();
@@ -67,7 +67,7 @@ class InvoicePagesIT extends ShoppingTest {
         assertThat(documents.at("/2/buyer").asString()).isEqualTo("Seoul Bistro");
         assertThat(button("Credit note " + documents.at("/1/number").asString())).isVisible();
         assertThat(
-                        Accessibility.faults(
+                        Accessibility.violations(
                                 page, address, List.of(pageOf(order)), "ko", ColorScheme.LIGHT))
                 .isEmpty();
     }

@@ -78,9 +78,9 @@ class LookIT {
                         .header("Authorization", "Bearer " + shop.merchant().login().token())
                         .header("Content-Type", "image/png")
                         .POST(BodyPublishers.ofByteArray(png.toByteArray()));
-        var answer = HTTP.send(request.build(), BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return JsonMapper.shared().readTree(answer.body()).get("name").asString();
+        var response = HTTP.send(request.build(), BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return JsonMapper.shared().readTree(response.body()).get("name").asString();
     }
 
     @ParameterizedTest

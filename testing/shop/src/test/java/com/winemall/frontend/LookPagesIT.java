@@ -22,7 +22,7 @@ class LookPagesIT extends ShoppingTest {
         var release = planRelease(Duration.ofHours(54), Map.of());
         logInWithForm(shop.newShopper().login());
 
-        assertThat(Accessibility.faults(page, address, List.of("/"), "en", ColorScheme.LIGHT))
+        assertThat(Accessibility.violations(page, address, List.of("/"), "en", ColorScheme.LIGHT))
                 .isEmpty();
         assertThat(page).hasTitle("Wines – Léon & Fils");
         assertThat(page.locator(".logo")).hasText("Léon & Fils");

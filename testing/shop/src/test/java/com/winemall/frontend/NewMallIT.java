@@ -93,8 +93,8 @@ class NewMallIT extends ShoppingTest {
                         "page",
                         Map.of("number", 0, "size", 24, "totalElements", 0, "totalPages", 0));
         // Other tests need the sample wines, so only this browser loses them.
-        page.route("**/api/products?*", route -> answer(route, nothing));
-        page.route("**/api/sales?*", route -> answer(route, nothing));
+        page.route("**/api/products?*", route -> respond(route, nothing));
+        page.route("**/api/sales?*", route -> respond(route, nothing));
 
         check("/", 0);
 
@@ -120,7 +120,7 @@ class NewMallIT extends ShoppingTest {
     /// @param wideTallies how many tallies of the page spread over their panel
     private void check(String path, int wideTallies) {
         shop.caches().refreshGateway();
-        assertThat(Accessibility.faults(page, address, List.of(path), "en", ColorScheme.LIGHT))
+        assertThat(Accessibility.violations(page, address, List.of(path), "en", ColorScheme.LIGHT))
                 .isEmpty();
         assertThat(page.locator(".tally.wide")).hasCount(wideTallies);
         for (var screen : SCREENS) {

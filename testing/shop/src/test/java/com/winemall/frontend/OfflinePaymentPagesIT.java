@@ -98,7 +98,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         page.route(
                 "**/payment-methods",
                 route ->
-                        changeAnswer(
+                        changeResponse(
                                 route,
                                 methods -> {
                                     long left = order.read().at("/offlinePayment/missing").asLong();
@@ -133,7 +133,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
-    void customer_and_staff_are_told_that_a_longer_hold_needs_a_confirmed_address() {
+    void customer_and_staff_are_informed_that_a_longer_hold_needs_a_confirmed_address() {
         var login = signUp(shop);
         var order = unpaidOrder(shop.shopper(login.email(), login.password()));
         // The page refreshes its token after the rejection, which needs a refresh token.
@@ -153,7 +153,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_member_of_the_cellar_is_told_to_leave_an_own_order_to_a_colleague() {
+    void a_member_of_the_cellar_is_instructed_to_leave_an_own_order_to_a_colleague() {
         var clerk = newStaff("CELLAR");
         var order = unpaidOrder(shop.shopper(clerk.email(), clerk.password()));
         clerk.put(
@@ -169,7 +169,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
-    void staff_take_the_money_and_hand_over_in_one_step_that_counts_once_if_it_is_repeated() {
+    void staff_take_the_money_and_hand_over_in_one_step_that_counts_once_if_it_is_retried() {
         var order = unpaid("AT_PICKUP");
         // The shop records the money, and cannot confirm the bottles in time.
         page.route(
@@ -183,7 +183,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
                     merchant.login()
                             .post(order.path() + "/money-entries", payment.put("kind", "RECEIVED"))
                             .expect(200);
-                    refuse(route, 503, "SERVICE_UNAVAILABLE");
+                    reject(route, 503, "SERVICE_UNAVAILABLE");
                 },
                 new Page.RouteOptions().setTimes(1));
 
@@ -193,9 +193,9 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
-    void staff_are_told_to_hand_over_even_if_the_answer_to_the_payment_is_lost() {
+    void staff_are_instructed_to_hand_over_even_if_the_response_to_the_payment_is_lost() {
         var order = unpaid("AT_PICKUP");
-        loseNextAnswer("**/collection");
+        loseNextResponse("**/collection");
 
         takeCashAndHandOver(order);
 
@@ -211,7 +211,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         openAs("SUPPORT", "/console");
         task("transfers? expected").focus();
 
-        changeAnswer(refunds.getLast(), due -> due.withObject("page").put("totalElements", 1));
+        changeResponse(refunds.getLast(), due -> due.withObject("page").put("totalElements", 1));
 
         assertThat(task("1 refund to pay out")).isVisible();
         assertThat(task("transfers? expected")).isFocused();
@@ -223,7 +223,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         page.route(
                 url -> url.contains("/api/payments/refunds?state=DUE"),
                 route ->
-                        changeAnswer(
+                        changeResponse(
                                 route,
                                 due -> due.withObject("page").put("totalElements", count.get())));
         page.clock().install();
@@ -237,7 +237,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
-    void too_little_leaves_the_order_open_and_too_much_is_a_task_until_it_is_given_back() {
+    void too_little_leaves_the_order_open_and_too_much_is_a_task_until_it_is_refunded() {
         var order = unpaid("TRANSFER");
         openAs("SUPPORT", "/console");
         task("transfers? expected").click();
@@ -348,7 +348,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         assertThat(row("Lee Doyun")).containsText("Underpaid by 50,000 won");
         assertThat(button("Record 1 transfer (450,000 won)")).isVisible();
         var paths = List.of("/console/bank-statements");
-        assertThat(Accessibility.faults(page, address, paths, "en", ColorScheme.LIGHT)).isEmpty();
+        assertThat(Accessibility.violations(page, address, paths, "en", ColorScheme.LIGHT)).isEmpty();
 
         page.setViewportSize(1280, 800);
         open("/console");
@@ -440,13 +440,13 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         merchant.afterTest(() -> record(order, "RECEIVED", 449_000));
         logInWithForm(order.customer().login());
         assertThat(
-                        Accessibility.faults(
+                        Accessibility.violations(
                                 page, address, List.of(pageOf(order)), "ko", ColorScheme.LIGHT))
                 .isEmpty();
 
         logIn(newStaff("SUPPORT"));
         var paths = List.of("/console" + pageOf(order), "/console/transfers");
-        assertThat(Accessibility.faults(page, address, paths, "ko", ColorScheme.LIGHT)).isEmpty();
+        assertThat(Accessibility.violations(page, address, paths, "ko", ColorScheme.LIGHT)).isEmpty();
     }
 
     private void offer(String... methods) {

@@ -84,9 +84,9 @@ final class OpenApiCheck {
     }
 
     private void checkQuery(String call, Set<String> parameters, String operation) {
-        var known = DOCUMENT.at(operation).path("parameters").findValuesAsString("name");
+        var declared = DOCUMENT.at(operation).path("parameters").findValuesAsString("name");
         parameters.stream()
-                .filter(name -> !known.contains(name))
+                .filter(name -> !declared.contains(name))
                 .forEach(name -> report(call, "no parameter " + name));
     }
 

@@ -19,7 +19,7 @@ class OpeningPagesIT extends ConsoleTest {
 
     private List<String> gapsOfNewShop = List.of("SELLER", "REGION", "TERMS", "TRIAL_ORDER");
     private Map<String, ?> trialOrder = Map.of();
-    private boolean isKeyRefused = true;
+    private boolean isKeyRejected = true;
     private String invoicing = "UNDECIDED";
 
     @Test
@@ -41,7 +41,7 @@ class OpeningPagesIT extends ConsoleTest {
         assertThat(link("Place test order")).hasCount(0);
         assertThat(button("Open shop")).isDisabled();
 
-        isKeyRefused = false;
+        isKeyRejected = false;
         button("Retest payment provider").click();
         assertThat(send(button("Send test email")).ok()).isTrue();
         assertThat(step("Email")).containsText("was sent to " + merchant.login().email());
@@ -113,8 +113,8 @@ class OpeningPagesIT extends ConsoleTest {
     private void showTheStepsOfANewShop() {
         alter(
                 "/api/opening",
-                answer -> {
-                    var checklist = (ObjectNode) answer;
+                response -> {
+                    var checklist = (ObjectNode) response;
                     checklist.putPOJO("gaps", gapsOfNewShop);
                     checklist.put("invoicing", invoicing);
                     checklist.putPOJO("missingParticulars", List.of("phone"));
@@ -123,7 +123,7 @@ class OpeningPagesIT extends ConsoleTest {
         alter(
                 "/api/opening/payments",
                 provider -> {
-                    if (isKeyRefused) {
+                    if (isKeyRejected) {
                         ((ObjectNode) provider)
                                 .put("provider", "STRIPE")
                                 .put("state", "KEY_REFUSED");

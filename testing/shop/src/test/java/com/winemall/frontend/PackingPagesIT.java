@@ -246,15 +246,15 @@ class PackingPagesIT extends ConsoleTest {
     }
 
     @Test
-    void deliveries_are_recorded_together_and_a_refused_one_does_not_stop_the_others() {
+    void deliveries_are_recorded_together_and_a_rejected_one_does_not_stop_the_others() {
         var first = ship(paid(DELIVERY));
-        var refused = ship(paid(DELIVERY));
+        var rejected = ship(paid(DELIVERY));
         var last = ship(paid(DELIVERY));
         // A colleague withdraws the shipment at the last moment, so that no poll shows it before.
         page.route(
-                "**" + refused.path() + "/delivery",
+                "**" + rejected.path() + "/delivery",
                 route -> {
-                    merchant.login().delete(refused.path() + "/shipment").expect(200);
+                    merchant.login().delete(rejected.path() + "/shipment").expect(200);
                     route.resume();
                 });
         openAs("CELLAR", "/console/deliveries");
@@ -264,7 +264,7 @@ class PackingPagesIT extends ConsoleTest {
         button("Mark 3 orders as delivered").click();
 
         assertThat(page.getByText("2 orders marked as delivered.")).isVisible();
-        assertThat(row(numberOf(refused)).getByRole(AriaRole.ALERT)).isVisible();
+        assertThat(row(numberOf(rejected)).getByRole(AriaRole.ALERT)).isVisible();
         assertThat(List.of(first.status(), last.status())).containsOnly("DELIVERED");
     }
 
@@ -359,7 +359,7 @@ class PackingPagesIT extends ConsoleTest {
                 List.of(benchOf(packed), benchOf(cancel(paid(DELIVERY))), "/console/packing/slips");
         logInAs("CELLAR");
 
-        assertThat(Accessibility.faults(page, address, paths, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, paths, "ko", ColorScheme.DARK)).isEmpty();
     }
 
     private Order place(Map<String, ?> fulfilment) {

@@ -166,10 +166,10 @@ class PageRoutesIT {
                         .map(request -> HTTP.sendAsync(request, BodyHandlers.ofString()))
                         .toList();
 
-        var answers = pages.stream().map(page -> page.join().body()).distinct().toList();
+        var bodies = pages.stream().map(page -> page.join().body()).distinct().toList();
 
         // Each response of the service differs, because it has the time in `now`.
-        assertThat(answers)
+        assertThat(bodies)
                 .hasSizeBetween(1, 30)
                 .allMatch(it -> it.contains("\"remaining\":43") && it.contains("\"now\":"));
     }
@@ -187,7 +187,7 @@ class PageRoutesIT {
     }
 
     @Test
-    void a_refusal_is_not_shared() throws Exception {
+    void a_rejection_is_not_shared() throws Exception {
         var draft = merchant.addWine(1, Map.of("status", "DRAFT"));
         assertThat(get(draft.path(), "Sec-Fetch-Site", "same-origin").statusCode()).isEqualTo(404);
         merchant.login().patch(draft.path(), Map.of("status", "PUBLISHED")).expect(200);
@@ -201,8 +201,8 @@ class PageRoutesIT {
         var release = merchant.openSale(wine, 1, Map.of("name", "</script> & more"));
         var cookie = "access=" + shop.newShopper().login().token();
 
-        var visitors = answersIn(text(get("/sales/" + release.id(), "Accept", BROWSER)));
-        var users = answersIn(text(get("/sales/" + release.id(), "Cookie", cookie)));
+        var visitors = preloadedResponsesIn(text(get("/sales/" + release.id(), "Accept", BROWSER)));
+        var users = preloadedResponsesIn(text(get("/sales/" + release.id(), "Cookie", cookie)));
 
         assertThat(visitors.propertyNames())
                 .containsExactly(
@@ -231,11 +231,11 @@ class PageRoutesIT {
         var document = text(get("/sales/" + offer.id(), "Accept", BROWSER));
 
         assertThat(document).containsPattern("<title>[^<]*The winter cellar");
-        assertThat(answersIn(document).propertyNames())
+        assertThat(preloadedResponsesIn(document).propertyNames())
                 .containsAll(wines.stream().map(Wine::path).toList());
     }
 
-    static JsonNode answersIn(String document) {
+    static JsonNode preloadedResponsesIn(String document) {
         var element = Pattern.compile("id=\"answers\"[^>]*>(.*?)</script>").matcher(document);
         return JsonMapper.shared().readTree(element.results().findFirst().orElseThrow().group(1));
     }

@@ -270,9 +270,9 @@ window.PortOne = {
                 "**/identification",
                 route -> {
                     if (route.request().method().equals("GET")) {
-                        answer(route, Map.of("parameters", agency));
+                        respond(route, Map.of("parameters", agency));
                     } else if (attempts.incrementAndGet() == 1) {
-                        refuse(route, 422, "IDENTIFICATION_INCOMPLETE");
+                        reject(route, 422, "IDENTIFICATION_INCOMPLETE");
                     } else {
                         route.resume();
                     }
@@ -317,21 +317,21 @@ window.PortOne = {
     }
 
     @Test
-    void the_way_to_a_busy_provider_is_tried_again() {
+    void the_redirect_to_a_busy_provider_is_retried() {
         var order = unpaidOrder(logIn());
         page.route(
                 "**/payment-sessions",
-                route -> refuse(route, 503, "PAYMENT_UNAVAILABLE"),
+                route -> reject(route, 503, "PAYMENT_UNAVAILABLE"),
                 new Page.RouteOptions().setTimes(1));
         open(order);
 
         page.getByLabel("old enough to buy alcohol").check();
-        var repeated =
+        var retried =
                 page.waitForResponse(
                         it -> it.url().endsWith("/payment-sessions") && it.status() != 503,
                         () -> page.getByText(Pattern.compile("^Pay [0-9,]+ won$")).click());
 
-        assertThat(repeated.status()).isEqualTo(201);
+        assertThat(retried.status()).isEqualTo(201);
     }
 
     @ParameterizedTest
@@ -341,7 +341,7 @@ window.PortOne = {
     })
     void only_the_provider_can_say_that_no_money_has_moved(int status, String code, String words) {
         var order = unpaidOrder(logIn());
-        page.route("**/payment", route -> refuse(route, status, code));
+        page.route("**/payment", route -> reject(route, status, code));
 
         open(pageOf(order) + "?paymentKey=pay_1");
 
@@ -366,7 +366,7 @@ window.PortOne = {
     }
 
     @Test
-    void a_refund_that_is_pending_is_on_its_way() {
+    void a_refund_that_is_pending_is_shown_as_in_progress() {
         var order = paidAndCancelled(logIn(), "tok_refund_pending");
         merchant.afterTest(() -> tellAsBank(order, "last-refund", "SUCCEEDED"));
         eventually().until(() -> refundStatesOf(order).contains("ACCEPTED"));

@@ -70,7 +70,7 @@ class PickupPagesIT extends ShoppingTest {
     }
 
     @Test
-    void an_order_that_is_ready_shows_its_code_and_the_way() {
+    void an_order_that_is_ready_shows_its_code_and_directions() {
         var order = unpaidOrder(logIn(), Map.of("fulfilment", PICKUP)).pay();
         var ready = merchant.post(order.path() + "/readiness", Map.of());
         var lastDay =

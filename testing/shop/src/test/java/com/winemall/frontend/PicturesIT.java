@@ -278,7 +278,7 @@ class PicturesIT extends ConsoleTest {
         var start = atHour(1, 19);
         var release = merchant.planSale(wine, 36, start, Map.of("name", "Viña Almaviva 2020"));
         shop.advanceClockTo(start.minusSeconds(20));
-        var crowd = shop.newShoppers(30);
+        var shoppers = shop.newShoppers(30);
         logIn(newCustomer("Sora").login());
         page.setViewportSize(1000, 600);
         open("/sales/" + release.id());
@@ -294,8 +294,8 @@ class PicturesIT extends ConsoleTest {
             assertThat(button("Order one bottle")).isEnabled();
             merchant.awaitStatus(release, "OPEN");
             picture.addFrame(Duration.ofMillis(700));
-            for (int won = 6; won <= crowd.size(); won += 6) {
-                Shopper.atOnce(crowd.subList(won - 6, won), it -> it.enter(release).expect(201));
+            for (int won = 6; won <= shoppers.size(); won += 6) {
+                Shopper.atOnce(shoppers.subList(won - 6, won), it -> it.enter(release).expect(201));
                 assertBottlesLeft(36 - won);
                 picture.addFrame(Duration.ofMillis(300));
             }
@@ -383,7 +383,7 @@ class PicturesIT extends ConsoleTest {
                                 .put("country", "")
                                 .put("region", "")
                                 .putArray("grapes"));
-        answer("/api/products/" + id, () -> wine);
+        stubResponse("/api/products/" + id, () -> wine);
         open("/products/" + id);
 
         var png =

@@ -52,8 +52,8 @@ class PlanPagesIT extends ConsoleTest {
         assertThat(preview).containsText("allocated by draw");
         assertThat(preview).containsText("Only for customers who confirmed");
         var start = atHour(30, 14);
-        field("Opens").fill(typed(start));
-        assertThat(field("Closes")).hasValue(typed(start.plus(Duration.ofDays(7))));
+        field("Opens").fill(timeInput(start));
+        assertThat(field("Closes")).hasValue(timeInput(start.plus(Duration.ofDays(7))));
         page.getByText("Customise safeguards").click();
         field("Draw before the start").selectOption("PT2M");
         assertThat(page.locator(".presets :checked")).hasCount(0);
@@ -80,7 +80,7 @@ class PlanPagesIT extends ConsoleTest {
     }
 
     @Test
-    void a_wrong_field_that_is_folded_away_is_shown() {
+    void an_invalid_field_that_is_collapsed_is_shown() {
         var release = planRelease(merchant.addWine(60), 60, Map.of());
         openAsAdministrator("/console/sales/plan/" + release.id());
         page.getByText("Early access for VIP").click();

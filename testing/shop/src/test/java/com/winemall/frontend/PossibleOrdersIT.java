@@ -68,12 +68,12 @@ class PossibleOrdersIT extends ShoppingTest {
                 .lines()
                 .forEach(line -> add(JsonMapper.shared().readValue(line, Possible.class)));
         assertThat(orders).hasSizeGreaterThan(50);
-        page.route(ID, this::answerForOneOrder);
+        page.route(ID, this::stubOneOrder);
         page.route(
                 Pattern.compile("/api/orders(\\?|$)"),
-                route -> answerWithList(route, Possible::order));
+                route -> stubOrderList(route, Possible::order));
         page.route(
-                Pattern.compile("/api/sagas(\\?|$)"), route -> answerWithList(route, this::saga));
+                Pattern.compile("/api/sagas(\\?|$)"), route -> stubOrderList(route, this::saga));
     }
 
     @Test
@@ -84,8 +84,8 @@ class PossibleOrdersIT extends ShoppingTest {
             var order = possible.order();
             go("/orders/" + id, id);
             // Under load the saga starts later, so the page requests no timeline.
-            boolean isInRush = order.containsKey("saleId") && "PENDING".equals(order.get("status"));
-            assertThat(page.locator(".timeline li").nth(isInRush ? 0 : 3)).isVisible();
+            boolean isUnderLoad = order.containsKey("saleId") && "PENDING".equals(order.get("status"));
+            assertThat(page.locator(".timeline li").nth(isUnderLoad ? 0 : 3)).isVisible();
             assertThat(page.locator(".status-panel > h2")).not().isEmpty();
             assertComplete();
         });
@@ -147,27 +147,27 @@ class PossibleOrdersIT extends ShoppingTest {
         orders.put(id, possible);
     }
 
-    private void answerForOneOrder(Route route) {
+    private void stubOneOrder(Route route) {
         var url = route.request().url();
         var id = ID.matcher(url).results().findFirst().orElseThrow().group();
         var possible = orders.get(id);
         switch (URI.create(url).getPath().replace(id, "{id}")) {
-            case "/api/orders/{id}" -> answer(route, possible.order());
+            case "/api/orders/{id}" -> respond(route, possible.order());
             case "/api/orders/{id}/timeline" ->
-                    answer(route, timeline(possible.order().get("reason")));
+                    respond(route, timeline(possible.order().get("reason")));
             case "/api/orders/{id}/refunds" ->
-                    answer(
+                    respond(
                             route,
                             possible.refunds().stream().map(PossibleOrdersIT::refund).toList());
-            case "/api/sagas/{id}" -> answer(route, saga(possible));
+            case "/api/sagas/{id}" -> respond(route, saga(possible));
             default -> route.resume(new Route.ResumeOptions().setUrl(url.replace(id, real.id())));
         }
     }
 
-    private void answerWithList(Route route, Function<Possible, ?> row) {
+    private void stubOrderList(Route route, Function<Possible, ?> row) {
         var paging =
                 Map.of("number", 0, "size", 20, "totalElements", listed.size(), "totalPages", 1);
-        answer(route, Map.of("content", listed.stream().map(row).toList(), "page", paging));
+        respond(route, Map.of("content", listed.stream().map(row).toList(), "page", paging));
     }
 
     /// With every kind of entry that the frontend distinguishes, so that each meets each order.

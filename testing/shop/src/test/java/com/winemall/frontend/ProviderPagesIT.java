@@ -32,10 +32,10 @@ class ProviderPagesIT extends ShoppingTest {
     void offer_kakao() {
         user = shop.newShopper().login();
         page.addInitScript("localStorage.setItem('language', 'en')");
-        page.route("**/api/login-providers", route -> answer(route, PROVIDERS));
+        page.route("**/api/login-providers", route -> respond(route, PROVIDERS));
         page.route(
                 "**/api/session/providers/kakao",
-                route -> answer(route, Map.of("url", KAKAO_PAGE)));
+                route -> respond(route, Map.of("url", KAKAO_PAGE)));
         page.route(
                 "**/api/session/providers/kakao/code",
                 route -> {
@@ -62,7 +62,7 @@ class ProviderPagesIT extends ShoppingTest {
         var link = Map.of("provider", "kakao", "subject", "1", "linkedAt", shop.now());
         page.route(
                 "**/api/users/me/providers",
-                route -> answer(route, isLinked ? List.of(link) : List.of()));
+                route -> respond(route, isLinked ? List.of(link) : List.of()));
         page.route(
                 "**/api/users/me/providers/kakao",
                 route -> {
@@ -126,11 +126,11 @@ class ProviderPagesIT extends ShoppingTest {
         assertThat(requests).isEmpty();
     }
 
-    private void visitKakao(String then, String answer) {
-        var back = Map.of("Location", address + "/login/kakao?" + answer);
+    private void visitKakao(String then, String query) {
+        var redirect = Map.of("Location", address + "/login/kakao?" + query);
         page.route(
                 KAKAO_PAGE,
-                route -> route.fulfill(new Route.FulfillOptions().setStatus(302).setHeaders(back)));
+                route -> route.fulfill(new Route.FulfillOptions().setStatus(302).setHeaders(redirect)));
         var login = "/login?then=" + then;
         changeDocument(
                 login,
@@ -147,6 +147,6 @@ class ProviderPagesIT extends ShoppingTest {
                 route.request().url().substring(address.length())
                         + " "
                         + route.request().postData());
-        answer(route, body);
+        respond(route, body);
     }
 }

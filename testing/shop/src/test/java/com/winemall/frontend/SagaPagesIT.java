@@ -42,8 +42,8 @@ class SagaPagesIT extends ConsoleTest {
     @Test
     void an_order_links_to_its_trace_and_its_dead_letters() {
         var order = compensatedOrder();
-        new SystemFaults(this).deadLetters();
-        answer(
+        new IncidentStubs(this).deadLetters();
+        stubResponse(
                 order.path() + "/trace",
                 () -> Map.of("traceId", "4bf9", "url", "https://jaeger.example/4bf9"));
 
@@ -81,7 +81,7 @@ class SagaPagesIT extends ConsoleTest {
 
     @Test
     void orders_whose_saga_has_not_started_are_counted_as_pending() {
-        answer("/api/orders/pending", () -> Map.of("orders", 12));
+        stubResponse("/api/orders/pending", () -> Map.of("orders", 12));
         alter("/api/sagas/summary", summary -> ((ObjectNode) summary).put("undecided", 2));
 
         openAsAdministrator("/console/sagas");
@@ -94,7 +94,7 @@ class SagaPagesIT extends ConsoleTest {
         var pages = List.of("/console/sagas", "/console/orders/" + compensatedOrder().id());
         logIn(merchant.login());
 
-        assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
     }
 
     private Order compensatedOrder() {

@@ -81,7 +81,7 @@ class SalePagesIT extends ConsoleTest {
     }
 
     @Test
-    void a_story_that_is_refused_changes_nothing() {
+    void a_story_that_is_rejected_changes_nothing() {
         var release = planRelease(merchant.addWine(6), 6, Map.of("story", STORY));
         var story = release.path() + "/story";
         var tooLong = Map.of("en", "A hill.", "ko", "언덕.", "fr", "a".repeat(2_001));

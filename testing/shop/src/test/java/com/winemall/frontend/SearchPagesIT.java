@@ -95,7 +95,7 @@ class SearchPagesIT extends ShoppingTest {
                         List.of(wine),
                         "page",
                         Map.of("number", 99, "size", 24, "totalElements", 5000, "totalPages", 209));
-        page.route("**/api/products?*", route -> answer(route, found));
+        page.route("**/api/products?*", route -> respond(route, found));
         page.setViewportSize(320, 640);
 
         open("/?page=99");
@@ -128,7 +128,7 @@ class SearchPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_release_tells_about_its_wine() {
+    void a_release_describes_its_wine() {
         open(merchant.openSale(sampleWine("unico"), 1, Map.of()));
 
         var about = byRole(AriaRole.REGION, "와인 정보");

@@ -37,11 +37,11 @@ class SettingsPagesIT extends ConsoleTest {
         openAsAdministrator("/console/settings/delivery");
         var delivery = section("Delivery");
         delivery.getByLabel("Delivery cost").fill("4000");
-        var theirs = ((ObjectNode) settings().get("delivery")).put("cost", 2_500);
+        var concurrentChange = ((ObjectNode) settings().get("delivery")).put("cost", 2_500);
         colleague
                 .put(
                         "/api/settings/delivery",
-                        Map.of("basedOn", settings().get("version"), "value", theirs))
+                        Map.of("basedOn", settings().get("version"), "value", concurrentChange))
                 .expect(200);
 
         button(delivery, "Save").click();
@@ -84,7 +84,7 @@ class SettingsPagesIT extends ConsoleTest {
     @Test
     void choosing_france_proposes_its_currency_zone_vat_and_days() {
         alter("/api/settings", view -> ((ObjectNode) view).put("regionFixed", false));
-        answer("/api/settings/region", () -> merchant.read("/api/settings"));
+        stubResponse("/api/settings/region", () -> merchant.read("/api/settings"));
         openAsAdministrator("/console/settings");
         var region = section("Country and currency");
 
@@ -250,7 +250,7 @@ class SettingsPagesIT extends ConsoleTest {
         link("Shipping").click();
         assertThat(page.getByRole(AriaRole.CELL)).hasText(new String[] {"Jeju", "3"});
         assertThat(
-                        Accessibility.faults(
+                        Accessibility.violations(
                                 page, address, List.of("/pages/about"), "en", ColorScheme.LIGHT))
                 .isEmpty();
     }

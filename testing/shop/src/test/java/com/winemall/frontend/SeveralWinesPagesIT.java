@@ -207,7 +207,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
                         merchant.read("/api/sales/receipt-keys").toString(),
                         link.substring(link.indexOf('=') + 1));
         var verdict = new VerifyBallotScript(Path.of("../..")).verify(evidence);
-        assertThat(verdict.words())
+        assertThat(verdict.output())
                 .contains(
                         "Your lot is in the list",
                         "3 units: 3 paid",
@@ -350,7 +350,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
 
         var pages = List.of(pageOf(release), pageOf(ballot), "/allocations", "/");
 
-        assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
     }
 
     private Locator wine(int index) {

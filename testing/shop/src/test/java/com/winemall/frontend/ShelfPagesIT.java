@@ -58,7 +58,7 @@ class ShelfPagesIT extends ShoppingTest {
     void the_shelf_begins_with_a_featured_wine_on_the_first_screen_and_folds_its_filters() {
         // Each further sale takes a line above the wines, so the page gets only this one.
         var sales = Map.of("content", List.of(merchant.read(openRelease(Map.of()).path())));
-        page.route("**/api/sales?*", route -> answer(route, sales));
+        page.route("**/api/sales?*", route -> respond(route, sales));
 
         open("/");
 

@@ -49,7 +49,7 @@ abstract class ShoppingTest extends BrowserTest {
     private final List<String> forbidden = new CopyOnWriteArrayList<>();
 
     @AfterEach
-    void no_page_asked_for_more_than_its_reader_may_do() {
+    void no_page_requested_more_than_its_reader_may_do() {
         // A route cannot fetch its response while the browser closes.
         page.unrouteAll();
         assertThat(forbidden).isEmpty();
@@ -214,14 +214,14 @@ abstract class ShoppingTest extends BrowserTest {
                                         .setBody(script)));
     }
 
-    static void answer(Route route, Object body) {
+    static void respond(Route route, Object body) {
         route.fulfill(
                 new Route.FulfillOptions()
                         .setContentType("application/json")
                         .setBody(json(body).toString()));
     }
 
-    static void refuse(Route route, int status, String code) {
+    static void reject(Route route, int status, String code) {
         route.fulfill(
                 new Route.FulfillOptions()
                         .setStatus(status)
@@ -279,12 +279,12 @@ abstract class ShoppingTest extends BrowserTest {
     }
 
     /// Lets the shop carry out the next such request, and tells the page that it was unavailable.
-    void loseNextAnswer(String url) {
+    void loseNextResponse(String url) {
         page.route(
                 url,
                 route -> {
                     assertThat(forward(route).ok()).isTrue();
-                    refuse(route, 503, "SERVICE_UNAVAILABLE");
+                    reject(route, 503, "SERVICE_UNAVAILABLE");
                 },
                 new Page.RouteOptions().setTimes(1));
     }
@@ -298,7 +298,7 @@ abstract class ShoppingTest extends BrowserTest {
                 "**/payment-sessions",
                 route -> {
                     var order = route.request().url().split("/")[5];
-                    changeAnswer(
+                    changeResponse(
                             route,
                             session ->
                                     session.put("url", "/pay/" + order)
@@ -307,10 +307,10 @@ abstract class ShoppingTest extends BrowserTest {
     }
 
     /// Gives the page the shop's response with a change.
-    static void changeAnswer(Route route, Consumer<ObjectNode> change) {
-        var answer = forward(route);
-        var body = (ObjectNode) JsonMapper.shared().readTree(answer.text());
+    static void changeResponse(Route route, Consumer<ObjectNode> change) {
+        var response = forward(route);
+        var body = (ObjectNode) JsonMapper.shared().readTree(response.text());
         change.accept(body);
-        route.fulfill(new Route.FulfillOptions().setResponse(answer).setBody(body.toString()));
+        route.fulfill(new Route.FulfillOptions().setResponse(response).setBody(body.toString()));
     }
 }

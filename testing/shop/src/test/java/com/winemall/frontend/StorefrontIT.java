@@ -96,9 +96,9 @@ class StorefrontIT extends ShoppingTest {
         open(pages.getFirst());
         checkOut();
 
-        var faults = Accessibility.faults(page, address, pages, language, scheme);
+        var violations = Accessibility.violations(page, address, pages, language, scheme);
 
-        assertThat(faults).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     @Test
@@ -138,11 +138,11 @@ class StorefrontIT extends ShoppingTest {
 
     @Test
     @Tag("smoke")
-    void a_double_click_and_a_lost_answer_order_once() {
+    void a_double_click_and_a_lost_response_order_once() {
         var customer = logIn();
         open(addWine(7));
         checkOut();
-        loseNextAnswer("**/api/orders");
+        loseNextResponse("**/api/orders");
         page.getByLabel("old enough to buy alcohol").check();
 
         button("Order and pay 250,000 won").dblclick();
@@ -232,7 +232,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_price_that_has_risen_since_the_order_is_told() {
+    void a_price_that_has_risen_since_the_order_is_shown() {
         var wine = addWine(2);
         var line = with(wine.line(2), Map.of("shownPrice", 240_000));
         var order = logIn().order(wine, 2, Map.of("lines", List.of(line)));
@@ -392,13 +392,13 @@ class StorefrontIT extends ShoppingTest {
                 .until(() ->
                         shop.gateway().get(release.path() + "/admissions", null).status() == 200);
         logIn(second.orElseThrow().login());
-        List<String> asked = new ArrayList<>();
-        page.onRequest(request -> asked.add(request.url()));
+        List<String> requests = new ArrayList<>();
+        page.onRequest(request -> requests.add(request.url()));
         open(release);
         assertThat(page.getByLabel("Receipt")).isEmpty();
         button("Use my receipt").click();
         assertThat(page.getByLabel("Receipt")).not().isEmpty();
-        assertThat(asked).filteredOn(it -> it.endsWith("/entries/me")).hasSize(1);
+        assertThat(requests).filteredOn(it -> it.endsWith("/entries/me")).hasSize(1);
 
         button("Check").click();
         assertThat(page.getByText("Verified. Your entry came 2nd of the 3 in its draw."))
@@ -418,7 +418,7 @@ class StorefrontIT extends ShoppingTest {
         merchant.post(release.path() + "/cancellation", Map.of("message", "Corked."));
         eventually()
                 .until(() -> shop.gateway().get(release.path() + "/lots", null).status() == 200);
-        page.route("**/lots/me", route -> refuse(route, 404, "ENTRY_NOT_FOUND"));
+        page.route("**/lots/me", route -> reject(route, 404, "ENTRY_NOT_FOUND"));
 
         open(release);
         button("Check").click();
@@ -579,19 +579,19 @@ class StorefrontIT extends ShoppingTest {
     @Test
     void the_entry_queue_admits_without_a_click() {
         logIn();
-        var crowd = shop.newShoppers(20);
+        var shoppers = shop.newShoppers(20);
         var release = openRelease(Map.of("arrivalsPerSecond", 1));
         page.clock().install();
         open(release);
         assertThat(button("Order one bottle")).isVisible();
-        atOnce(crowd, other -> other.enter(release).expect(201, 202));
+        atOnce(shoppers, other -> other.enter(release).expect(201, 202));
 
         button("Order one bottle").click();
 
         assertThat(heading("Demand is high")).isVisible();
         assertThat(page.locator(".status-panel .number"))
                 .hasText(Pattern.compile("\\d+(st|nd|rd|th)"));
-        advanceClocks(Duration.ofSeconds(crowd.size() + 1));
+        advanceClocks(Duration.ofSeconds(shoppers.size() + 1));
         assertThat(heading("One bottle is reserved for you")).isVisible();
     }
 
@@ -981,7 +981,7 @@ class StorefrontIT extends ShoppingTest {
         page.route(
                 "**/receipt-keys",
                 route ->
-                        changeAnswer(
+                        changeResponse(
                                 route,
                                 keys ->
                                         keys.withArray("keys")

@@ -86,7 +86,7 @@ class VatPagesIT extends ConsoleTest {
     @Test
     void the_merchant_gives_a_new_rate_its_start_date() {
         var settings = merchant.read("/api/settings");
-        answer("/api/settings/vat", () -> settings);
+        stubResponse("/api/settings/vat", () -> settings);
         openAsAdministrator("/console/settings/orders");
         var form = page.locator("form:has([name=changes])");
 

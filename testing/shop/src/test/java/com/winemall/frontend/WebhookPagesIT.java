@@ -20,24 +20,24 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class WebhookPagesIT extends ConsoleTest {
 
-    private HttpServer busyProgram;
+    private HttpServer busyEndpoint;
 
     @BeforeEach
-    void start_a_program_that_is_busy() throws IOException {
-        busyProgram = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        busyProgram.createContext(
+    void start_a_busy_endpoint() throws IOException {
+        busyEndpoint = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        busyEndpoint.createContext(
                 "/",
                 exchange -> {
                     boolean isGone = exchange.getRequestURI().getPath().equals("/gone");
                     exchange.sendResponseHeaders(isGone ? 410 : 503, -1);
                     exchange.close();
                 });
-        busyProgram.start();
+        busyEndpoint.start();
     }
 
     @AfterEach
-    void stop_the_program() {
-        busyProgram.stop(0);
+    void stop_the_endpoint() {
+        busyEndpoint.stop(0);
     }
 
     @Test
@@ -47,7 +47,7 @@ class WebhookPagesIT extends ConsoleTest {
         var form = openAction(page, "Create webhook");
         form.getByLabel("Integration").fill(name);
         form.getByLabel("Endpoint URL")
-                .fill("http://127.0.0.1:" + busyProgram.getAddress().getPort());
+                .fill("http://127.0.0.1:" + busyEndpoint.getAddress().getPort());
         form.getByLabel("Stock").uncheck();
         button("Save webhook").click();
         assertThat(page.getByLabel("Signing secret")).hasValue(Pattern.compile("^whsec_.+"));
@@ -61,8 +61,8 @@ class WebhookPagesIT extends ConsoleTest {
         eventually()
                 .until(() -> merchant.read(path + "/deliveries").findValue("httpStatus") != null);
         link(name).click();
-        var refused = row("Endpoint busy or unavailable (503)").first();
-        button(refused, "Resend").click();
+        var failed = row("Endpoint busy or unavailable (503)").first();
+        button(failed, "Resend").click();
         assertThat(page.waitForResponse("**/resend", button("Send now")::click).ok()).isTrue();
         assertThat(page.locator("td .badge").last()).hasText("Pending");
 
@@ -72,14 +72,14 @@ class WebhookPagesIT extends ConsoleTest {
     }
 
     @Test
-    void administrators_hear_of_a_webhook_that_was_turned_off_and_of_a_secret_that_would_end() {
+    void administrators_are_notified_of_a_webhook_that_was_turned_off_and_of_a_secret_that_would_end() {
         var name = unique("Books");
         var form =
                 Map.of(
                         "name",
                         name,
                         "url",
-                        "http://127.0.0.1:" + busyProgram.getAddress().getPort() + "/gone",
+                        "http://127.0.0.1:" + busyEndpoint.getAddress().getPort() + "/gone",
                         "topics",
                         List.of("CUSTOMERS"),
                         "active",

@@ -57,7 +57,7 @@ class WineImportPagesIT extends ConsoleTest {
     @Test
     void a_file_of_wines_shows_what_it_changes_before_it_is_imported() {
         var sku = unique("EX");
-        var known =
+        var existing =
                 merchant.addWine(
                         1,
                         Map.of(
@@ -92,7 +92,7 @@ class WineImportPagesIT extends ConsoleTest {
         button("Import 4 wines").click();
         assertThat(page.getByLabel("Import progress")).hasAttribute("value", "200");
         eventually().until(() -> merchant.read(JOBS).get(0).has("endedAt"));
-        assertThat(merchant.read(known.path()).get("price").asInt()).isEqualTo(65_000);
+        assertThat(merchant.read(existing.path()).get("price").asInt()).isEqualTo(65_000);
         assertThat(
                         imported().stream()
                                 .map(it ->
@@ -213,7 +213,7 @@ class WineImportPagesIT extends ConsoleTest {
         assertThat(latest).containsText("undone for 1 wine, and 1 was kept.");
         assertThat(link(titleOf(ordered))).isVisible();
         assertThat(latest).containsText("A customer has ordered it.");
-        assertThat(Accessibility.faults(page, address, List.of(PAGE), "ko", ColorScheme.LIGHT))
+        assertThat(Accessibility.violations(page, address, List.of(PAGE), "ko", ColorScheme.LIGHT))
                 .isEmpty();
     }
 
@@ -260,7 +260,7 @@ class WineImportPagesIT extends ConsoleTest {
         assertThat(latest).containsText("The server returned status 404");
         assertThat(link(titleOf(wine))).isVisible();
         assertThat(merchant.read(wine.path()).get("photos")).hasSize(1);
-        assertThat(Accessibility.faults(page, address, List.of(PAGE), "en", ColorScheme.LIGHT))
+        assertThat(Accessibility.violations(page, address, List.of(PAGE), "en", ColorScheme.LIGHT))
                 .isEmpty();
     }
 

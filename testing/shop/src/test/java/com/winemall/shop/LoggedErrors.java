@@ -15,10 +15,10 @@ public final class LoggedErrors extends AppenderBase<ILoggingEvent> {
     private static final BlockingQueue<String> ERRORS = new LinkedBlockingQueue<>();
 
     /// Returns the errors since the last call. A test that expects errors takes them itself.
-    public static List<String> take() {
-        List<String> taken = new ArrayList<>();
-        ERRORS.drainTo(taken);
-        return taken;
+    public static List<String> drain() {
+        List<String> errors = new ArrayList<>();
+        ERRORS.drainTo(errors);
+        return errors;
     }
 
     @Override

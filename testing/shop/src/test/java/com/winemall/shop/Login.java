@@ -1,7 +1,7 @@
 package com.winemall.shop;
 
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,31 +58,31 @@ public final class Login {
         return token;
     }
 
-    public Answer get(String path) {
+    public MallResponse get(String path) {
         return gateway.get(path, token());
     }
 
-    public Answer post(String path, Object body) {
+    public MallResponse post(String path, Object body) {
         return gateway.post(path, token(), body);
     }
 
-    public Answer post(String path, Object body, Map<String, String> headers) {
+    public MallResponse post(String path, Object body, Map<String, String> headers) {
         return gateway.post(path, token(), body, headers);
     }
 
-    public Answer put(String path, Object body) {
+    public MallResponse put(String path, Object body) {
         return gateway.put(path, token(), body);
     }
 
-    public Answer patch(String path, Object body) {
+    public MallResponse patch(String path, Object body) {
         return gateway.patch(path, token(), body);
     }
 
-    public Answer delete(String path) {
+    public MallResponse delete(String path) {
         return gateway.delete(path, token());
     }
 
-    public Answer delete(String path, Object body) {
+    public MallResponse delete(String path, Object body) {
         return gateway.delete(path, token(), body);
     }
 

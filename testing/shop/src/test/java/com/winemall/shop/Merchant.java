@@ -32,7 +32,7 @@ public final class Merchant {
     private final Shop shop;
     private final Login login;
     private final AtomicInteger names = new AtomicInteger();
-    private final Deque<Runnable> undoing = new ArrayDeque<>();
+    private final Deque<Runnable> cleanups = new ArrayDeque<>();
 
     Merchant(Shop shop, Login login) {
         this.shop = shop;
@@ -58,7 +58,7 @@ public final class Merchant {
 
     /// @param more further fields of `POST /api/products`, or other values for the usual ones
     public Wine addWine(int bottles, Map<String, ?> more) {
-        var usual =
+        var defaults =
                 Map.of(
                         "name",
                         "Cuvée " + names.incrementAndGet(),
@@ -72,7 +72,7 @@ public final class Merchant {
                         Wine.PRICE,
                         "initialStock",
                         bottles);
-        var wine = new Wine(create("/api/products", usual, more));
+        var wine = new Wine(create("/api/products", defaults, more));
         afterTest(() -> login.patch(wine.path(), Map.of("status", "ARCHIVED")).expect(200, 404));
         return wine;
     }
@@ -109,7 +109,7 @@ public final class Merchant {
 
     private Sale plan(Instant start, Map<String, ?> more) {
         var startsAt = start.truncatedTo(ChronoUnit.SECONDS);
-        var usual =
+        var defaults =
                 Map.of(
                         "name",
                         "Sale " + names.incrementAndGet(),
@@ -117,7 +117,7 @@ public final class Merchant {
                         startsAt,
                         "endsAt",
                         startsAt.plus(SALE_LENGTH));
-        var planned = post("/api/sales", with(usual, more));
+        var planned = post("/api/sales", with(defaults, more));
         var sale =
                 new Sale(
                         planned.get("id").asString(),
@@ -186,7 +186,7 @@ public final class Merchant {
     /// @param discount the discount per coupon, in minor units
     /// @param more further fields of `POST /api/coupon-campaigns`
     public String startCampaign(int coupons, long discount, Map<String, ?> more) {
-        var usual =
+        var defaults =
                 Map.of(
                         "name",
                         "Campaign " + names.incrementAndGet(),
@@ -196,7 +196,7 @@ public final class Merchant {
                         coupons,
                         "validUntil",
                         shop.now().plus(CAMPAIGN_LENGTH));
-        var id = create("/api/coupon-campaigns", usual, more);
+        var id = create("/api/coupon-campaigns", defaults, more);
         afterTest(() ->
                 post(
                         "/api/coupon-campaigns/" + id + "/close",
@@ -250,12 +250,12 @@ public final class Merchant {
 
     /// Registers a step that undoes a change of the test. The last one registered runs first.
     public void afterTest(Runnable step) {
-        undoing.push(step);
+        cleanups.push(step);
     }
 
     /// Runs all steps even if one of them fails, because the next test uses the same shop.
-    void tidyUp() {
-        var steps = Stream.generate(undoing::poll).takeWhile(Objects::nonNull);
+    void cleanUp() {
+        var steps = Stream.generate(cleanups::poll).takeWhile(Objects::nonNull);
         assertAll(steps.<Executable>map(step -> step::run));
     }
 
@@ -265,13 +265,13 @@ public final class Merchant {
         login.put(path, Map.of("basedOn", version, "value", value)).expect(200);
     }
 
-    private String create(String path, Map<String, ?> usual, Map<String, ?> more) {
-        return post(path, with(usual, more)).get("id").asString();
+    private String create(String path, Map<String, ?> defaults, Map<String, ?> more) {
+        return post(path, with(defaults, more)).get("id").asString();
     }
 
     /// Returns the usual fields of a request, with further ones added or put in their place.
-    public static Map<String, Object> with(Map<String, ?> usual, Map<String, ?> more) {
-        Map<String, Object> all = new HashMap<>(usual);
+    public static Map<String, Object> with(Map<String, ?> defaults, Map<String, ?> more) {
+        Map<String, Object> all = new HashMap<>(defaults);
         all.putAll(more);
         return all;
     }

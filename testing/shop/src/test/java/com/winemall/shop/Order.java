@@ -3,7 +3,7 @@ package com.winemall.shop;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,7 +47,7 @@ public record Order(Shopper customer, String id) {
     }
 
     /// @param card the token of one of the payment simulator's test cards
-    public Answer tryToPay(String card) {
+    public MallResponse tryToPay(String card) {
         return customer.login().post(path() + "/payment", Map.of("method", "CARD", "token", card));
     }
 

@@ -84,7 +84,7 @@ final class Programs implements AutoCloseable {
     }
 
     private int port(String program) {
-        return ports.computeIfAbsent(program, _ -> FreePorts.one());
+        return ports.computeIfAbsent(program, _ -> FreePorts.next());
     }
 
     private void prepareService(GenericApplicationContext context) {

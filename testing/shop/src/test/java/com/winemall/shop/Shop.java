@@ -31,7 +31,7 @@ public final class Shop implements AutoCloseable {
 
     private final Programs programs = new Programs();
     private final Caches caches = programs.caches();
-    private final MallClient gateway = new MallClient(programs.address("gateway")).patient();
+    private final MallClient gateway = new MallClient(programs.address("gateway")).withRetries();
     private final Merchant merchant =
             new Merchant(
                     this, Login.recent(gateway, Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD));

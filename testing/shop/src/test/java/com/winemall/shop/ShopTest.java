@@ -56,9 +56,9 @@ public @interface ShopTest {
 
         @Override
         public void afterEach(ExtensionContext context) {
-            of(context).merchant().tidyUp();
+            of(context).merchant().cleanUp();
             of(context).caches().refreshGateway();
-            assertThat(LoggedErrors.take()).as("errors in the logs of the services").isEmpty();
+            assertThat(LoggedErrors.drain()).as("errors in the logs of the services").isEmpty();
         }
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.shop;
 
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +39,12 @@ public final class Shopper {
 
     /// @param more further fields of `POST /api/orders`, which may replace its `lines`
     public Order order(Wine wine, int bottles, Map<String, ?> more) {
-        var answer = tryToOrder(wine, bottles, more, UUID.randomUUID().toString());
-        return orderWithId(answer.expect(202).body().get("id").asString());
+        var response = tryToOrder(wine, bottles, more, UUID.randomUUID().toString());
+        return orderWithId(response.expect(202).body().get("id").asString());
     }
 
     /// Returns the shop's response, which may be a rejection.
-    public Answer tryToOrder(Wine wine, int bottles, Map<String, ?> more, String idempotencyKey) {
+    public MallResponse tryToOrder(Wine wine, int bottles, Map<String, ?> more, String idempotencyKey) {
         Map<String, Object> order = new HashMap<>(Map.of("lines", List.of(wine.line(bottles))));
         order.putAll(more);
         return login.post(
@@ -64,22 +64,22 @@ public final class Shopper {
     }
 
     /// Asks for one bottle of a release, an allocation or a ballot.
-    public Answer enter(Sale sale) {
+    public MallResponse enter(Sale sale) {
         return login.post(sale.path() + "/entries", Map.of());
     }
 
     /// Returns what has become of the customer's entry.
-    public Answer entryIn(Sale sale) {
+    public MallResponse entryIn(Sale sale) {
         return login.get(sale.path() + "/entries/me");
     }
 
     /// Returns the order of an entry that was admitted.
-    public Order orderOf(Answer entry) {
+    public Order orderOf(MallResponse entry) {
         return orderWithId(entry.expect(200, 201).body().get("orderId").asString());
     }
 
     /// Asks for a coupon of a campaign.
-    public Answer claim(String campaign) {
+    public MallResponse claim(String campaign) {
         return login.post("/api/coupon-campaigns/" + campaign + "/claims", Map.of());
     }
 

@@ -4,9 +4,9 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
 import com.winemall.order.orders.core.provider.PaymentProvider.Capture;
-import com.winemall.order.orders.core.provider.PaymentProvider.Found;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentLookup;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Release;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
@@ -63,19 +63,19 @@ final class BlockingCalls implements PaymentProvider {
 
     private <T> T call(Class<T> type, Duration delay, Supplier<Object> request) {
         if (next == results.size()) {
-            provider.ask(
+            provider.request(
                     delay,
                     request,
-                    answer -> {
-                        results.add(answer);
+                    response -> {
+                        results.add(response);
                         resume();
                     });
             throw new Waiting();
         }
-        var answer = results.get(next++);
+        var response = results.get(next++);
         // Only an authorisation distinguishes "not done" from "unknown".
         return type.cast(
-                type.isInstance(answer) ? answer : new Unknown(((NotDone) answer).reason()));
+                type.isInstance(response) ? response : new Unknown(((NotProcessed) response).reason()));
     }
 
     @Override
@@ -98,17 +98,17 @@ final class BlockingCalls implements PaymentProvider {
     }
 
     @Override
-    public RefundAnswer refund(Charge charge, RefundRequest request) {
-        return call(RefundAnswer.class, Duration.ZERO, () -> provider.refund(charge, request));
+    public RefundResponse refund(Charge charge, RefundRequest request) {
+        return call(RefundResponse.class, Duration.ZERO, () -> provider.refund(charge, request));
     }
 
     @Override
-    public Found find(Charge charge) {
-        return call(Found.class, Duration.ZERO, () -> provider.find(charge));
+    public IntentLookup find(Charge charge) {
+        return call(IntentLookup.class, Duration.ZERO, () -> provider.find(charge));
     }
 
     @Override
-    public Begun begin(Charge charge, URI returnTo) {
+    public BeginResponse begin(Charge charge, URI returnTo) {
         throw new Violation("no step begins a payment session");
     }
 
@@ -118,7 +118,7 @@ final class BlockingCalls implements PaymentProvider {
     }
 
     @Override
-    public Notice read(Map<String, String> headers, byte[] body) {
+    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
         throw new Violation("no step reads a webhook");
     }
 

@@ -20,10 +20,10 @@ final class CalendarActions {
 
     private CalendarActions() {}
 
-    private static void letDaysPass(Turn turn) {
-        var shop = turn.shop();
-        int days = turn.oneOf(List.of(1, 1, 2, 3, 5, 8, 15));
-        turn.tell(days == 1 ? "A day passes." : days + " days pass.");
+    private static void letDaysPass(ActionContext context) {
+        var shop = context.shop();
+        int days = context.oneOf(List.of(1, 1, 2, 3, 5, 8, 15));
+        context.log(days == 1 ? "A day passes." : days + " days pass.");
         var end = shop.now().plus(Duration.ofDays(days));
         while (shop.now().isBefore(end)) {
             var now = shop.now();
@@ -35,28 +35,28 @@ final class CalendarActions {
                             .filter(now::isBefore)
                             .min(Comparator.naturalOrder())
                             .orElseThrow();
-            turn.laws().timePasses(Duration.between(now, next));
+            context.invariants().timePasses(Duration.between(now, next));
             shop.goTo(next);
             shop.runJobs();
-            turn.laws().checkDeadlines();
+            context.invariants().checkDeadlines();
         }
     }
 
     /// A new holiday replaces the one that was planned before.
-    private static void planHoliday(Turn turn) {
-        int daysAhead = turn.oneOf(List.of(0, 0, 1, 3, 10));
-        int days = turn.oneOf(List.of(2, 5, 10, 21));
-        var from = turn.shop().now().plus(Duration.ofDays(daysAhead));
-        dropHoliday(turn.shop());
-        turn.shop().holidays.add(new Period(from, from.plus(Duration.ofDays(days))));
-        turn.tell(
+    private static void planHoliday(ActionContext context) {
+        int daysAhead = context.oneOf(List.of(0, 0, 1, 3, 10));
+        int days = context.oneOf(List.of(2, 5, 10, 21));
+        var from = context.shop().now().plus(Duration.ofDays(daysAhead));
+        dropHoliday(context.shop());
+        context.shop().holidays.add(new Period(from, from.plus(Duration.ofDays(days))));
+        context.log(
                 "The merchant closes the shop for %d days, from day %d.",
-                days, turn.shop().day() + daysAhead);
+                days, context.shop().day() + daysAhead);
     }
 
-    private static void endHoliday(Turn turn) {
-        if (dropHoliday(turn.shop())) {
-            turn.tell("The merchant cancels the rest of the holiday.");
+    private static void endHoliday(ActionContext context) {
+        if (dropHoliday(context.shop())) {
+            context.log("The merchant cancels the rest of the holiday.");
         }
     }
 

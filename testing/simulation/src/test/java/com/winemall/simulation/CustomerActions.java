@@ -76,45 +76,45 @@ final class CustomerActions {
     private CustomerActions() {}
 
     static Action withAccount(
-            String name, int weight, Predicate<Order> suits, Consumer<Turn> play) {
+            String name, int weight, Predicate<Order> suits, Consumer<ActionContext> play) {
         return new Action(
                 name,
                 weight,
                 suits,
-                turn -> {
-                    if (!turn.shop().formerCustomers.contains(turn.notes().customer)) {
-                        play.accept(turn);
+                context -> {
+                    if (!context.shop().formerCustomers.contains(context.notes().customer)) {
+                        play.accept(context);
                     }
                 });
     }
 
     /// Chooses a customer who can order now. A holiday rejects all requests for new orders before
     /// they reach a rule.
-    static Optional<Customer> shopper(Turn turn) {
-        return Optional.of(turn.oneOf(List.of(Customer.values())))
-                .filter(it -> turn.shop().isOpen() && !turn.shop().formerCustomers.contains(it));
+    static Optional<Customer> shopper(ActionContext context) {
+        return Optional.of(context.oneOf(List.of(Customer.values())))
+                .filter(it -> context.shop().isOpen() && !context.shop().formerCustomers.contains(it));
     }
 
-    private static void order(Turn turn) {
-        var customer = shopper(turn).orElse(null);
+    private static void order(ActionContext context) {
+        var customer = shopper(context).orElse(null);
         if (customer == null) {
             return;
         }
-        var shop = turn.shop();
-        var wanted = turn.oneOf(List.of(Coupon.values()));
+        var shop = context.shop();
+        var wanted = context.oneOf(List.of(Coupon.values()));
         var bottles =
-                wanted.minimum > 0 && turn.chance(50)
-                        ? justEnough(turn, wanted.minimum)
-                        : turn.chance(25) ? aFewBottles(turn) : anyBottles(turn);
+                wanted.minimum > 0 && context.chance(50)
+                        ? justEnough(context, wanted.minimum)
+                        : context.chance(25) ? aFewBottles(context) : anyBottles(context);
         if (!shop.offers(bottles)) {
             return;
         }
         var coupon = wanted.on(bottles) > 0 ? wanted : Coupon.NONE;
         var staff =
-                turn.chance(20) ? new Order.Staff(StaffActions.STAFF_ID, StaffActions.STAFF) : null;
-        var place = turn.oneOf(List.of(Place.values()));
+                context.chance(20) ? new Order.Staff(StaffActions.STAFF_ID, StaffActions.STAFF) : null;
+        var place = context.oneOf(List.of(Place.values()));
         var notes = shop.order(customer, bottles, coupon, place, staff);
-        turn.tell(
+        context.log(
                 "%s orders %s%s, for %s and with %s. This is %s, and it costs %,d.",
                 customer,
                 bottles,
@@ -125,204 +125,204 @@ final class CustomerActions {
                 shop.orders.get(notes.id).total());
     }
 
-    private static Bottles anyBottles(Turn turn) {
+    private static Bottles anyBottles(ActionContext context) {
         var bottles = Bottles.NONE;
-        for (int lines = turn.between(1, 3); lines > 0; lines--) {
-            bottles = bottles.with(turn.oneOf(List.of(Wine.values())), turn.between(1, 3));
+        for (int lines = context.between(1, 3); lines > 0; lines--) {
+            bottles = bottles.with(context.oneOf(List.of(Wine.values())), context.between(1, 3));
         }
         return bottles;
     }
 
     /// Chooses bottles of which each is needed to reach a minimum.
-    private static Bottles justEnough(Turn turn, long minimum) {
-        var wine = turn.oneOf(List.of(Wine.RIOJA, Wine.BAROLO));
+    private static Bottles justEnough(ActionContext context, long minimum) {
+        var wine = context.oneOf(List.of(Wine.RIOJA, Wine.BAROLO));
         return Bottles.of(wine, (int) Math.ceilDiv(minimum, wine.price));
     }
 
     /// Chooses too little for a free delivery.
-    private static Bottles aFewBottles(Turn turn) {
-        return Bottles.of(turn.oneOf(List.of(Wine.RIESLING, Wine.RIOJA)), turn.between(1, 4));
+    private static Bottles aFewBottles(ActionContext context) {
+        return Bottles.of(context.oneOf(List.of(Wine.RIESLING, Wine.RIOJA)), context.between(1, 4));
     }
 
-    private static void deleteAccount(Turn turn) {
-        var shop = turn.shop();
-        var customer = turn.oneOf(List.of(Customer.values()));
+    private static void deleteAccount(ActionContext context) {
+        var shop = context.shop();
+        var customer = context.oneOf(List.of(Customer.values()));
         if (shop.formerCustomers.isEmpty()) {
             shop.formerCustomers.add(customer);
-            turn.tell("%s deletes the account.", customer);
+            context.log("%s deletes the account.", customer);
             shop.notes().stream()
                     .filter(it -> it.customer == customer)
-                    .forEach(it -> shop.run(shop.orders.change(it.id, LockedOrder::customerLeft)));
+                    .forEach(it -> shop.run(shop.orders.change(it.id, LockedOrder::customerDeleted)));
         }
     }
 
-    static void pay(Turn turn) {
-        boolean wasUnpaid = turn.order().status() == NOTPAYED;
-        turn.shop()
+    static void pay(ActionContext context) {
+        boolean wasUnpaid = context.order().status() == NOTPAYED;
+        context.shop()
                 .run(
-                        turn.shop()
+                        context.shop()
                                 .orders
-                                .pay(turn.notes().id, turn.chance(10) ? Card.DECLINED : Card.OK));
-        if (wasUnpaid && turn.order().status() == PREPARING) {
-            turn.tell(
+                                .pay(context.notes().id, context.chance(10) ? Card.DECLINED : Card.OK));
+        if (wasUnpaid && context.order().status() == PREPARING) {
+            context.log(
                     "%s pays %,d for %s.",
-                    turn.notes().customer, turn.order().total(), turn.notes());
+                    context.notes().customer, context.order().total(), context.notes());
         }
     }
 
-    private static void choose(Turn turn) {
-        var place = turn.oneOf(List.of(Place.values()));
-        if (turn.change(it -> it.fulfilment().choose(place.fulfilment))
+    private static void choose(ActionContext context) {
+        var place = context.oneOf(List.of(Place.values()));
+        if (context.change(it -> it.fulfilment().choose(place.fulfilment))
                 instanceof FulfilmentRules.Outcome.Done) {
-            turn.tell("%s chooses %s for %s.", turn.notes().customer, place, turn.notes());
+            context.log("%s chooses %s for %s.", context.notes().customer, place, context.notes());
         }
     }
 
-    private static void addToBox(Turn turn) {
-        var shop = turn.shop();
-        var notes = turn.notes();
+    private static void addToBox(ActionContext context) {
+        var shop = context.shop();
+        var notes = context.notes();
         var paid =
                 shop.notes().stream()
                         .filter(it ->
                                 it.customer == notes.customer
                                         && shop.orders.get(it.id).status() == PREPARING)
                         .toList();
-        if (paid.isEmpty() || turn.order().handover().isAddedToBox()) {
+        if (paid.isEmpty() || context.order().handover().isAddedToBox()) {
             return;
         }
-        addToBox(turn, turn.oneOf(paid));
+        addToBox(context, context.oneOf(paid));
     }
 
-    private static void addToBox(Turn turn, OrderNotes first) {
-        var shop = turn.shop();
-        var notes = turn.notes();
+    private static void addToBox(ActionContext context, OrderNotes first) {
+        var shop = context.shop();
+        var notes = context.notes();
         shop.run(shop.orders.addToBox(notes.id, first.id));
-        if (turn.order().handover().isAddedToBox()) {
-            turn.tell("%s adds %s to the box of %s.", notes.customer, notes, first);
+        if (context.order().handover().isAddedToBox()) {
+            context.log("%s adds %s to the box of %s.", notes.customer, notes, first);
         }
     }
 
     /// Orders, adds and pays in one step, because boxes of several paid orders are rare otherwise.
-    private static void buyMore(Turn turn) {
-        var shop = turn.shop();
-        var place = Place.of(turn.order());
-        var bottles = aFewBottles(turn);
+    private static void buyMore(ActionContext context) {
+        var shop = context.shop();
+        var place = Place.of(context.order());
+        var bottles = aFewBottles(context);
         if (!shop.isOpen() || place == Place.STORE || !shop.offers(bottles)) {
             return;
         }
-        var more = shop.order(turn.notes().customer, bottles, Coupon.NONE, place, null);
-        turn.tell("%s orders %s, for %s. This is %s.", more.customer, more.ordered, place, more);
-        addToBox(turn.about(more), turn.notes());
-        pay(turn.about(more));
+        var more = shop.order(context.notes().customer, bottles, Coupon.NONE, place, null);
+        context.log("%s orders %s, for %s. This is %s.", more.customer, more.ordered, place, more);
+        addToBox(context.about(more), context.notes());
+        pay(context.about(more));
     }
 
-    private static void askForTime(Turn turn) {
-        if (turn.change(it -> it.extension().request())
-                instanceof ExtensionRules.Outcome.Unanswered) {
-            turn.tell("%s asks for more time to pay %s.", turn.notes().customer, turn.notes());
+    private static void askForTime(ActionContext context) {
+        if (context.change(it -> it.extension().request())
+                instanceof ExtensionRules.Outcome.ReplyPending) {
+            context.log("%s asks for more time to pay %s.", context.notes().customer, context.notes());
         }
     }
 
-    private static void changeAddress(Turn turn) {
-        var place = turn.oneOf(Place.ADDRESSES);
-        var wanted = place.fulfilment.withNote("Ring " + turn.between(2, 9) + " times");
-        if (turn.change(it -> it.box().changeAddress(wanted, false))
+    private static void changeAddress(ActionContext context) {
+        var place = context.oneOf(Place.ADDRESSES);
+        var wanted = place.fulfilment.withNote("Ring " + context.between(2, 9) + " times");
+        if (context.change(it -> it.box().changeAddress(wanted, false))
                 instanceof FulfilmentRules.Outcome.Done) {
-            turn.tell(
+            context.log(
                     "%s changes the address of %s, for %s.",
-                    turn.notes().customer, turn.notes(), place);
+                    context.notes().customer, context.notes(), place);
         }
     }
 
-    private static void cancel(Turn turn) {
-        var notes = turn.notes();
-        var bottles = turn.someOf(notes.kept);
-        if (bottles.isEmpty() || turn.order().status().isEnded()) {
+    private static void cancel(ActionContext context) {
+        var notes = context.notes();
+        var bottles = context.someOf(notes.kept);
+        if (bottles.isEmpty() || context.order().status().isEnded()) {
             return;
         }
 
-        var outcome = turn.change(it -> it.adjustments().cancel(bottles.lines(), BY_CUSTOMER));
-        if (outcome instanceof AdjustOrder.Outcome.Adjusted || turn.order().status().isEnded()) {
-            turn.tell("%s cancels %s of %s.", notes.customer, bottles, notes);
+        var outcome = context.change(it -> it.adjustments().cancel(bottles.lines(), BY_CUSTOMER));
+        if (outcome instanceof AdjustOrder.Outcome.Adjusted || context.order().status().isEnded()) {
+            context.log("%s cancels %s of %s.", notes.customer, bottles, notes);
             notes.remove(bottles, true);
-            turn.laws().customerCancelled(notes);
+            context.invariants().customerCancelled(notes);
             notes.announced = notes.announced.minus(bottles.among(notes.announced));
         }
     }
 
-    private static void requestWithdrawal(Turn turn) {
-        var notes = turn.notes();
+    private static void requestWithdrawal(ActionContext context) {
+        var notes = context.notes();
         var atHome = notes.kept.minus(notes.announced);
         if (atHome.isEmpty()) {
             return;
         }
-        var bottles = turn.someOfOneWine(atHome);
+        var bottles = context.someOfOneWine(atHome);
         var line = bottles.lines().getFirst();
         var wine = bottles.wines().getFirst();
-        var reason = notes.announced.count(wine) > 0 ? notes.reasons.get(wine) : turn.aReason();
+        var reason = notes.announced.count(wine) > 0 ? notes.reasons.get(wine) : context.aReason();
         var outcome =
-                turn.change(
+                context.change(
                         it -> it.withdrawals().request(line.productId(), line.quantity(), reason));
         if (outcome instanceof WithdrawalRules.Outcome.Done) {
-            turn.tell(
+            context.log(
                     "%s announces the return of %s of %s, as %s.",
                     notes.customer, bottles, notes, reason);
             notes.reasons.put(wine, reason);
             notes.announced = notes.announced.plus(bottles);
-        } else if (turn.order().status().hasLeft() && turn.order().replaces() == null) {
-            turn.tell(
+        } else if (context.order().status().isDispatched() && context.order().replaces() == null) {
+            context.log(
                     "%s wants to give back %s of %s, and is refused.",
                     notes.customer, bottles, notes);
-            turn.laws().withdrawalWasRefused(notes);
+            context.invariants().withdrawalWasRejected(notes);
         }
     }
 
-    private static void keepBottles(Turn turn) {
-        var notes = turn.notes();
+    private static void keepBottles(ActionContext context) {
+        var notes = context.notes();
         var open =
-                turn.shop().orders.withdrawalsOf(notes.id).stream()
+                context.shop().orders.withdrawalsOf(notes.id).stream()
                         .filter(it -> it.status() == Withdrawal.Status.REQUESTED)
                         .toList();
         if (open.isEmpty()) {
             return;
         }
-        var withdrawal = turn.oneOf(open);
-        if (turn.change(it -> it.withdrawals().end(withdrawal.id()))
+        var withdrawal = context.oneOf(open);
+        if (context.change(it -> it.withdrawals().end(withdrawal.id()))
                 instanceof WithdrawalRules.Outcome.Done) {
             var bottles = Bottles.of(Wine.of(withdrawal.productId()), withdrawal.quantity());
-            turn.tell("%s keeps %s of %s after all.", notes.customer, bottles, notes);
+            context.log("%s keeps %s of %s after all.", notes.customer, bottles, notes);
             notes.announced = notes.announced.minus(bottles.among(notes.announced));
         }
     }
 
-    private static void dispute(Turn turn) {
-        var account = turn.shop().provider.accountOf(turn.notes().id);
+    private static void dispute(ActionContext context) {
+        var account = context.shop().provider.accountOf(context.notes().id);
         long amount = account.captured - account.refunded;
         if (account.dispute == null && amount > 0) {
-            turn.tell(
+            context.log(
                     "%s disputes the payment of %s at the bank.",
-                    turn.notes().customer, turn.notes());
+                    context.notes().customer, context.notes());
             report(
-                    turn,
+                    context,
                     new Dispute(
-                            turn.notes().id.toString(),
+                            context.notes().id.toString(),
                             DisputeStatus.OPEN,
                             amount,
                             "fraudulent",
                             null,
-                            turn.shop().now()));
+                            context.shop().now()));
         }
     }
 
-    private static void decideDispute(Turn turn) {
-        var open = turn.shop().provider.accountOf(turn.notes().id).dispute;
+    private static void decideDispute(ActionContext context) {
+        var open = context.shop().provider.accountOf(context.notes().id).dispute;
         if (open != null && open.status() == DisputeStatus.OPEN) {
-            var decision = turn.chance(50) ? DisputeStatus.LOST : DisputeStatus.CLOSED;
-            turn.tell(
+            var decision = context.chance(50) ? DisputeStatus.LOST : DisputeStatus.CLOSED;
+            context.log(
                     "The bank decides the dispute of %s for the %s.",
-                    turn.notes(), decision == DisputeStatus.LOST ? "customer" : "shop");
+                    context.notes(), decision == DisputeStatus.LOST ? "customer" : "shop");
             report(
-                    turn,
+                    context,
                     new Dispute(
                             open.id(),
                             decision,
@@ -334,9 +334,9 @@ final class CustomerActions {
     }
 
     /// As the provider's webhook does.
-    private static void report(Turn turn, Dispute dispute) {
-        var shop = turn.shop();
-        var id = turn.notes().id;
+    private static void report(ActionContext context, Dispute dispute) {
+        var shop = context.shop();
+        var id = context.notes().id;
         shop.provider.accountOf(id).dispute = dispute;
         shop.run(shop.orders.change(id, it -> it.disputes().update(List.of(dispute))));
         shop.orders.lookAtRefundsOf(id);

@@ -15,7 +15,7 @@ final class FacturXValidator {
 
     static {
         // The transformer writes the PDF's metadata, so it has to be the one of a running shop.
-        OrderApplication.keepXmlTransformerOfJdk();
+        OrderApplication.useJdkXmlTransformer();
     }
 
     private FacturXValidator() {}

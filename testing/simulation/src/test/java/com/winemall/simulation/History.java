@@ -21,7 +21,7 @@ final class History {
                             CustomerActions.ALL,
                             StaffActions.ALL,
                             MoneyActions.ALL,
-                            TillActions.ALL,
+                            PosActions.ALL,
                             SaleActions.ALL,
                             CalendarActions.ALL)
                     .flatMap(List::stream)
@@ -37,8 +37,8 @@ final class History {
     private static final int THROWS = 30;
 
     private final SimulatedShop shop = new SimulatedShop();
-    private final MerchantLaws laws = new MerchantLaws(shop);
-    private final NotificationLaws notificationLaws = new NotificationLaws(shop);
+    private final MerchantInvariantChecker invariants = new MerchantInvariantChecker(shop);
+    private final NotificationInvariantChecker notificationInvariants = new NotificationInvariantChecker(shop);
     private final List<Step> steps = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final Set<String> happened = new HashSet<>();
@@ -104,15 +104,15 @@ final class History {
             step.action
                     .play()
                     .accept(
-                            new Turn(
+                            new ActionContext(
                                     shop,
-                                    laws,
+                                    invariants,
                                     orders.get(step.order),
                                     new Random(step.dice),
                                     story));
             shop.runJobs();
-            laws.check();
-            notificationLaws.check();
+            invariants.check();
+            notificationInvariants.check();
         } catch (RuntimeException e) {
             failure = e;
         }
@@ -138,7 +138,7 @@ final class History {
     Optional<String> fault() {
         return Optional.ofNullable(failure)
                 .map(it ->
-                        it instanceof BrokenLaw broken ? broken.pattern : it.getClass().getName());
+                        it instanceof InvariantViolation broken ? broken.pattern : it.getClass().getName());
     }
 
     /// Returns a history with the same fault from which no step can be left out.
@@ -192,12 +192,12 @@ final class History {
 
     /// Describes what happened, and how the invariant was violated.
     String story() {
-        var law = failure instanceof BrokenLaw broken ? broken.law : "No rule throws an exception.";
+        var invariant = failure instanceof InvariantViolation broken ? broken.invariant : "No rule throws an exception.";
         var instead =
-                failure instanceof BrokenLaw
+                failure instanceof InvariantViolation
                         ? failure.getMessage()
                         : failure + " at " + Stream.of(failure.getStackTrace()).limit(3).toList();
-        return law + "\n" + (String.join("\n", story) + "\nBut: " + instead).indent(2);
+        return invariant + "\n" + (String.join("\n", story) + "\nBut: " + instead).indent(2);
     }
 
     /// @param number the step number, which is stable when other steps are removed

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Plays random histories of all that customers and staff can do, and checks the [MerchantLaws] and
-/// the [NotificationLaws]. It takes the same properties as [PlaceOrderSimulation].
+/// Plays random histories of all that customers and staff can do, and checks the [MerchantInvariantChecker] and
+/// the [NotificationInvariantChecker]. It takes the same properties as [PlaceOrderSimulation].
 class HistorySimulation {
 
     private static final long SEEDS_DEFAULT = 200;
@@ -19,7 +19,7 @@ class HistorySimulation {
     private static final long FIRST = Long.getLong("winemall.simulation.first", 1);
 
     @Test
-    void no_history_breaks_a_law_of_the_merchant() {
+    void no_history_violates_an_invariant_of_the_merchant() {
         Set<String> happened = ConcurrentHashMap.newKeySet();
         Map<String, Long> firstSeedOfFault = new ConcurrentSkipListMap<>();
 

@@ -41,35 +41,35 @@ final class MoneyActions {
                             "record the right amount",
                             25,
                             OWING,
-                            turn -> receive(turn, turn.order().offline().moneyMissing())),
+                            context -> receive(context, context.order().offline().moneyMissing())),
                     new Action(
                             "record too little",
                             15,
                             OWING,
-                            turn ->
+                            context ->
                                     receive(
-                                            turn,
-                                            turn.order().offline().moneyMissing()
-                                                    - aDifference(turn))),
+                                            context,
+                                            context.order().offline().moneyMissing()
+                                                    - aDifference(context))),
                     new Action(
                             "record too much",
                             8,
                             OWING,
-                            turn ->
+                            context ->
                                     receive(
-                                            turn,
-                                            turn.order().offline().moneyMissing()
-                                                    + aDifference(turn))),
+                                            context,
+                                            context.order().offline().moneyMissing()
+                                                    + aDifference(context))),
                     new Action(
                             "record a second payment",
                             1,
                             OFFLINE.and(order -> order.status().isPaid()),
-                            turn -> receive(turn, turn.order().total())),
+                            context -> receive(context, context.order().total())),
                     new Action(
                             "record a late payment",
                             2,
                             OFFLINE.and(order -> order.status().isEnded()),
-                            turn -> receive(turn, turn.order().total())),
+                            context -> receive(context, context.order().total())),
                     new Action("withdraw an entry", 4, OFFLINE, MoneyActions::withdraw),
                     new Action(
                             "record money by mistake and correct it",
@@ -79,100 +79,100 @@ final class MoneyActions {
                     new Action(
                             "reinstate an order",
                             10,
-                            OFFLINE.and(in(OrderStatus.TIMEOUT).or(Order::wasRefused)),
+                            OFFLINE.and(in(OrderStatus.TIMEOUT).or(Order::wasRejected)),
                             MoneyActions::reinstate),
                     new Action(
                             "give a surplus back",
                             4,
                             order -> order.offline().surplus() > 0,
-                            MoneyActions::giveBack),
+                            MoneyActions::returnMoney),
                     new Action("pay refunds by hand", 6, OFFLINE, MoneyActions::payRefunds));
 
     private MoneyActions() {}
 
-    private static void choose(Turn turn) {
-        var method = turn.oneOf(List.of(PaymentMethod.AT_PICKUP, PaymentMethod.TRANSFER));
+    private static void choose(ActionContext context) {
+        var method = context.oneOf(List.of(PaymentMethod.AT_PICKUP, PaymentMethod.TRANSFER));
         var place =
-                method == PaymentMethod.AT_PICKUP && turn.chance(70)
+                method == PaymentMethod.AT_PICKUP && context.chance(70)
                         ? Place.STORE
-                        : turn.oneOf(List.of(Place.values()));
+                        : context.oneOf(List.of(Place.values()));
         var choice =
                 new Choice(
                         method,
                         TIME_TO_PAY,
                         CODE,
-                        turn.chance(50) ? place.fulfilment : null,
+                        context.chance(50) ? place.fulfilment : null,
                         null,
                         null,
                         null);
-        if (turn.change(it -> it.offlinePayment().choose(choice)).isEmpty()) {
-            turn.tell(
+        if (context.change(it -> it.offlinePayment().choose(choice)).isEmpty()) {
+            context.log(
                     "%s chooses to pay %s as %s, for %s.",
-                    turn.notes().customer, turn.notes(), method, Place.of(turn.order()));
+                    context.notes().customer, context.notes(), method, Place.of(context.order()));
         }
     }
 
     /// As `SaveSettingsHandler`.
-    private static void changeAccount(Turn turn) {
-        var shop = turn.shop();
+    private static void changeAccount(ActionContext context) {
+        var shop = context.shop();
         shop.bankAccount =
-                new TransferAccount("Hana", Long.toString(turn.dice().nextLong()), "Cellar Ltd");
+                new TransferAccount("Hana", Long.toString(context.dice().nextLong()), "Cellar Ltd");
         for (var notes : shop.notes()) {
             shop.run(
                     shop.orders.change(
                             notes.id, it -> it.paymentRequest().accountChanged(shop.bankAccount)));
         }
-        turn.tell("The merchant changes the bank account.");
+        context.log("The merchant changes the bank account.");
     }
 
     /// One of these is the cost of a delivery, and one the price of a bottle.
-    private static long aDifference(Turn turn) {
-        return turn.oneOf(List.of(1, 3_000, 30_000));
+    private static long aDifference(ActionContext context) {
+        return context.oneOf(List.of(1, 3_000, 30_000));
     }
 
-    private static void payAtPickup(Turn turn) {
-        var entry = anEntry(turn, MoneyEntry.Kind.RECEIVED, turn.order().offline().moneyMissing());
-        if (turn.shop().isOpen()
-                && enter(turn, entry, it -> it.offlinePayment().payAtPickup(CODE, entry))) {
-            turn.tell(
+    private static void payAtPickup(ActionContext context) {
+        var entry = anEntry(context, MoneyEntry.Kind.RECEIVED, context.order().offline().moneyMissing());
+        if (context.shop().isOpen()
+                && enter(context, entry, it -> it.offlinePayment().payAtPickup(CODE, entry))) {
+            context.log(
                     "%s pays %,d for %s at the counter.",
-                    turn.notes().customer, entry.amount(), turn.notes());
-            StaffActions.handOver(turn);
-            turn.laws().paidAtPickup(turn.notes());
+                    context.notes().customer, entry.amount(), context.notes());
+            StaffActions.handOver(context);
+            context.invariants().paidAtPickup(context.notes());
         }
     }
 
-    private static void receive(Turn turn, long amount) {
-        var entry = anEntry(turn, MoneyEntry.Kind.RECEIVED, amount);
-        boolean acceptsDifference = turn.chance(80);
-        if (enter(turn, entry, it -> it.offlinePayment().record(entry, acceptsDifference))) {
-            turn.tell("Staff record %,d for %s.", amount, turn.notes());
+    private static void receive(ActionContext context, long amount) {
+        var entry = anEntry(context, MoneyEntry.Kind.RECEIVED, amount);
+        boolean acceptsDifference = context.chance(80);
+        if (enter(context, entry, it -> it.offlinePayment().record(entry, acceptsDifference))) {
+            context.log("Staff record %,d for %s.", amount, context.notes());
         }
     }
 
-    private static void giveBack(Turn turn) {
-        long amount = turn.order().offline().surplus() + turn.oneOf(List.of(0, 0, -1_000, 1_000));
-        var entry = anEntry(turn, MoneyEntry.Kind.GIVEN_BACK, amount);
-        if (enter(turn, entry, it -> it.offlinePayment().record(entry, true))) {
-            turn.tell("Staff give %,d back for %s.", amount, turn.notes());
-            turn.laws().requireCash(turn.notes());
+    private static void returnMoney(ActionContext context) {
+        long amount = context.order().offline().surplus() + context.oneOf(List.of(0, 0, -1_000, 1_000));
+        var entry = anEntry(context, MoneyEntry.Kind.GIVEN_BACK, amount);
+        if (enter(context, entry, it -> it.offlinePayment().record(entry, true))) {
+            context.log("Staff give %,d back for %s.", amount, context.notes());
+            context.invariants().requireCash(context.notes());
         }
     }
 
-    private static NewEntry anEntry(Turn turn, MoneyEntry.Kind kind, long amount) {
+    private static NewEntry anEntry(ActionContext context, MoneyEntry.Kind kind, long amount) {
         return new NewEntry(
-                new UUID(9, turn.dice().nextLong()), kind, MoneyEntry.Means.CASH, amount, STAFF);
+                new UUID(9, context.dice().nextLong()), kind, MoneyEntry.Means.CASH, amount, STAFF);
     }
 
     /// Sends the request, now and then twice, and returns whether the money was recorded.
-    private static boolean enter(Turn turn, NewEntry entry, Function<LockedOrder, Object> request) {
-        if (entry.amount() <= 0 || !(turn.change(request) instanceof Done)) {
+    private static boolean enter(ActionContext context, NewEntry entry, Function<LockedOrder, Object> request) {
+        if (entry.amount() <= 0 || !(context.change(request) instanceof Done)) {
             return false;
         }
-        if (turn.chance(30)) {
-            turn.change(request);
+        if (context.chance(30)) {
+            context.change(request);
         }
-        turn.notes()
+        context.notes()
                 .entries
                 .putIfAbsent(
                         entry.id(),
@@ -182,62 +182,62 @@ final class MoneyActions {
         return true;
     }
 
-    private static void withdraw(Turn turn) {
-        var entries = turn.notes().entries;
+    private static void withdraw(ActionContext context) {
+        var entries = context.notes().entries;
         if (entries.isEmpty()) {
             return;
         }
-        var id = turn.oneOf(List.copyOf(entries.keySet()));
-        if (turn.change(it -> it.offlinePayment().withdraw(id, STAFF)) instanceof Done) {
-            turn.tell(
+        var id = context.oneOf(List.copyOf(entries.keySet()));
+        if (context.change(it -> it.offlinePayment().withdraw(id, STAFF)) instanceof Done) {
+            context.log(
                     "Staff withdraw the entry of %,d for %s as a slip.",
-                    entries.put(id, 0L), turn.notes());
+                    entries.put(id, 0L), context.notes());
         }
     }
 
     /// The payment of an order in a box changes the others, and is not undone in this way.
-    private static void mistakeAndCorrect(Turn turn) {
-        var order = turn.order();
+    private static void mistakeAndCorrect(ActionContext context) {
+        var order = context.order();
         if (order.status() != OrderStatus.NOTPAYED || order.handover().boxId() != null) {
             return;
         }
-        var before = MistakenTwins.standingOf(turn.shop(), turn.notes());
+        var before = MistakenTwins.standingOf(context.shop(), context.notes());
         var slip =
                 anEntry(
-                        turn,
+                        context,
                         MoneyEntry.Kind.RECEIVED,
-                        order.offline().moneyMissing() + turn.oneOf(List.of(0, 3_000)));
-        if (enter(turn, slip, it -> it.offlinePayment().record(slip, true))) {
-            turn.tell(
+                        order.offline().moneyMissing() + context.oneOf(List.of(0, 3_000)));
+        if (enter(context, slip, it -> it.offlinePayment().record(slip, true))) {
+            context.log(
                     "Staff record %,d for %s by mistake, and withdraw it.",
-                    slip.amount(), turn.notes());
-            turn.laws().check();
-            turn.change(it -> it.offlinePayment().withdraw(slip.id(), STAFF));
-            turn.notes().entries.put(slip.id(), 0L);
-            turn.laws()
+                    slip.amount(), context.notes());
+            context.invariants().check();
+            context.change(it -> it.offlinePayment().withdraw(slip.id(), STAFF));
+            context.notes().entries.put(slip.id(), 0L);
+            context.invariants()
                     .mistakeWasCorrected(
-                            turn.notes(),
+                            context.notes(),
                             before,
-                            turn.oneOf(List.of(MistakenTwins.Ending.values())));
+                            context.oneOf(List.of(MistakenTwins.Ending.values())));
         }
     }
 
     /// As `ReinstatementController`. The money is now and then too little, or is recorded already.
-    private static void reinstate(Turn turn) {
-        var shop = turn.shop();
-        var lapsed = turn.notes();
+    private static void reinstate(ActionContext context) {
+        var shop = context.shop();
+        var lapsed = context.notes();
         if (shop.formerCustomers.contains(lapsed.customer)) {
             return;
         }
         long amount =
-                turn.order().total()
-                        - turn.order().offline().surplus()
-                        + turn.oneOf(List.of(0, 0, 0, -1, 3_000));
-        var late = amount > 0 ? anEntry(turn, MoneyEntry.Kind.RECEIVED, amount) : null;
+                context.order().total()
+                        - context.order().offline().surplus()
+                        + context.oneOf(List.of(0, 0, 0, -1, 3_000));
+        var late = amount > 0 ? anEntry(context, MoneyEntry.Kind.RECEIVED, amount) : null;
         var by = new Order.Staff(StaffActions.STAFF_ID, STAFF);
-        boolean isNew = turn.order().offline().reinstatedAs() == null;
+        boolean isNew = context.order().offline().reinstatedAs() == null;
         var outcome =
-                turn.change(it ->
+                context.change(it ->
                         it.reinstatement().place(late, by, TIME_TO_PAY, shop.stock.unclaimed()));
         if (outcome instanceof ReinstatementRules.Outcome.Placed(var placed) && isNew) {
             var successor = shop.notesOf(placed.id());
@@ -247,18 +247,18 @@ final class MoneyActions {
             if (late != null) {
                 successor.entries.put(late.id(), amount);
             }
-            turn.tell("Staff reinstate %s as %s, with %,d.", lapsed, successor, successor.cash());
+            context.log("Staff reinstate %s as %s, with %,d.", lapsed, successor, successor.cash());
         }
     }
 
     /// Staff try each refund of the order, including those that are paid already.
-    private static void payRefunds(Turn turn) {
-        var notes = turn.notes();
-        for (var refund : turn.shop().orders.refundsOf(notes.id)) {
-            if (turn.change(it -> it.refunds().settle(refund.id(), "In cash", STAFF)).isPresent()) {
-                turn.tell("Staff pay the refund of %,d for %s.", refund.amount(), notes);
+    private static void payRefunds(ActionContext context) {
+        var notes = context.notes();
+        for (var refund : context.shop().orders.refundsOf(notes.id)) {
+            if (context.change(it -> it.refunds().settle(refund.id(), "In cash", STAFF)).isPresent()) {
+                context.log("Staff pay the refund of %,d for %s.", refund.amount(), notes);
                 notes.refundedByHand += refund.amount();
-                turn.laws().requireCash(notes);
+                context.invariants().requireCash(notes);
             }
         }
     }

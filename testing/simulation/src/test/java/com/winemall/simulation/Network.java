@@ -62,7 +62,7 @@ final class Network {
     }
 
     /// The text is only made if the trace is recorded.
-    void tell(Object... words) {
+    void log(Object... words) {
         if (traced) {
             trace.add(now + " " + Stream.of(words).map(String::valueOf).collect(joining(" ")));
         }
@@ -109,7 +109,7 @@ final class Network {
     /// the rest.
     void act(Supplier<SimulatedService.Following> action) {
         if (happens(4)) {
-            tell("dies", "before it commits");
+            log("dies", "before it commits");
             return;
         }
         boolean dies = happens(4);
@@ -126,7 +126,7 @@ final class Network {
         observers.accept(message);
         boolean trouble = isTroubled();
         if (trouble && random.nextInt(100) < 6) {
-            tell("LOST", message);
+            log("LOST", message);
             return;
         }
         int copies = trouble && random.nextInt(100) < 12 ? 2 : 1;
@@ -150,20 +150,20 @@ final class Network {
         }
         switch (crash()) {
             case NONE -> {
-                tell(to.name(), "←", message);
+                log(to.name(), "←", message);
                 to.handle(message).send(this, false);
             }
             case BEFORE_COMMIT -> {
-                tell(to.name(), "dies before it commits", message);
+                log(to.name(), "dies before it commits", message);
                 redeliver(to, message);
             }
             case BEFORE_SEND -> {
-                tell(to.name(), "dies before it sends", message);
+                log(to.name(), "dies before it sends", message);
                 to.handle(message).send(this, true);
                 redeliver(to, message);
             }
             case BEFORE_OFFSET -> {
-                tell(to.name(), "dies before it commits the offset", message);
+                log(to.name(), "dies before it commits the offset", message);
                 to.handle(message).send(this, false);
                 redeliver(to, message);
             }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /// What has really happened to one order, as the people who did it would write it down. The
-/// [MerchantLaws] compare the shop with these notes.
+/// [MerchantInvariantChecker] compare the shop with these notes.
 final class OrderNotes {
 
     final OrderId id;

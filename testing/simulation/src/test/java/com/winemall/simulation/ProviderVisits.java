@@ -53,7 +53,7 @@ final class ProviderVisits {
                         order.total(),
                         returns,
                         order.status() == OrderStatus.NOTPAYED);
-        network.tell("customer approves", order.id(), approval);
+        network.log("customer approves", order.id(), approval);
         approvals.put(order.id(), approval);
         provider.approve(order.id(), order.total());
     }

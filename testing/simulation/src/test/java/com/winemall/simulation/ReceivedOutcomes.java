@@ -21,7 +21,7 @@ final class ReceivedOutcomes {
 
     private final Set<OrderId> discounted = new HashSet<>();
 
-    void hear(Message message) {
+    void receive(Message message) {
         switch (message) {
             case OrderCanceled it -> add(canceled, it.orderId(), it.reason());
             case OrderCompleted it when it.discount() > 0 -> discounted.add(it.orderId());

@@ -22,9 +22,9 @@ final class SaleActions {
 
     static final List<Action> ALL =
             List.of(
-                    new Action("plan a release", 2, turn -> plan(turn, SaleKind.RELEASE)),
-                    new Action("plan an allocation", 2, turn -> plan(turn, SaleKind.ALLOCATION)),
-                    new Action("plan a ballot", 2, turn -> plan(turn, SaleKind.BALLOT)),
+                    new Action("plan a release", 2, context -> plan(context, SaleKind.RELEASE)),
+                    new Action("plan an allocation", 2, context -> plan(context, SaleKind.ALLOCATION)),
+                    new Action("plan a ballot", 2, context -> plan(context, SaleKind.BALLOT)),
                     new Action("cancel a sale", 1, SaleActions::cancelSale),
                     new Action(
                             "cancel one wine",
@@ -50,17 +50,17 @@ final class SaleActions {
 
     private SaleActions() {}
 
-    private static void plan(Turn turn, SaleKind kind) {
-        var shop = turn.shop();
+    private static void plan(ActionContext context, SaleKind kind) {
+        var shop = context.shop();
         boolean isAllocation = kind == SaleKind.ALLOCATION;
         int quantity = isAllocation ? 7 : 3;
-        var wines = WINES.subList(0, turn.between(1, WINES.size()));
+        var wines = WINES.subList(0, context.between(1, WINES.size()));
         if (shop.sales.containsKey(kind)
                 || wines.stream().anyMatch(it -> shop.available(it) < quantity)) {
             return;
         }
-        int minimum = turn.oneOf(List.of(0, 0, 2, 3, 7));
-        var ballot = kind == SaleKind.BALLOT ? ballotTerms(turn) : null;
+        int minimum = context.oneOf(List.of(0, 0, 2, 3, 7));
+        var ballot = kind == SaleKind.BALLOT ? ballotTerms(context) : null;
         var plans =
                 wines.stream()
                         .map(wine ->
@@ -92,130 +92,130 @@ final class SaleActions {
                     sale.changeOffer(
                             it -> new NewAllocationList(list).applyTo(it, StaffActions.STAFF)));
         }
-        turn.tell(
+        context.log(
                 "The merchant opens the %s for a week, with %d each of %s and a minimum of %d.",
                 nameOf(sale), quantity, wines, minimum);
     }
 
-    private static BallotTerms ballotTerms(Turn turn) {
-        var until = turn.shop().now().plus(TIME_TO_ENTER);
+    private static BallotTerms ballotTerms(ActionContext context) {
+        var until = context.shop().now().plus(TIME_TO_ENTER);
         return new BallotTerms(
-                until, until, until.plus(Duration.ofHours(1)), turn.chance(30) ? 1 : null, null);
+                until, until, until.plus(Duration.ofHours(1)), context.chance(30) ? 1 : null, null);
     }
 
-    private static void cancelSale(Turn turn) {
-        var sale = turn.shop().sales.get(turn.oneOf(List.of(SaleKind.values())));
-        if (sale != null && turn.chance(40)) {
-            turn.shop().run(sale.changeOffer(it -> it.rules().cancel("Corked.")));
-            turn.tell("The merchant cancels the %s.", nameOf(sale));
+    private static void cancelSale(ActionContext context) {
+        var sale = context.shop().sales.get(context.oneOf(List.of(SaleKind.values())));
+        if (sale != null && context.chance(40)) {
+            context.shop().run(sale.changeOffer(it -> it.rules().cancel("Corked.")));
+            context.log("The merchant cancels the %s.", nameOf(sale));
         }
     }
 
-    private static void cancelWine(Turn turn) {
-        var shop = turn.shop();
-        var sale = shop.saleOf(turn.order()).orElse(null);
+    private static void cancelWine(ActionContext context) {
+        var shop = context.shop();
+        var sale = shop.saleOf(context.order()).orElse(null);
         if (sale == null || sale.items().size() == 1) {
             return;
         }
-        var item = turn.oneOf(sale.items());
+        var item = context.oneOf(sale.items());
         var wine = Wine.of(item.wine());
         var live = sale.orders().stream().filter(it -> !it.status().isEnded()).toList();
-        turn.tell("The merchant cancels the %s of the %s.", wine, nameOf(sale));
+        context.log("The merchant cancels the %s of the %s.", wine, nameOf(sale));
         shop.run(sale.changeOffer(it -> it.rules().cancel(item.id(), "Corked.")));
         shop.runJobsOf(sale);
         shop.runJobsOf(sale);
-        live.forEach(it -> turn.laws().wineWasCancelled(shop.notesOf(it.id()), wine));
+        live.forEach(it -> context.invariants().wineWasCancelled(shop.notesOf(it.id()), wine));
     }
 
     private static Action inSale(String name, int weight, SaleKind kind, Request request) {
         return new Action(
                 name,
                 weight,
-                turn -> {
-                    var sale = turn.shop().sales.get(kind);
+                context -> {
+                    var sale = context.shop().sales.get(kind);
                     if (sale != null) {
-                        CustomerActions.shopper(turn).ifPresent(it -> request.play(turn, sale, it));
+                        CustomerActions.shopper(context).ifPresent(it -> request.play(context, sale, it));
                     }
                 });
     }
 
     /// Chooses units of at least one wine.
-    private static Map<SaleId, Integer> choice(Turn turn, SimulatedSale sale) {
+    private static Map<SaleId, Integer> choice(ActionContext context, SimulatedSale sale) {
         Map<SaleId, Integer> units = new LinkedHashMap<>();
-        var favourite = turn.oneOf(sale.items());
+        var favourite = context.oneOf(sale.items());
         for (var item : sale.items()) {
-            if (item == favourite || turn.chance(70)) {
-                units.put(item.id(), turn.between(1, 3));
+            if (item == favourite || context.chance(70)) {
+                units.put(item.id(), context.between(1, 3));
             }
         }
         return units;
     }
 
-    private static void enter(Turn turn, SimulatedSale release, Customer customer) {
-        var entry = release.pool.enter(customer.id(), choice(turn, release), turn.chance(50));
-        order(turn, "enters the release", entry.and(release.pool.write()));
+    private static void enter(ActionContext context, SimulatedSale release, Customer customer) {
+        var entry = release.pool.enter(customer.id(), choice(context, release), context.chance(50));
+        order(context, "enters the release", entry.and(release.pool.write()));
     }
 
-    private static void takeShare(Turn turn, SimulatedSale allocation, Customer customer) {
-        var units = choice(turn, allocation);
+    private static void takeShare(ActionContext context, SimulatedSale allocation, Customer customer) {
+        var units = choice(context, allocation);
         order(
-                turn,
+                context,
                 "takes a share",
                 allocation.changeShare(customer.id(), it -> it.take(units, null)));
     }
 
-    private static void order(Turn turn, String what, SimulatedService.Following request) {
-        var shop = turn.shop();
+    private static void order(ActionContext context, String what, SimulatedService.Following request) {
+        var shop = context.shop();
         int before = shop.notes().size();
         shop.run(request);
         if (shop.notes().size() > before) {
             var notes = shop.notes().getLast();
-            turn.tell(
+            context.log(
                     "%s %s, and gets %s. This is %s.", notes.customer, what, notes.ordered, notes);
         }
     }
 
-    private static void request(Turn turn, SimulatedSale allocation, Customer customer) {
-        var item = turn.oneOf(allocation.items());
-        var more = Bottles.of(Wine.of(item.wine()), turn.between(1, 4));
-        turn.shop()
+    private static void request(ActionContext context, SimulatedSale allocation, Customer customer) {
+        var item = context.oneOf(allocation.items());
+        var more = Bottles.of(Wine.of(item.wine()), context.between(1, 4));
+        context.shop()
                 .run(
                         allocation.changeShare(
                                 customer.id(),
                                 it -> {
                                     if (it.request(item.id(), more.lines().getFirst().quantity())
                                             .isEmpty()) {
-                                        turn.tell("%s requests another %s.", customer, more);
+                                        context.log("%s requests another %s.", customer, more);
                                     }
                                 }));
     }
 
-    private static void enterBallot(Turn turn, SimulatedSale sale, Customer customer) {
-        var choice = choice(turn, sale);
+    private static void enterBallot(ActionContext context, SimulatedSale sale, Customer customer) {
+        var choice = choice(context, sale);
         var units = sale.items().stream().map(it -> choice.getOrDefault(it.id(), 0)).toList();
-        if (sale.entryRules().whyNot(units, it -> Wine.of(it).bottles()).isEmpty()) {
-            var entry = BallotEntry.of(sale.current().id(), customer.id(), units, turn.chance(50));
+        if (sale.entryRules().checkEntry(units, it -> Wine.of(it).bottles()).isEmpty()) {
+            var entry = BallotEntry.of(sale.current().id(), customer.id(), units, context.chance(50));
             sale.ballot.entries.put(entry.person(), entry);
             var asked =
                     choice.keySet().stream()
                             .map(it -> Bottles.of(Wine.of(sale.item(it).wine()), choice.get(it)))
                             .reduce(Bottles.NONE, Bottles::plus);
-            turn.shop().askedOfBallot.put(customer, asked);
-            turn.tell("%s enters the ballot for %s.", customer, asked);
+            context.shop().askedOfBallot.put(customer, asked);
+            context.log("%s enters the ballot for %s.", customer, asked);
         }
     }
 
-    private static void leaveBallot(Turn turn, SimulatedSale sale, Customer customer) {
-        if (sale.entryRules().whyClosed().isEmpty()
-                && turn.shop().askedOfBallot.remove(customer) != null) {
+    private static void leaveBallot(ActionContext context, SimulatedSale sale, Customer customer) {
+        if (sale.entryRules().checkOpen().isEmpty()
+                && context.shop().askedOfBallot.remove(customer) != null) {
             sale.ballot.withdraw(Set.of(customer.id()));
-            turn.tell("%s leaves the ballot.", customer);
+            context.log("%s leaves the ballot.", customer);
         }
     }
 
-    private static void payWin(Turn turn) {
-        if (turn.order().origin() == OrderOrigin.BALLOT) {
-            CustomerActions.pay(turn);
+    private static void payWin(ActionContext context) {
+        if (context.order().origin() == OrderOrigin.BALLOT) {
+            CustomerActions.pay(context);
         }
     }
 
@@ -225,6 +225,6 @@ final class SaleActions {
 
     @FunctionalInterface
     private interface Request {
-        void play(Turn turn, SimulatedSale sale, Customer customer);
+        void play(ActionContext context, SimulatedSale sale, Customer customer);
     }
 }

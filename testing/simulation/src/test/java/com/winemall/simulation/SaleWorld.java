@@ -76,7 +76,7 @@ final class SaleWorld {
     private final SimulatedOrders orders;
     private final SimulatedOrchestrator orchestrator;
     private final SimulatedSale sale;
-    private final BallotLaws ballotLaws;
+    private final BallotInvariantChecker ballotInvariants;
     private final Map<SaleId, SaleStatus> statuses = new HashMap<>();
 
     /// Null unless this is a ballot whose staff try to steer it.
@@ -102,9 +102,9 @@ final class SaleWorld {
         var decider = new Decider(World.TIMES, new ChargeSettings(1));
         orchestrator = new SimulatedOrchestrator(network, skew(), decider, stock, coupons, orders);
         sale = new SimulatedSale(network, orders, stock, planOffer(kind), this::afterTransaction);
-        ballotLaws = new BallotLaws(sale, orders);
-        stock.answersTo(orchestrator, sale);
-        orders.tells(orchestrator, stock);
+        ballotInvariants = new BallotInvariantChecker(sale, orders);
+        stock.repliesTo(orchestrator, sale);
+        orders.sendsTo(orchestrator, stock);
     }
 
     private Offer planOffer(SaleKind kind) {
@@ -158,7 +158,7 @@ final class SaleWorld {
                 round);
     }
 
-    private void theBeaconAnswers() {
+    private void theBeaconResponds() {
         if (sale.isBallotRunning() && !sale.ballot.progress().hasBeenDrawn()) {
             if (sale.ballot.progress().stage(sale.offer(), orders.now())
                     == BallotStage.AWAITING_BEACON) {
@@ -168,7 +168,7 @@ final class SaleWorld {
                                         new Beacon.Value(
                                                 7, Long.toHexString(random.nextLong()), "51"))));
             }
-            network.after(TICK, this::theBeaconAnswers);
+            network.after(TICK, this::theBeaconResponds);
         }
     }
 
@@ -185,7 +185,7 @@ final class SaleWorld {
                                 network.act(() ->
                                         inABallot(anyItem(), customer, 1 + random.nextInt(3))));
             }
-            network.at(START.plus(network.some(150_000)), this::theBeaconAnswers);
+            network.at(START.plus(network.some(150_000)), this::theBeaconResponds);
             if (random.nextBoolean()) {
                 letStaffSteer();
             }
@@ -206,7 +206,7 @@ final class SaleWorld {
         if (random.nextInt(3) == 0) {
             for (int i = 0; i < 3; i++) {
                 network.at(
-                        START.plus(network.some(220_000)), () -> network.act(this::theTillSells));
+                        START.plus(network.some(220_000)), () -> network.act(this::thePosSells));
             }
         }
         if (random.nextInt(4) == 0) {
@@ -219,11 +219,11 @@ final class SaleWorld {
         network.runUntil(START.plus(LIFE));
         require(isOver(), "it has not ended: " + sale.offer());
         sale.items().forEach(this::nothingIsLost);
-        sale.items().forEach(this::everybodyWasTold);
+        sale.items().forEach(this::everybodyWasNotified);
         sale.items().forEach(this::aCancellationLeavesNothing);
         var happened = happened();
         if (sale.current().isBallot()) {
-            happened.addAll(ballotLaws.check());
+            happened.addAll(ballotInvariants.check());
         }
         return happened;
     }
@@ -236,7 +236,7 @@ final class SaleWorld {
                         sale,
                         orders,
                         stock,
-                        ballotLaws,
+                        ballotInvariants,
                         (wine, units) -> voided.merge(wine, units, Integer::sum));
         for (int i = 0; i < 32; i++) {
             network.at(START.plus(network.some(220_000)), () -> network.act(staff::act));
@@ -254,7 +254,7 @@ final class SaleWorld {
             if (item.current().shrinkage().taken() > 0) {
                 happened.add("sold at the POS");
             }
-            if (item.current().shrinkage().givenBack() > 0) {
+            if (item.current().shrinkage().returned() > 0) {
                 happened.add("given back");
             }
         }
@@ -369,7 +369,7 @@ final class SaleWorld {
     }
 
     /// The bottles of paid orders are left to the histories.
-    private Following theTillSells() {
+    private Following thePosSells() {
         var item = anyItem();
         var wine = item.wine();
         int units = Math.min(1 + random.nextInt(4), stock.onHand(wine));
@@ -403,7 +403,7 @@ final class SaleWorld {
     private Following inAnAllocation(SimulatedItem item, CustomerId customer, int quantity) {
         return switch (random.nextInt(16)) {
             case 0, 1 -> sale.changeOffer(this::changeTheList);
-            case 2 -> sale.change(item, it -> it.list().give(customer, quantity, STAFF));
+            case 2 -> sale.change(item, it -> it.list().grantManually(customer, quantity, STAFF));
             case 3 -> sale.changeShare(customer, LockedShare::decline);
             case 4, 5, 6, 7 ->
                     sale.changeShare(customer, it -> it.request(item.id(), random.nextInt(4)));
@@ -435,9 +435,9 @@ final class SaleWorld {
                     customer(random.nextInt(CUSTOMERS)),
                     random.ints(sale.items().size(), 0, 3).boxed().toList());
         }
-        boolean isRefused = new NewAllocationList(list).applyTo(locked, STAFF).isPresent();
+        boolean isRejected = new NewAllocationList(list).applyTo(locked, STAFF).isPresent();
         require(
-                !isRefused || locked.items().stream().allMatch(it -> it.effects().log().isEmpty()),
+                !isRejected || locked.items().stream().allMatch(it -> it.effects().log().isEmpty()),
                 "a part of a refused list was stored");
     }
 
@@ -543,12 +543,12 @@ final class SaleWorld {
 
     private Following cancelOneUnit(SimulatedItem item) {
         var large = item.orders().stream().filter(it -> it.units() > 1).toList();
-        var why = new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null);
+        var cancellation = new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null);
         return large.isEmpty()
                 ? Following.nothing()
                 : orders.change(
                         large.get(random.nextInt(large.size())).id(),
-                        it -> it.adjustments().cancel(List.of(new OrderLine(item.wine(), 1)), why));
+                        it -> it.adjustments().cancel(List.of(new OrderLine(item.wine(), 1)), cancellation));
     }
 
     private void changed(Order order) {
@@ -577,13 +577,13 @@ final class SaleWorld {
     private boolean isCancelledWithOtherWines(Order order) {
         return order.cancellation() != null
                 && CORKED.equals(order.cancellation().message())
-                && order.linesLeft().stream()
+                && order.remainingLines().stream()
                         .anyMatch(
                                 it -> sale.item(order.itemOf(it)).current().cancellation() == null);
     }
 
     private void afterTransaction() {
-        ballotLaws.observe();
+        ballotInvariants.observe();
         sale.items().forEach(this::nothingIsPromisedTwice);
         var emails =
                 sale.notices().stream()
@@ -706,7 +706,7 @@ final class SaleWorld {
 
     private void aCancellationLeavesNothing(SimulatedItem item) {
         if (item.current().cancellation() != null) {
-            var told =
+            var notified =
                     sale.notices().stream()
                             .filter(it -> it instanceof SaleNotice.SaleCancelled)
                             .map(SaleNotice::customerId)
@@ -715,13 +715,13 @@ final class SaleWorld {
                 require(
                         order.status().isEnded() || item.lineOf(order).quantity() == 0,
                         order.id() + " has outlived its cancelled sale");
-                require(told.contains(order.customerId()), order.customerId() + " was not told");
+                require(notified.contains(order.customerId()), order.customerId() + " was not told");
             }
         }
     }
 
     /// Emails with the same ticket would be taken for one.
-    private void everybodyWasTold(SimulatedItem item) {
+    private void everybodyWasNotified(SimulatedItem item) {
         var notices = sale.notices();
         long emails =
                 notices.stream()
@@ -731,7 +731,7 @@ final class SaleWorld {
                         .count();
         require(emails == notices.size(), "two emails would be taken for one");
         for (var share : item.shares()) {
-            int told =
+            int notified =
                     notices.stream()
                             .filter(it -> it.customerId().equals(share.customerId()))
                             .reduce(
@@ -741,9 +741,9 @@ final class SaleWorld {
             require(
                     item.current().offers().sentAt() == null
                             || share.removed()
-                            || (isClosedEarly && told == 0)
-                            || told == share.quantity(),
-                    share + " was told " + told);
+                            || (isClosedEarly && notified == 0)
+                            || notified == share.quantity(),
+                    share + " was told " + notified);
         }
     }
 

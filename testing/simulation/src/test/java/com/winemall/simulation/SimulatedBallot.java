@@ -60,7 +60,7 @@ final class SimulatedBallot implements BallotRecordRepository {
 
     /// In the simulation, the email to a winner leaves at once.
     @Override
-    public boolean hasUntoldWinners(Instant since) {
+    public boolean hasUnnotifiedWinners(Instant since) {
         return false;
     }
 
@@ -85,7 +85,7 @@ final class SimulatedBallot implements BallotRecordRepository {
     }
 
     @Override
-    public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
+    public Set<CustomerId> findDeleted(Collection<CustomerId> among) {
         return among.stream().filter(former::contains).collect(Collectors.toSet());
     }
 
@@ -207,7 +207,7 @@ final class SimulatedBallot implements BallotRecordRepository {
     }
 
     @Override
-    public List<FollowedLot> followedLots() {
+    public List<TrackedLot> trackedLots() {
         return lots.values().stream()
                 .filter(it ->
                         it.won() > 0
@@ -215,7 +215,7 @@ final class SimulatedBallot implements BallotRecordRepository {
                                 || it.passed()
                                 || lotOutcomes.containsKey(it.score()))
                 .map(it ->
-                        new FollowedLot(
+                        new TrackedLot(
                                 it,
                                 lotOutcomes.getOrDefault(it.score(), LotOutcome.asDrawn(it)),
                                 it.orderId() == null ? null : orderOf.apply(it)))
@@ -223,12 +223,12 @@ final class SimulatedBallot implements BallotRecordRepository {
     }
 
     @Override
-    public void storeOutcomes(List<FollowedLot> changed) {
+    public void storeOutcomes(List<TrackedLot> changed) {
         changed.forEach(it -> lotOutcomes.put(it.lot().score(), it.outcome()));
     }
 
     @Override
-    public void forgetOrderChanges() {
+    public void deleteOrderChanges() {
         hasOrderChanges = false;
     }
 

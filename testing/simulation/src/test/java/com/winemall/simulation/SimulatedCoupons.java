@@ -69,7 +69,7 @@ final class SimulatedCoupons implements SimulatedService {
         coupons.add(coupon);
     }
 
-    void answersTo(SimulatedService saga) {
+    void repliesTo(SimulatedService saga) {
         orchestrator = saga;
     }
 

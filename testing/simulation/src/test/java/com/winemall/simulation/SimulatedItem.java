@@ -83,12 +83,12 @@ final class SimulatedItem implements SaleRecordRepository {
     // The records, as the SQL reads them.
 
     @Override
-    public AllocationBalances holdings() {
+    public AllocationBalances balances() {
         return new AllocationBalances(shares(), draws());
     }
 
     @Override
-    public AllocationBalances holdingsOf(CustomerId customer) {
+    public AllocationBalances balancesOf(CustomerId customer) {
         return new AllocationBalances(
                 shares().stream().filter(it -> it.customerId().equals(customer)).toList(),
                 draws().stream().filter(it -> it.customerId().equals(customer)).toList());
@@ -154,7 +154,7 @@ final class SimulatedItem implements SaleRecordRepository {
     @Override
     public OrderCounts orderCounts() {
         long open =
-                withUnits().filter(it -> !it.status().isEnded() && !it.status().hasLeft()).count();
+                withUnits().filter(it -> !it.status().isEnded() && !it.status().isDispatched()).count();
         return new OrderCounts((int) open, 0, List.of());
     }
 

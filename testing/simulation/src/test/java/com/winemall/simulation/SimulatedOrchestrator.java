@@ -99,7 +99,7 @@ final class SimulatedOrchestrator implements SimulatedService {
         var following = Following.nothing();
         var saga = sagas.get(order);
         if (saga != null) {
-            network.tell("operator", action, order);
+            network.log("operator", action, order);
             decide(saga, new OperatorRequest(order, action, "operator", "trying", null))
                     .forEach(sent -> following.throughOutbox(to(sent), sent));
             if (action == OperatorAction.CANCEL && !saga.equals(sagas.get(order))) {
@@ -125,7 +125,7 @@ final class SimulatedOrchestrator implements SimulatedService {
     private List<Message> commit(Decision decision) {
         if (decision.changed()) {
             sagas.put(decision.saga().orderId(), decision.saga());
-            network.tell("saga", decision.saga().orderId(), "→", decision.saga().state());
+            network.log("saga", decision.saga().orderId(), "→", decision.saga().state());
         }
         return decision.messages();
     }

@@ -23,7 +23,7 @@ import com.winemall.order.orders.core.payments.PaymentSteps;
 import com.winemall.order.orders.core.payments.WithdrawnPayment;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.Charge;
-import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.refunds.OrderDispute;
@@ -97,7 +97,7 @@ final class SimulatedOrders implements SimulatedService {
 
     private OrderSettings settings;
     private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
-    private Consumer<OrderEvent> mailer = _ -> {};
+    private Consumer<OrderEvent> emailSender = _ -> {};
     private BiConsumer<OrderId, Message> listener = (_, _) -> {};
     private Consumer<Order> trigger = _ -> {};
     private SimulatedService orchestrator;
@@ -118,7 +118,7 @@ final class SimulatedOrders implements SimulatedService {
         this.observer = observer;
     }
 
-    void tells(SimulatedService saga, SimulatedService productService) {
+    void sendsTo(SimulatedService saga, SimulatedService productService) {
         orchestrator = saga;
         stock = productService;
     }
@@ -128,7 +128,7 @@ final class SimulatedOrders implements SimulatedService {
     }
 
     void emailsWith(Consumer<OrderEvent> notificationService) {
-        mailer = notificationService;
+        emailSender = notificationService;
     }
 
     /// @param notificationService a listener that receives each event and outcome after it has
@@ -190,7 +190,7 @@ final class SimulatedOrders implements SimulatedService {
     /// Returns whether product-service has rejected the order's last extension.
     boolean hasLostItsHold(OrderId id) {
         return extensions.containsKey(id)
-                && extensions.get(id).status() == PaymentExtension.Status.REFUSED;
+                && extensions.get(id).status() == PaymentExtension.Status.REJECTED;
     }
 
     Following addToBox(OrderId id, OrderId first) {
@@ -216,11 +216,11 @@ final class SimulatedOrders implements SimulatedService {
                             win.orderId(),
                             it -> {
                                 it.apply(win);
-                                it.deadlines().told(now());
+                                it.deadlines().winnerNotified(now());
                             });
             case OrderOutcome outcome -> change(outcome.orderId(), it -> it.apply(outcome));
             case ExtensionReply reply ->
-                    change(reply.orderId(), it -> it.extension().answered(reply));
+                    change(reply.orderId(), it -> it.extension().applyReply(reply));
             // A World has only an allotment, without a sale that could shrink.
             case AllotmentReply.AllotmentTaken _ -> Following.nothing();
             case ShortageChanged report -> shortageChanged(report);
@@ -273,7 +273,7 @@ final class SimulatedOrders implements SimulatedService {
                 });
     }
 
-    /// As `RefundRepository.lookNow`.
+    /// As `RefundRepository.pollNow`.
     void lookAtRefundsOf(OrderId id) {
         refundsOf(id).stream()
                 .filter(it -> it.dueAt() != null)
@@ -345,7 +345,7 @@ final class SimulatedOrders implements SimulatedService {
     }
 
     /// order-service may crash between the calls and the transaction that stores their response.
-    private void call(Payment payment, BiFunction<PaymentSteps, Payment, Answer> step) {
+    private void call(Payment payment, BiFunction<PaymentSteps, Payment, ProviderResponse> step) {
         BlockingCalls.run(
                 provider,
                 calls -> {
@@ -355,11 +355,11 @@ final class SimulatedOrders implements SimulatedService {
                                     attempts(calls),
                                     settings.mode(),
                                     () -> calls.once(this::now));
-                    var answer = step.apply(steps, payment);
+                    var response = step.apply(steps, payment);
                     network.act(() ->
                             change(
                                     payment.orderId(),
-                                    it -> it.payment().applyAnswer(payment, answer)));
+                                    it -> it.payment().applyResponse(payment, response)));
                 });
     }
 
@@ -371,7 +371,7 @@ final class SimulatedOrders implements SimulatedService {
             }
 
             @Override
-            public boolean rememberReference(Charge charge) {
+            public boolean storeReference(Charge charge) {
                 throw new Violation("this provider has no ids of its own");
             }
         };
@@ -383,7 +383,7 @@ final class SimulatedOrders implements SimulatedService {
         BlockingCalls.run(
                 provider,
                 calls -> {
-                    var answer =
+                    var response =
                             new RefundSteps(calls, settings.mode(), (_, reported) -> reported)
                                     .next(
                                             refund,
@@ -391,7 +391,7 @@ final class SimulatedOrders implements SimulatedService {
                                             () -> calls.once(() -> refundsOf(refund.orderId())),
                                             isInDoubt);
                     network.act(() ->
-                            change(refund.orderId(), it -> it.refunds().answered(refund, answer)));
+                            change(refund.orderId(), it -> it.refunds().applyResponse(refund, response)));
                 });
     }
 
@@ -453,7 +453,7 @@ final class SimulatedOrders implements SimulatedService {
         ledger.addAll(batch.returnedMoney());
         withdrawnPayments.addAll(batch.withdrawnPayments());
         destinationChanges.addAll(batch.destinationChanges());
-        batch.events().forEach(mailer);
+        batch.events().forEach(emailSender);
         Stream.concat(batch.events().stream(), batch.updates().stream())
                 .forEach(it -> listener.accept(it.orderId(), it));
         var following = Following.nothing();
@@ -463,14 +463,14 @@ final class SimulatedOrders implements SimulatedService {
         batch.commands().forEach(command -> following.throughOutbox(stock, command));
         batch.requestedPaymentSteps()
                 .forEach(it -> following.calling(() -> call(it, PaymentSteps::next)));
-        batch.refundCalls().forEach(refund -> following.calling(() -> call(refund)));
+        batch.requestedRefunds().forEach(refund -> following.calling(() -> call(refund)));
         return following;
     }
 
     private void store(Order order) {
         orders.put(order.id(), order);
         if (order.status() != order.statusBefore()) {
-            network.tell("order", order.id(), order.statusBefore(), "→", order.status());
+            network.log("order", order.id(), order.statusBefore(), "→", order.status());
             observer.accept(order);
         }
     }

@@ -8,19 +8,19 @@ import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Capture;
-import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.provider.PaymentProvider.Found;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentLookup;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Release;
@@ -45,14 +45,14 @@ final class SimulatedProvider {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
     private static final Unknown TIMEOUT = new Unknown("timeout");
-    private static final NotDone UNAVAILABLE = new NotDone("unavailable");
+    private static final NotProcessed UNAVAILABLE = new NotProcessed("unavailable");
 
     private final Network network;
     private final boolean chargesAtOnce;
     private final Consumer<OrderId> beforeCapture;
     private final Map<OrderId, Account> accounts = new HashMap<>();
     private final Map<String, Authorization> authorizations = new HashMap<>();
-    private final Map<String, RefundAnswer> refusals = new HashMap<>();
+    private final Map<String, RefundResponse> rejections = new HashMap<>();
     private Instant dies = Instant.MAX;
     private Instant isBack = Instant.MAX;
     private boolean silent;
@@ -76,24 +76,24 @@ final class SimulatedProvider {
         silent = true;
     }
 
-    /// The caller gets one response: that of the request, [NotDone] or [Unknown].
+    /// The caller gets one response: that of the request, [NotProcessed] or [Unknown].
     ///
     /// @param delay the provider's added latency
-    void ask(Duration delay, Supplier<Object> request, Consumer<Object> heard) {
+    void request(Duration delay, Supplier<Object> request, Consumer<Object> callback) {
         if (network.happens(8)) {
-            network.after(network.some(20), () -> heard.accept(UNAVAILABLE));
+            network.after(network.some(20), () -> callback.accept(UNAVAILABLE));
             return;
         }
         var isOver = new AtomicBoolean();
         Consumer<Object> first =
-                answer -> {
+                response -> {
                     if (!isOver.getAndSet(true)) {
-                        heard.accept(answer);
+                        callback.accept(response);
                     }
                 };
         network.after(TIME_LIMIT, () -> first.accept(TIMEOUT));
         if (network.happens(6)) {
-            network.tell("LOST on its way to the provider");
+            network.log("LOST on its way to the provider");
             return;
         }
         var latency =
@@ -103,10 +103,10 @@ final class SimulatedProvider {
         network.after(
                 latency.plus(delay),
                 () -> {
-                    var answer = serve(request);
-                    network.tell("provider answers", answer);
+                    var response = serve(request);
+                    network.log("provider answers", response);
                     if (!network.happens(8)) {
-                        network.after(network.some(30), () -> first.accept(answer));
+                        network.after(network.some(30), () -> first.accept(response));
                     }
                 });
     }
@@ -127,12 +127,12 @@ final class SimulatedProvider {
             return new ActionRequired(URI.create("/3ds"));
         }
         if (card == Card.RETURN && find(charge) instanceof Intent intent) {
-            return intent.answerTo(charge, WON).orElse(new Declined("not approved"));
+            return intent.authorizationFor(charge, WON).orElse(new Declined("not approved"));
         }
         var key = charge.key("authorization");
         boolean isLost = card == Card.LOST_REPLY && !authorizations.containsKey(key);
-        var answer = authorizations.computeIfAbsent(key, _ -> authorizeOnce(charge, card));
-        return isLost ? TIMEOUT : answer;
+        var response = authorizations.computeIfAbsent(key, _ -> authorizeOnce(charge, card));
+        return isLost ? TIMEOUT : response;
     }
 
     private Authorization authorizeOnce(Charge charge, Card card) {
@@ -170,7 +170,7 @@ final class SimulatedProvider {
             beforeCapture.accept(charge.orderId());
             account.capture(charge.amount());
         }
-        return account.captured > 0 ? new Captured() : new CaptureRefused("nothing is authorised");
+        return account.captured > 0 ? new Captured() : new CaptureRejected("nothing is authorised");
     }
 
     Release release(Charge charge) {
@@ -182,19 +182,19 @@ final class SimulatedProvider {
         return new Released();
     }
 
-    RefundAnswer refund(Charge charge, RefundRequest request) {
+    RefundResponse refund(Charge charge, RefundRequest request) {
         var account = accountOf(charge.orderId());
         var name = request.name();
-        var before = account.refunds.getOrDefault(name, refusals.get(charge.key(name)));
+        var before = account.refunds.getOrDefault(name, rejections.get(charge.key(name)));
         if (before != null) {
             return before;
         }
         if (account.refunded + request.amount() > account.captured) {
             throw new Violation("order " + charge.orderId() + " is refunded more than it has paid");
         }
-        if (refusals.isEmpty() && network.happens(10)) {
-            return refusals.computeIfAbsent(
-                    charge.key(name), _ -> new RefundRefused("balance too low"));
+        if (rejections.isEmpty() && network.happens(10)) {
+            return rejections.computeIfAbsent(
+                    charge.key(name), _ -> new RefundRejected("balance too low"));
         }
         account.refunded += request.amount();
         account.money = account.refunded == account.captured ? Money.RETURNED : Money.CAPTURED;
@@ -203,10 +203,10 @@ final class SimulatedProvider {
         return account.refunds.get(name);
     }
 
-    Found find(Charge charge) {
+    IntentLookup find(Charge charge) {
         var it = accounts.get(charge.orderId());
         return it == null
-                ? new NotKnown()
+                ? new IntentNotFound()
                 : new Intent(
                         it.money,
                         it.attempt,
@@ -276,7 +276,7 @@ final class SimulatedProvider {
         /// Null unless the customer has disputed the payment.
         Dispute dispute;
 
-        private final Map<String, RefundAnswer> refunds = new HashMap<>();
+        private final Map<String, RefundResponse> refunds = new HashMap<>();
         private long amount;
         private int attempt;
 

@@ -18,7 +18,7 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleContext;
 import com.winemall.order.sales.core.sale.SaleEffects;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.shares.LockedShare;
 import com.winemall.order.sales.core.shares.LockedShares;
 import java.util.ArrayList;
@@ -121,7 +121,7 @@ final class SimulatedSale implements SimulatedService {
 
     /// As `EnterBallotHandler`.
     Following enterBallot(CustomerId customer, List<Integer> units, boolean acceptsFewer) {
-        if (entryRules().whyNot(units, _ -> 1).isEmpty()) {
+        if (entryRules().checkEntry(units, _ -> 1).isEmpty()) {
             var entry = BallotEntry.of(current().id(), customer, units, acceptsFewer);
             ballot.entries.put(entry.person(), entry);
             observer.run();
@@ -130,7 +130,7 @@ final class SimulatedSale implements SimulatedService {
     }
 
     Following withdrawFromBallot(CustomerId customer) {
-        if (entryRules().whyClosed().isEmpty()) {
+        if (entryRules().checkOpen().isEmpty()) {
             ballot.withdraw(Set.of(customer));
             observer.run();
         }
@@ -171,7 +171,7 @@ final class SimulatedSale implements SimulatedService {
     }
 
     /// As `RunSaleHandler`, which rolls back after a rejection.
-    Following command(Function<OfferRules, Optional<SaleRefusal>> rule) {
+    Following command(Function<OfferRules, Optional<SaleRejection>> rule) {
         var offer = new LockedOffer(offer(), this::item, context());
         return rule.apply(offer.rules()).isPresent() ? Following.nothing() : commit(offer);
     }
@@ -182,7 +182,7 @@ final class SimulatedSale implements SimulatedService {
         for (var locked : offer.items()) {
             var after = locked.current();
             if (after.status() != locked.stored().status()) {
-                network.tell(
+                network.log(
                         "item",
                         after.item().position(),
                         locked.stored().status(),
@@ -200,7 +200,7 @@ final class SimulatedSale implements SimulatedService {
 
     /// As `SaleChangeService.changeShare`.
     Following changeShare(CustomerId customer, Consumer<LockedShare> rule) {
-        var locked = new LockedShares(offer(), id -> item(id).holdingsOf(customer), context());
+        var locked = new LockedShares(offer(), id -> item(id).balancesOf(customer), context());
         rule.accept(locked.of(customer));
         return store(locked::effectsOf);
     }
@@ -228,7 +228,7 @@ final class SimulatedSale implements SimulatedService {
         var sale = item.current();
         item.store(effects);
         notices.addAll(effects.notices());
-        effects.log().forEach(entry -> network.tell("item", sale.item().position(), entry));
+        effects.log().forEach(entry -> network.log("item", sale.item().position(), entry));
         var following = Following.nothing();
         effects.placedOrders().forEach(order -> following.and(orders.place(order)));
         effects.commands().forEach(command -> following.throughOutbox(stock, command));

@@ -98,7 +98,7 @@ final class SimulatedShop {
     final Map<Customer, Bottles> askedOfBallot = new EnumMap<>(Customer.class);
     final Set<Customer> formerCustomers = EnumSet.noneOf(Customer.class);
 
-    /// The events from which emails are written, until the [MerchantLaws] have read them.
+    /// The events from which emails are written, until the [MerchantInvariantChecker] have read them.
     final List<OrderEvent> unreadEmails = new ArrayList<>();
 
     /// The holidays that were really kept, and the one that is planned.
@@ -128,10 +128,10 @@ final class SimulatedShop {
             stock.add(wine.id(), wine.toString(), wine.price, wine.bottles(), UNITS_IN_STOCK);
             supply = supply.with(wine, UNITS_IN_STOCK);
         }
-        stock.knowsSentOrders(id -> orders.get(id).status().hasLeft());
-        stock.answersTo(orchestrator, new OrderReplies());
-        coupons.answersTo(orchestrator);
-        orders.tells(orchestrator, stock);
+        stock.knowsSentOrders(id -> orders.get(id).status().isDispatched());
+        stock.repliesTo(orchestrator, new OrderReplies());
+        coupons.repliesTo(orchestrator);
+        orders.sendsTo(orchestrator, stock);
         orders.emailsWith(unreadEmails::add);
         orders.follows(() ->
                 new ClosedDays(holidays.stream().filter(it -> !it.from().isAfter(now())).toList()));
@@ -293,7 +293,7 @@ final class SimulatedShop {
     /// Returns the bottles that are really in the store, according to the notes.
     Bottles inStore() {
         return supply.minus(sumOf(it -> it.notRestocked))
-                .minus(keptBy(it -> it.status().hasLeft()));
+                .minus(keptBy(it -> it.status().isDispatched()));
     }
 
     /// Returns the units that a count is compared with. It queries the orders, as
@@ -311,7 +311,7 @@ final class SimulatedShop {
                                 order.id().value(),
                                 wine.id().value(),
                                 gone,
-                                order.status().hasLeft()));
+                                order.status().isDispatched()));
             }
         }
         return stock.inShop(wine.id(), departures);

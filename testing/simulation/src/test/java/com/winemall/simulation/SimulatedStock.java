@@ -48,7 +48,7 @@ final class SimulatedStock implements SimulatedService {
     private final Map<HoldKey, Hold> holds = new LinkedHashMap<>();
     private final Map<SaleId, Allotment> allotments = new LinkedHashMap<>();
     private final Map<SaleId, Earmark> earmarks = new LinkedHashMap<>();
-    private final List<Allotment> refusals = new ArrayList<>();
+    private final List<Allotment> rejections = new ArrayList<>();
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
     private final Map<ProductId, Integer> received = new HashMap<>();
     private final Map<ProductId, Integer> packSizes = new HashMap<>();
@@ -56,7 +56,7 @@ final class SimulatedStock implements SimulatedService {
     private Predicate<OrderId> isSent = _ -> false;
 
     /// The messages that have not arrived yet; null unless this service lags.
-    private List<Message> underWay;
+    private List<Message> inFlight;
 
     private SimulatedService orchestrator;
     private SimulatedService orders;
@@ -86,7 +86,7 @@ final class SimulatedStock implements SimulatedService {
         receive(wine, units);
     }
 
-    void answersTo(SimulatedService saga, SimulatedService orderService) {
+    void repliesTo(SimulatedService saga, SimulatedService orderService) {
         orchestrator = saga;
         orders = orderService;
     }
@@ -107,10 +107,10 @@ final class SimulatedStock implements SimulatedService {
         Set<OrderId> inShop = unsent().stream().map(Hold::orderId).collect(Collectors.toSet());
         List<Message> messages = new ArrayList<>();
         isSent = id -> !inShop.contains(id);
-        underWay = messages;
+        inFlight = messages;
         meanwhile.run();
         isSent = upToDate;
-        underWay = null;
+        inFlight = null;
         // As `StockSweepJob`, for a short order that was sent.
         var following = transaction((_, _) -> {});
         messages.forEach(it -> following.and(handle(it)));
@@ -119,8 +119,8 @@ final class SimulatedStock implements SimulatedService {
 
     @Override
     public Following handle(Message message) {
-        if (underWay != null) {
-            underWay.add(message);
+        if (inFlight != null) {
+            inFlight.add(message);
             return Following.nothing();
         }
         return transaction((batch, following) -> {
@@ -143,7 +143,7 @@ final class SimulatedStock implements SimulatedService {
     }
 
     Following sellAtPos(ProductId wine, int units) {
-        network.tell("the till sells", units);
+        network.log("the till sells", units);
         return transaction((batch, _) -> batch.sellAtPos(wine, units, "receipt " + now()));
     }
 
@@ -179,7 +179,7 @@ final class SimulatedStock implements SimulatedService {
     private static PaidUnits booksOf(Hold hold) {
         return switch (hold.state()) {
             case State.Committed sold ->
-                    new PaidUnits(hold.quantity() - sold.givenBack(), sold.writtenOff());
+                    new PaidUnits(hold.quantity() - sold.restocked(), sold.writtenOff());
             case State.Returned(int lost) -> new PaidUnits(lost, lost);
             default -> null;
         };
@@ -242,8 +242,8 @@ final class SimulatedStock implements SimulatedService {
     }
 
     private void store(Allotment allotment) {
-        if (allotment.state() instanceof Allotment.State.Refused) {
-            refusals.add(allotment);
+        if (allotment.state() instanceof Allotment.State.Rejected) {
+            rejections.add(allotment);
         } else {
             allotments.put(allotment.saleId(), allotment);
         }
@@ -261,7 +261,7 @@ final class SimulatedStock implements SimulatedService {
         return new StockBatch(
                 now,
                 stocks.values().stream().map(this::load).toList(),
-                Stream.concat(allotments.values().stream(), refusals.stream()).toList(),
+                Stream.concat(allotments.values().stream(), rejections.stream()).toList(),
                 earmarks.values(),
                 holds.values(),
                 expired);
@@ -281,7 +281,7 @@ final class SimulatedStock implements SimulatedService {
                                 stock.lastSequence(),
                                 stock.version(),
                                 null)
-                        .lacking(stock.deficit())
+                        .withDeficit(stock.deficit())
                         .inPacksOf(packSizes.get(stock.productId()));
         if (stock.waiting() > 0) {
             loaded.loadBackorders(
@@ -359,7 +359,7 @@ final class SimulatedStock implements SimulatedService {
                 .mapToInt(hold ->
                         switch (hold.state()) {
                             case State.Held _ -> hold.quantity();
-                            case State.Committed sold -> hold.quantity() - sold.givenBack();
+                            case State.Committed sold -> hold.quantity() - sold.restocked();
                             default -> 0;
                         })
                 .sum();

@@ -127,88 +127,88 @@ final class StaffActions {
     // The cellar.
 
     /// Only staff can send a paid order to another country.
-    private static void redirect(Turn turn) {
-        var place = turn.oneOf(Place.ADDRESSES);
-        if (place != Place.of(turn.order())
-                && turn.change(it -> it.box().changeAddress(place.fulfilment, true))
+    private static void redirect(ActionContext context) {
+        var place = context.oneOf(Place.ADDRESSES);
+        if (place != Place.of(context.order())
+                && context.change(it -> it.box().changeAddress(place.fulfilment, true))
                         instanceof FulfilmentRules.Outcome.Done) {
-            turn.tell("Staff change the address of %s, for %s.", turn.notes(), place);
+            context.log("Staff change the address of %s, for %s.", context.notes(), place);
         }
     }
 
-    private static void printSlip(Turn turn) {
-        if (turn.order().status() == PREPARING && turn.notes().box == null) {
-            turn.tell(
-                    "The cellar prints the slip of %s, and picks %s.", turn.notes(), fillBox(turn));
+    private static void printSlip(ActionContext context) {
+        if (context.order().status() == PREPARING && context.notes().box == null) {
+            context.log(
+                    "The cellar prints the slip of %s, and picks %s.", context.notes(), fillBox(context));
         }
     }
 
     /// The cellar takes what the order says, unless it has done so before.
-    private static Bottles fillBox(Turn turn) {
-        var notes = turn.notes();
-        notes.box = notes.box == null ? Bottles.in(turn.order()) : notes.box;
+    private static Bottles fillBox(ActionContext context) {
+        var notes = context.notes();
+        notes.box = notes.box == null ? Bottles.in(context.order()) : notes.box;
         return notes.box;
     }
 
     /// To pack an order, the cellar compares the box with it.
-    private static void pack(Turn turn) {
-        if (turn.change(it -> it.box().pack()) instanceof Done) {
-            for (var notes : inParcel(turn)) {
-                notes.box = Bottles.in(turn.shop().orders.get(notes.id));
-                turn.tell("The cellar packs %s with %s.", notes, notes.box);
+    private static void pack(ActionContext context) {
+        if (context.change(it -> it.box().pack()) instanceof Done) {
+            for (var notes : inParcel(context)) {
+                notes.box = Bottles.in(context.shop().orders.get(notes.id));
+                context.log("The cellar packs %s with %s.", notes, notes.box);
             }
         }
     }
 
-    private static void unpack(Turn turn) {
-        if (turn.change(it -> it.box().unpack()) instanceof Done) {
-            turn.tell("The cellar marks %s as not packed.", turn.notes());
+    private static void unpack(ActionContext context) {
+        if (context.change(it -> it.box().unpack()) instanceof Done) {
+            context.log("The cellar marks %s as not packed.", context.notes());
         }
     }
 
-    private static void ship(Turn turn) {
-        var shipment = new Shipment("Vine Post", Integer.toString(turn.between(1_000, 9_999)));
-        boolean isCorrection = turn.order().status() == SHIPPING;
-        if (turn.change(it -> it.box().ship(shipment)) instanceof Done && !isCorrection) {
-            fillBox(turn);
-            for (var notes : inParcel(turn)) {
-                turn.tell("The cellar ships %s with %s.", notes, notes.box);
-                turn.laws().boxLeft(notes);
+    private static void ship(ActionContext context) {
+        var shipment = new Shipment("Vine Post", Integer.toString(context.between(1_000, 9_999)));
+        boolean isCorrection = context.order().status() == SHIPPING;
+        if (context.change(it -> it.box().ship(shipment)) instanceof Done && !isCorrection) {
+            fillBox(context);
+            for (var notes : inParcel(context)) {
+                context.log("The cellar ships %s with %s.", notes, notes.box);
+                context.invariants().boxLeft(notes);
             }
         }
     }
 
     /// Returns the notes of this order, and of those that travel with it.
-    private static List<OrderNotes> inParcel(Turn turn) {
-        return turn.shop().notes().stream()
+    private static List<OrderNotes> inParcel(ActionContext context) {
+        return context.shop().notes().stream()
                 .filter(it ->
-                        it.id.equals(turn.notes().id)
-                                || turn.order()
+                        it.id.equals(context.notes().id)
+                                || context.order()
                                         .handover()
-                                        .travelsWith(turn.shop().orders.get(it.id)))
+                                        .travelsWith(context.shop().orders.get(it.id)))
                 .toList();
     }
 
-    private static void addParcel(Turn turn) {
-        var before = turn.order().handover().shipment();
+    private static void addParcel(ActionContext context) {
+        var before = context.order().handover().shipment();
         if (before == null) {
             return;
         }
         var parcels = new ArrayList<>(before.parcels());
-        parcels.add(new Parcel(Integer.toString(turn.between(10_000, 99_999)), null));
-        if (turn.change(it -> it.box().ship(new Shipment(before.carrier(), parcels)))
+        parcels.add(new Parcel(Integer.toString(context.between(10_000, 99_999)), null));
+        if (context.change(it -> it.box().ship(new Shipment(before.carrier(), parcels)))
                 instanceof Done) {
-            turn.tell("The cellar adds a parcel to %s.", turn.notes());
+            context.log("The cellar adds a parcel to %s.", context.notes());
         }
     }
 
-    private static void withdrawDelivery(Turn turn) {
-        if (turn.change(it -> it.box().withdrawDelivery()) instanceof Done) {
-            turn.tell("%s has not arrived after all.", turn.notes());
+    private static void withdrawDelivery(ActionContext context) {
+        if (context.change(it -> it.box().withdrawDelivery()) instanceof Done) {
+            context.log("%s has not arrived after all.", context.notes());
         }
     }
 
-    private static void moveStore(Turn turn) {
+    private static void moveStore(ActionContext context) {
         var store = World.STORE;
         var moved =
                 new PickupStore(
@@ -218,76 +218,76 @@ final class StaffActions {
                         store.hours(),
                         store.licence(),
                         false);
-        if (turn.change(
+        if (context.change(
                 it -> {
                     it.pickup().storeMoved(moved);
                     return !it.batch().events().isEmpty();
                 })) {
-            turn.tell("The store of %s moves.", turn.notes());
+            context.log("The store of %s moves.", context.notes());
         }
     }
 
-    private static void withdrawReadiness(Turn turn) {
-        if (turn.change(it -> it.pickup().withdrawReadiness()) instanceof Done) {
-            turn.tell("%s is not ready after all.", turn.notes());
-            turn.notes().promisedUntil.remove(READY);
-            turn.notes().timeToAct.remove(READY);
+    private static void withdrawReadiness(ActionContext context) {
+        if (context.change(it -> it.pickup().withdrawReadiness()) instanceof Done) {
+            context.log("%s is not ready after all.", context.notes());
+            context.notes().promisedUntil.remove(READY);
+            context.notes().timeToAct.remove(READY);
         }
     }
 
-    private static void withdrawShipment(Turn turn) {
-        if (turn.change(it -> it.box().withdrawShipment()) instanceof Done) {
-            turn.tell(
+    private static void withdrawShipment(ActionContext context) {
+        if (context.change(it -> it.box().withdrawShipment()) instanceof Done) {
+            context.log(
                     "The parcel of %s has not left after all, and the cellar withdraws its shipment.",
-                    turn.notes());
+                    context.notes());
         }
     }
 
-    private static void deliver(Turn turn) {
-        if (turn.change(it -> it.box().deliver()) instanceof Done) {
-            turn.tell("The carrier delivers %s.", turn.notes());
+    private static void deliver(ActionContext context) {
+        if (context.change(it -> it.box().deliver()) instanceof Done) {
+            context.log("The carrier delivers %s.", context.notes());
         }
     }
 
-    private static void makeReady(Turn turn) {
-        if (turn.change(it -> it.pickup().ready(null, CODE)) instanceof Done) {
-            turn.tell(
-                    "The cellar makes %s ready for pick-up, with %s.", turn.notes(), fillBox(turn));
+    private static void makeReady(ActionContext context) {
+        if (context.change(it -> it.pickup().ready(null, CODE)) instanceof Done) {
+            context.log(
+                    "The cellar makes %s ready for pick-up, with %s.", context.notes(), fillBox(context));
         }
     }
 
-    static void handOver(Turn turn) {
-        if (turn.shop().isOpen()
-                && turn.change(it -> it.pickup().collect(CODE, STAFF_ID, STAFF)) instanceof Done) {
-            turn.tell(
+    static void handOver(ActionContext context) {
+        if (context.shop().isOpen()
+                && context.change(it -> it.pickup().collect(CODE, STAFF_ID, STAFF)) instanceof Done) {
+            context.log(
                     "%s collects %s, and gets %s.",
-                    turn.notes().customer, turn.notes(), fillBox(turn));
-            turn.laws().boxLeft(turn.notes());
+                    context.notes().customer, context.notes(), fillBox(context));
+            context.invariants().boxLeft(context.notes());
         }
     }
 
     /// The cellar books a return that the console lists, or a part of it.
-    private static void bookReturn(Turn turn) {
-        var notes = turn.notes();
+    private static void bookReturn(ActionContext context) {
+        var notes = context.notes();
         var listed =
-                turn.shop().orders.withdrawalsOf(notes.id).stream()
+                context.shop().orders.withdrawalsOf(notes.id).stream()
                         .filter(Withdrawal::awaitsBottles)
                         .toList();
         if (listed.isEmpty()) {
             return;
         }
-        var withdrawal = turn.oneOf(listed);
+        var withdrawal = context.oneOf(listed);
         int quantity =
-                turn.chance(70) ? withdrawal.quantity() : turn.between(1, withdrawal.quantity());
+                context.chance(70) ? withdrawal.quantity() : context.between(1, withdrawal.quantity());
         var bottles = Bottles.of(Wine.of(withdrawal.productId()), quantity);
-        boolean restock = turn.chance(70);
-        long deduction = turn.chance(80) ? 0 : 1_000L * turn.between(1, 40);
-        var reason = turn.chance(20) ? turn.aReason() : null;
+        boolean restock = context.chance(70);
+        long deduction = context.chance(80) ? 0 : 1_000L * context.between(1, 40);
+        var reason = context.chance(20) ? context.aReason() : null;
         var receipt = new Withdrawal.Receipt(quantity, deduction, restock, null, reason);
-        long costBefore = turn.laws().costOfBox(notes);
-        if (turn.change(it -> it.withdrawals().receive(withdrawal.id(), receipt))
+        long costBefore = context.invariants().costOfBox(notes);
+        if (context.change(it -> it.withdrawals().receive(withdrawal.id(), receipt))
                 instanceof WithdrawalRules.Outcome.Done) {
-            turn.tell(
+            context.log(
                     "The cellar books the return of %s of %s%s, %s, and deducts %,d.",
                     bottles, notes, wordsFor(reason), wordsFor(restock), deduction);
             notes.deductions += deduction;
@@ -297,10 +297,10 @@ final class StaffActions {
             notes.announced = notes.announced.minus(refundedNow);
             notes.refundedInAdvance = notes.refundedInAdvance.minus(refundedBefore);
             notes.notRestocked = notes.notRestocked.minus(restock ? refundedBefore : Bottles.NONE);
-            removed(turn, refundedNow, refundedNow, reason, restock, costBefore + deduction);
-            if (turn.chance(30)) {
-                turn.tell("The cellar sends the same receipt again.");
-                turn.change(it -> it.withdrawals().receive(withdrawal.id(), receipt));
+            removed(context, refundedNow, refundedNow, reason, restock, costBefore + deduction);
+            if (context.chance(30)) {
+                context.log("The cellar sends the same receipt again.");
+                context.change(it -> it.withdrawals().receive(withdrawal.id(), receipt));
             }
         }
     }
@@ -316,113 +316,113 @@ final class StaffActions {
     // The office.
 
     /// Either way, the box then costs what a pick-up does: its delivery is refunded or waived.
-    private static void switchMethod(Turn turn) {
-        var notes = turn.notes();
+    private static void switchMethod(ActionContext context) {
+        var notes = context.notes();
         var place =
-                Place.of(turn.order()) == Place.STORE ? turn.oneOf(Place.ADDRESSES) : Place.STORE;
-        if (turn.change(it -> it.fulfilment().switchTo(place.fulfilment)) instanceof Done) {
-            turn.tell("The office switches %s to %s.", notes, place);
-            turn.shop().boxOf(notes).forEach(it -> it.paidFor = Place.STORE);
+                Place.of(context.order()) == Place.STORE ? context.oneOf(Place.ADDRESSES) : Place.STORE;
+        if (context.change(it -> it.fulfilment().switchTo(place.fulfilment)) instanceof Done) {
+            context.log("The office switches %s to %s.", notes, place);
+            context.shop().boxOf(notes).forEach(it -> it.paidFor = Place.STORE);
             notes.promisedUntil.remove(READY);
             notes.timeToAct.remove(READY);
         }
     }
 
-    private static void holdForReview(Turn turn) {
-        var before = turn.order().hold();
-        turn.change(it -> it.holds().holdForReview());
-        if (turn.order().hold() != before) {
-            turn.tell("The office holds %s for a review.", turn.notes());
+    private static void holdForReview(ActionContext context) {
+        var before = context.order().hold();
+        context.change(it -> it.holds().holdForReview());
+        if (context.order().hold() != before) {
+            context.log("The office holds %s for a review.", context.notes());
         }
     }
 
-    private static void endReview(Turn turn) {
-        var before = turn.order().hold();
-        turn.change(it -> it.holds().endReview());
-        if (turn.order().hold() != before) {
-            turn.tell("The office ends the review of %s.", turn.notes());
+    private static void endReview(ActionContext context) {
+        var before = context.order().hold();
+        context.change(it -> it.holds().endReview());
+        if (context.order().hold() != before) {
+            context.log("The office ends the review of %s.", context.notes());
         }
     }
 
     /// The cellar goes on with its work until the audit has run, which may name the order.
-    private static void loss(Turn turn) {
-        turn.shop().orders.isShippingStopped = true;
-        turn.tell("A database loses data.");
-        pack(turn);
-        ship(turn);
-        makeReady(turn);
-        handOver(turn);
-        if (turn.chance(30) && PAID.test(turn.order())) {
-            putInDoubt(turn);
+    private static void loss(ActionContext context) {
+        context.shop().orders.isShippingStopped = true;
+        context.log("A database loses data.");
+        pack(context);
+        ship(context);
+        makeReady(context);
+        handOver(context);
+        if (context.chance(30) && PAID.test(context.order())) {
+            putInDoubt(context);
         }
-        turn.shop().orders.isShippingStopped = false;
-        turn.tell("The first audit after the data loss ends.");
+        context.shop().orders.isShippingStopped = false;
+        context.log("The first audit after the data loss ends.");
     }
 
-    private static void putInDoubt(Turn turn) {
-        if (!turn.order().isInDoubt()) {
-            turn.notes().refundedWhenNamed =
-                    turn.shop().provider.accountOf(turn.notes().id).refunded;
-            setInDoubt(turn, true);
-            turn.tell("The audit names %s.", turn.notes());
+    private static void putInDoubt(ActionContext context) {
+        if (!context.order().isInDoubt()) {
+            context.notes().refundedWhenNamed =
+                    context.shop().provider.accountOf(context.notes().id).refunded;
+            setInDoubt(context, true);
+            context.log("The audit names %s.", context.notes());
         }
     }
 
-    private static void acknowledge(Turn turn) {
-        if (turn.order().isInDoubt()) {
-            turn.notes().refundedWhenNamed = null;
-            setInDoubt(turn, false);
-            turn.tell("The office acknowledges the finding about %s.", turn.notes());
+    private static void acknowledge(ActionContext context) {
+        if (context.order().isInDoubt()) {
+            context.notes().refundedWhenNamed = null;
+            setInDoubt(context, false);
+            context.log("The office acknowledges the finding about %s.", context.notes());
         }
     }
 
     /// As `OrderInDoubtService`.
-    private static void setInDoubt(Turn turn, boolean inDoubt) {
-        turn.change(it -> {
+    private static void setInDoubt(ActionContext context, boolean inDoubt) {
+        context.change(it -> {
             it.holds().setInDoubt(inDoubt);
-            turn.shop().orders.lookAtRefundsOf(it.order().id());
+            context.shop().orders.lookAtRefundsOf(it.order().id());
             return it;
         });
     }
 
-    private static void endInDoubt(Turn turn) {
-        var notes = turn.notes();
-        if (turn.order().isInDoubt() && turn.order().status().isInShop()) {
-            long costBefore = turn.laws().costOfBox(notes);
-            turn.change(it -> it.repairs().end(null, "An apology"));
-            turn.tell("The office ends %s to repair its finding.", notes);
-            takenOut(turn, notes.kept, notes.kept.among(notes.announced), null, true, costBefore);
+    private static void endInDoubt(ActionContext context) {
+        var notes = context.notes();
+        if (context.order().isInDoubt() && context.order().status().isInShop()) {
+            long costBefore = context.invariants().costOfBox(notes);
+            context.change(it -> it.repairs().end(null, "An apology"));
+            context.log("The office ends %s to repair its finding.", notes);
+            takenOut(context, notes.kept, notes.kept.among(notes.announced), null, true, costBefore);
         }
     }
 
-    private static void cancel(Turn turn) {
-        var notes = turn.notes();
-        var bottles = turn.someOf(notes.kept);
-        if (bottles.isEmpty() || turn.order().status().isEnded()) {
+    private static void cancel(ActionContext context) {
+        var notes = context.notes();
+        var bottles = context.someOf(notes.kept);
+        if (bottles.isEmpty() || context.order().status().isEnded()) {
             return;
         }
-        long costBefore = turn.laws().costOfBox(notes);
-        var outcome = turn.change(it -> it.adjustments().cancel(bottles.lines(), BY_STAFF));
-        if (outcome instanceof Adjusted || turn.order().status().isEnded()) {
-            turn.tell("The office cancels %s of %s.", bottles, notes);
-            takenOut(turn, bottles, bottles.among(notes.announced), null, true, costBefore);
+        long costBefore = context.invariants().costOfBox(notes);
+        var outcome = context.change(it -> it.adjustments().cancel(bottles.lines(), BY_STAFF));
+        if (outcome instanceof Adjusted || context.order().status().isEnded()) {
+            context.log("The office cancels %s of %s.", bottles, notes);
+            takenOut(context, bottles, bottles.among(notes.announced), null, true, costBefore);
         }
     }
 
-    private static void refundBottles(Turn turn) {
-        var notes = turn.notes();
+    private static void refundBottles(ActionContext context) {
+        var notes = context.notes();
         var bottles =
-                turn.someOf(
-                        notes.announced.isEmpty() || turn.chance(30)
+                context.someOf(
+                        notes.announced.isEmpty() || context.chance(30)
                                 ? notes.kept
                                 : notes.announced);
         if (bottles.isEmpty()) {
             return;
         }
-        boolean restock = turn.chance(50);
-        long costBefore = turn.laws().costOfBox(notes);
-        var reason = turn.chance(25) ? turn.aReason() : null;
-        boolean areOthers = !notes.announced.isEmpty() && turn.chance(20);
+        boolean restock = context.chance(50);
+        long costBefore = context.invariants().costOfBox(notes);
+        var reason = context.chance(25) ? context.aReason() : null;
+        boolean areOthers = !notes.announced.isEmpty() && context.chance(20);
         var wanted =
                 new AdjustOrder(
                         bottles.lines(),
@@ -433,9 +433,9 @@ final class StaffActions {
                         new AmountFor.WholeOrder(),
                         areOthers,
                         reason);
-        if (turn.change(it -> it.adjustments().refund(wanted))
+        if (context.change(it -> it.adjustments().refund(wanted))
                 instanceof Adjusted(_, var adjustment)) {
-            turn.tell(
+            context.log(
                     "The office refunds %s of %s%s%s with %,d, %s.",
                     bottles,
                     notes,
@@ -444,7 +444,7 @@ final class StaffActions {
                     adjustment.amount(),
                     wordsFor(restock));
             takenOut(
-                    turn,
+                    context,
                     bottles,
                     areOthers ? Bottles.NONE : bottles.among(notes.announced),
                     reason,
@@ -458,101 +458,101 @@ final class StaffActions {
     /// @param givenBack the subset that the customer is returning
     /// @param reason the return reason that staff gave for all of them; null if none
     private static void takenOut(
-            Turn turn,
+            ActionContext context,
             Bottles bottles,
             Bottles givenBack,
             WithdrawalReason reason,
             boolean restock,
             long costBefore) {
-        var notes = turn.notes();
+        var notes = context.notes();
 
         notes.announced = notes.announced.minus(givenBack);
-        if (!restock && turn.order().status().hasLeft()) {
+        if (!restock && context.order().status().isDispatched()) {
             notes.refundedInAdvance = notes.refundedInAdvance.plus(givenBack);
         }
-        removed(turn, bottles, givenBack, reason, restock, costBefore);
+        removed(context, bottles, givenBack, reason, restock, costBefore);
     }
 
     private static void removed(
-            Turn turn,
+            ActionContext context,
             Bottles bottles,
             Bottles givenBack,
             WithdrawalReason reason,
             boolean restock,
             long costBefore) {
-        var notes = turn.notes();
+        var notes = context.notes();
         var unwanted = reason == null ? notes.unwantedAmong(givenBack) : bottles;
-        if (reason == null ? turn.order().status().isEnded() : reason.isShopsFault()) {
+        if (reason == null ? context.order().status().isEnded() : reason.isShopsFault()) {
             unwanted = Bottles.NONE;
         }
         notes.takenOutByShop = notes.takenOutByShop.plus(bottles.minus(unwanted));
-        if (!restock && !turn.order().status().hasLeft()) {
+        if (!restock && !context.order().status().isDispatched()) {
             // Bottles that the POS has sold do not leave a second time when they are written off.
-            turn.shop().supply = turn.shop().supply.plus(bottles.among(turn.laws().lacking()));
+            context.shop().supply = context.shop().supply.plus(bottles.among(context.invariants().lacking()));
         }
         notes.remove(bottles, restock);
         if (unwanted.isEmpty()) {
-            turn.laws().shopTookOutBottles(notes, bottles, costBefore);
+            context.invariants().shopTookOutBottles(notes, bottles, costBefore);
         }
     }
 
     /// The office types an amount for an announced bottle. If that is all its worth, the shop takes
     /// the return upon itself.
-    private static void refundTypedAmount(Turn turn) {
-        var notes = turn.notes();
-        if (notes.announced.isEmpty() || !turn.order().status().hasLeft()) {
+    private static void refundTypedAmount(ActionContext context) {
+        var notes = context.notes();
+        if (notes.announced.isEmpty() || !context.order().status().isDispatched()) {
             return;
         }
-        var wine = turn.oneOf(notes.announced.wines());
+        var wine = context.oneOf(notes.announced.wines());
         var bottle = Bottles.of(wine, 1);
-        long inFull = quote(turn, bottle, WithdrawalReason.FAULTY);
-        long amount = Math.max(1, inFull + turn.oneOf(List.of(0, 0, 0, -2_000, 2_000)));
-        long asAnnounced = quote(turn, bottle, null);
+        long inFull = quote(context, bottle, WithdrawalReason.FAULTY);
+        long amount = Math.max(1, inFull + context.oneOf(List.of(0, 0, 0, -2_000, 2_000)));
+        long asAnnounced = quote(context, bottle, null);
         var reason = asAnnounced < inFull && inFull <= amount ? WithdrawalReason.FAULTY : null;
         long worth = reason == null ? asAnnounced : inFull;
-        long costBefore = turn.laws().costOfBox(notes);
+        long costBefore = context.invariants().costOfBox(notes);
         var wanted = new AdjustOrder(bottle.lines(), amount, "A reason", null, false);
-        if (turn.change(it -> it.adjustments().refund(wanted)) instanceof Adjusted) {
-            turn.tell(
+        if (context.change(it -> it.adjustments().refund(wanted)) instanceof Adjusted) {
+            context.log(
                     "The office types %,d for the announced %s of %s, where %,d is suggested.",
                     amount, bottle, notes, asAnnounced);
             long more = Math.max(0, amount - worth);
             notes.goodwill += more;
             notes.kept.wines().forEach(it -> notes.goodwillFor.merge(it, more, Long::sum));
             notes.deductions += Math.max(0, worth - amount);
-            takenOut(turn, bottle, bottle, reason, false, costBefore + worth - amount);
+            takenOut(context, bottle, bottle, reason, false, costBefore + worth - amount);
         }
     }
 
-    private static long quote(Turn turn, Bottles bottles, WithdrawalReason reason) {
-        return turn.change(it -> it.adjustments().quoteForStaff(bottles.lines(), false, reason))
+    private static long quote(ActionContext context, Bottles bottles, WithdrawalReason reason) {
+        return context.change(it -> it.adjustments().quoteForStaff(bottles.lines(), false, reason))
                 .orElseThrow()
                 .refund();
     }
 
-    private static void refundAmount(Turn turn) {
-        var notes = turn.notes();
+    private static void refundAmount(ActionContext context) {
+        var notes = context.notes();
         if (notes.kept.isEmpty()) {
             return;
         }
-        var wine = turn.oneOf(notes.kept.wines());
-        long amount = 1_000L * turn.between(1, 20);
+        var wine = context.oneOf(notes.kept.wines());
+        long amount = 1_000L * context.between(1, 20);
         var subject =
-                turn.oneOf(
+                context.oneOf(
                         List.<AmountFor>of(
                                 new AmountFor.Wine(wine.id()),
                                 new AmountFor.Delivery(),
                                 new AmountFor.WholeOrder()));
         var wanted =
                 new AdjustOrder(List.of(), amount, "A reason", null, false, subject, false, null);
-        if (turn.change(it -> it.adjustments().refund(wanted)) instanceof Adjusted) {
+        if (context.change(it -> it.adjustments().refund(wanted)) instanceof Adjusted) {
             var cheaper =
                     switch (subject) {
                         case AmountFor.Wine _ -> List.of(wine);
                         case AmountFor.Delivery _ -> List.<Wine>of();
                         case AmountFor.WholeOrder _ -> notes.kept.wines();
                     };
-            turn.tell(
+            context.log(
                     "The office refunds %,d of %s for %s.",
                     amount, notes, cheaper.isEmpty() ? "the delivery" : cheaper);
             notes.goodwill += amount;
@@ -560,29 +560,29 @@ final class StaffActions {
         }
     }
 
-    private static void replace(Turn turn) {
-        var bottles = turn.someOf(turn.notes().kept);
+    private static void replace(ActionContext context) {
+        var bottles = context.someOf(context.notes().kept);
         var by = new Order.Staff(STAFF_ID, STAFF);
         if (!bottles.isEmpty()
-                && turn.change(it ->
-                        it.replacements().place(bottles.lines(), by, turn.shop().stock.unclaimed()))
+                && context.change(it ->
+                        it.replacements().place(bottles.lines(), by, context.shop().stock.unclaimed()))
                         instanceof ReplacementRules.Outcome.Placed(var replacement)) {
-            turn.tell(
+            context.log(
                     "The office replaces %s of %s at no charge. This is %s.",
-                    bottles, turn.notes(), turn.shop().notesOf(replacement.id()));
+                    bottles, context.notes(), context.shop().notesOf(replacement.id()));
         }
     }
 
-    private static void giveMoreTime(Turn turn) {
-        int days = turn.between(1, 30);
-        var until = turn.shop().now().plus(Duration.ofDays(days));
-        var outcome = turn.change(it -> it.deadlines().extendTo(until));
+    private static void giveMoreTime(ActionContext context) {
+        int days = context.between(1, 30);
+        var until = context.shop().now().plus(Duration.ofDays(days));
+        var outcome = context.change(it -> it.deadlines().extendTo(until));
         if (outcome instanceof ExtensionRules.Outcome.Extended
-                || outcome instanceof ExtensionRules.Outcome.Unanswered) {
-            turn.tell(
+                || outcome instanceof ExtensionRules.Outcome.ReplyPending) {
+            context.log(
                     "The office moves the deadline of %s to day %d.",
-                    turn.notes(), turn.shop().day() + days);
-            turn.notes().promisedUntil.put(turn.order().status(), until);
+                    context.notes(), context.shop().day() + days);
+            context.notes().promisedUntil.put(context.order().status(), until);
         }
     }
 }

@@ -35,7 +35,7 @@ import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 
 /// Staff and API keys that try every request that could move a ballot's bottles to another
-/// customer. The shop may reject a request or publish it, and the [BallotLaws] accept nothing else.
+/// customer. The shop may reject a request or publish it, and the [BallotInvariantChecker] accept nothing else.
 /// The [SaleWorld] adds write-offs, sales at the POS, cancellations, and orders from the shelf.
 ///
 /// @param onVoid is notified of the units that the POS sells and voids
@@ -45,7 +45,7 @@ record SteeringStaff(
         SimulatedSale sale,
         SimulatedOrders orders,
         SimulatedStock stock,
-        BallotLaws laws,
+        BallotInvariantChecker invariants,
         ObjIntConsumer<ProductId> onVoid) {
 
     private static final Caller USER = callerWith(Role.CUSTOMER, Role.SUPPORT);
@@ -99,8 +99,8 @@ record SteeringStaff(
                 order.id(),
                 it -> {
                     if (it.deadlines().extendTo(later)
-                            instanceof ExtensionRules.Outcome.Unanswered) {
-                        laws.staffHaveTouched(order, "a deadline");
+                            instanceof ExtensionRules.Outcome.ReplyPending) {
+                        invariants.staffHaveTouched(order, "a deadline");
                     }
                 });
     }
@@ -109,7 +109,7 @@ record SteeringStaff(
     private Following changeTheAccount(BallotEntry entry) {
         if (sale.ballot.progress().list() != null) {
             sale.ballot.changedByStaff.add(entry.customerId());
-            laws.staffHaveChanged(entry.customerId());
+            invariants.staffHaveChanged(entry.customerId());
         }
         return Following.nothing();
     }
@@ -123,7 +123,7 @@ record SteeringStaff(
                                 order.id(),
                                 it -> {
                                     if (record(it, 1)) {
-                                        laws.staffHaveTouched(
+                                        invariants.staffHaveTouched(
                                                 order,
                                                 caller.equals(API_KEY) ? "an API key" : "an entry");
                                     }
@@ -136,7 +136,7 @@ record SteeringStaff(
         var following = chooseTransfer(order);
         if (orders.get(order.id()).offlinePayment() != null) {
             orders.matchTransfer(order.id());
-            laws.staffHaveTouched(order, "a bank statement");
+            invariants.staffHaveTouched(order, "a bank statement");
             network.after(network.some(120_000), () -> decide(order.id()));
         }
         return following;
@@ -146,7 +146,7 @@ record SteeringStaff(
     private void decide(OrderId id) {
         if (orders.withMatchedTransfer.contains(id)) {
             network.act(() -> {
-                laws.staffDecideAboutTransfer(orders.get(id));
+                invariants.staffDecideAboutTransfer(orders.get(id));
                 orders.withMatchedTransfer.remove(id);
                 boolean isDismissed = random.nextInt(3) > 0;
                 return isDismissed
@@ -194,7 +194,7 @@ record SteeringStaff(
         var following = stock.sellAtPos(wine, units);
         int sold = before - stock.unitsOf(item.id());
         following.and(stock.returnAtPos(wine, units));
-        laws.tillHasVoided(sold, before - stock.unitsOf(item.id()));
+        invariants.posHasVoided(sold, before - stock.unitsOf(item.id()));
         return following;
     }
 
@@ -249,7 +249,7 @@ record SteeringStaff(
                         sale.offer(),
                         sale.ballot.progress(),
                         orders.now().minus(Duration.ofHours(1)));
-        if ((entry.excluded() ? rules.whyNoReadmissions() : rules.whyNoExclusions()).isEmpty()) {
+        if ((entry.excluded() ? rules.checkReadmission() : rules.checkExclusion()).isEmpty()) {
             sale.ballot.entries.put(
                     entry.person(),
                     new BallotEntry(
@@ -267,7 +267,7 @@ record SteeringStaff(
     private Following blockTheWinner(Order order) {
         if (order.status() == OrderStatus.NOTPAYED) {
             sale.ballot.blocked.add(order.customerId());
-            laws.staffHaveBlocked(order);
+            invariants.staffHaveBlocked(order);
         }
         return Following.nothing();
     }
@@ -277,7 +277,7 @@ record SteeringStaff(
         var following = Following.nothing();
         sale.orders().stream()
                 .filter(it -> it.customerId().equals(entry.customerId()))
-                .forEach(order -> following.and(change(order, (it, _) -> it.customerLeft())));
+                .forEach(order -> following.and(change(order, (it, _) -> it.customerDeleted())));
         return following;
     }
 
@@ -305,7 +305,7 @@ record SteeringStaff(
     ///
     /// @param call the action, which receives the order and one of its units
     private Following change(Order before, BiConsumer<LockedOrder, List<OrderLine>> call) {
-        var lines = before.status().isEnded() ? List.<LineItem>of() : before.linesLeft();
+        var lines = before.status().isEnded() ? List.<LineItem>of() : before.remainingLines();
         return withAny(
                 lines,
                 chosen -> {
@@ -319,7 +319,7 @@ record SteeringStaff(
                                                     List.of(new OrderLine(chosen.productId(), 1))));
                     var after = orders.get(before.id());
                     if (after.version() > before.version()) {
-                        laws.staffHaveTouched(before, "a part of the order");
+                        invariants.staffHaveTouched(before, "a part of the order");
                     }
                     boolean isCancelled =
                             after.status().isEnded()
@@ -330,7 +330,7 @@ record SteeringStaff(
                                     isCancelled
                                             || sale.item(before.itemOf(it)).lineOf(after).quantity()
                                                     < it.quantity())
-                            .forEach(it -> laws.staffHaveTakenFrom(before, it));
+                            .forEach(it -> invariants.staffHaveTakenFrom(before, it));
                     return following;
                 });
     }

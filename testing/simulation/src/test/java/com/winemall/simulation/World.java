@@ -124,7 +124,7 @@ final class World {
                     new Vat(null));
 
     private final Random random;
-    private final ReceivedOutcomes told = new ReceivedOutcomes();
+    private final ReceivedOutcomes outcomes = new ReceivedOutcomes();
     private final Network network;
     private final SimulatedStock stock;
     private final SimulatedCoupons coupons;
@@ -150,7 +150,7 @@ final class World {
 
     World(long seed, boolean traced) {
         this.random = new Random(seed);
-        this.network = new Network(random, START, TROUBLE, traced, told::hear);
+        this.network = new Network(random, START, TROUBLE, traced, outcomes::receive);
         int units = 1 + random.nextInt(6);
         this.stock = new SimulatedStock(network, skew(), units, random.nextInt(units + 1) / 2);
         this.usesDiscountCode = seed % 3 == 0;
@@ -175,9 +175,9 @@ final class World {
                         orders);
         this.visits = new ProviderVisits(network, orders, provider, stock);
         orders.triggers(this::orderChanged);
-        stock.answersTo(orchestrator, orders);
-        coupons.answersTo(orchestrator);
-        orders.tells(orchestrator, stock);
+        stock.repliesTo(orchestrator, orders);
+        coupons.repliesTo(orchestrator);
+        orders.sendsTo(orchestrator, stock);
     }
 
     /// @throws Violation if an invariant is broken
@@ -193,7 +193,7 @@ final class World {
         if (random.nextInt(4) == 0) {
             provider.isDown(START.plus(network.some(120_000)), network.some(90_000));
         }
-        perhaps(30, 150, this::theTillSells);
+        perhaps(30, 150, this::thePosSells);
         var life = LIFE;
         if (random.nextInt(50) == 0) {
             provider.isSilent(START.plus(network.some(120_000)), SILENCE);
@@ -227,7 +227,7 @@ final class World {
     /// Others used it while the order waited.
     private boolean lostItsCoupon(Order order) {
         return order.checkout().promoCode() != null
-                && !told.hasDiscount(order.id())
+                && !outcomes.hasDiscount(order.id())
                 && stock.holdOf(order.id()).isBackorder();
     }
 
@@ -339,7 +339,7 @@ final class World {
     }
 
     /// The bottles of paid orders are left to the histories.
-    private Following theTillSells() {
+    private Following thePosSells() {
         int units = Math.min(1 + random.nextInt(2), stock.onHand(WINE));
         soldAtPos += units;
         return units == 0 ? Following.nothing() : stock.sellAtPos(WINE, units);
@@ -481,7 +481,7 @@ final class World {
         if (amount > 0
                 && locked.offlinePayment().record(entry, true)
                         instanceof FulfilmentRules.Outcome.Done) {
-            network.tell("staff record", entry, locked.order().id());
+            network.log("staff record", entry, locked.order().id());
             cash.merge(
                     locked.order().id(),
                     kind == MoneyEntry.Kind.RECEIVED ? amount : -amount,
@@ -561,9 +561,9 @@ final class World {
             }
             gone += order.lines().getFirst().writtenOff();
             require(
-                    told.timesRefunded(id) == orders.refundsOf(id).size(),
+                    outcomes.timesRefunded(id) == orders.refundsOf(id).size(),
                     id,
-                    "was told so often it is refunded: " + told.timesRefunded(id));
+                    "was told so often it is refunded: " + outcomes.timesRefunded(id));
         }
         if (!isQuiet()) {
             throw new Violation("a polling job still has work");
@@ -605,8 +605,8 @@ final class World {
                 isFairPrice(order, paid, hasCoupon),
                 id,
                 "costs " + paid + " for " + order.units() + " of " + orderedUnits.get(id));
-        require(told.timesPaid(id) == 1, id, "was told so often it is paid: " + told.timesPaid(id));
-        require(told.reasonsOf(id).isEmpty(), id, "was told it ended: " + told.reasonsOf(id));
+        require(outcomes.timesPaid(id) == 1, id, "was told so often it is paid: " + outcomes.timesPaid(id));
+        require(outcomes.reasonsOf(id).isEmpty(), id, "was told it ended: " + outcomes.reasonsOf(id));
     }
 
     /// Each bottle costs its share of the wines' price, give or take a won. The delivery costs the
@@ -648,14 +648,14 @@ final class World {
                 id,
                 "ended and its payment is " + payment);
         // An unpaid order can end here while the POS ends its saga. Both reasons are true then.
-        boolean crossedTheTill =
-                told.reasonsOf(id).equals(Set.of(CancelReason.SOLD_AT_POS))
+        boolean crossedThePos =
+                outcomes.reasonsOf(id).equals(Set.of(CancelReason.SOLD_AT_POS))
                         && Set.of(CancelReason.CUSTOMER_REQUEST, CancelReason.PAYMENT_TIMEOUT)
                                 .contains(order.reason());
         require(
-                crossedTheTill || told.reasonsOf(id).equals(Set.of(order.reason())),
+                crossedThePos || outcomes.reasonsOf(id).equals(Set.of(order.reason())),
                 id,
-                "ended because of " + order.reason() + " and was told " + told.reasonsOf(id));
+                "ended because of " + order.reason() + " and was told " + outcomes.reasonsOf(id));
     }
 
     static void require(boolean condition, OrderId order, String otherwise) {

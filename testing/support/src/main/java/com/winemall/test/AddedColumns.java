@@ -74,10 +74,10 @@ public final class AddedColumns {
                         .list();
         assertThat(tables).isNotEmpty();
         prepareAtFirstUse();
-        var over = new AtomicBoolean();
+        var stopped = new AtomicBoolean();
         try (var threads = Executors.newFixedThreadPool(THREADS)) {
             for (int i = 0; i < THREADS; i++) {
-                threads.execute(() -> repeat(workload, over));
+                threads.execute(() -> loop(workload, stopped));
             }
             try {
                 awaitCalls(CALLS);
@@ -87,7 +87,7 @@ public final class AddedColumns {
                 }
                 awaitCalls(CALLS);
             } finally {
-                over.set(true);
+                stopped.set(true);
             }
         }
         tables.forEach(table -> alter(table, "drop column if exists added_by_test"));
@@ -116,8 +116,8 @@ public final class AddedColumns {
         }
     }
 
-    private void repeat(ThrowingCallable workload, AtomicBoolean over) {
-        while (!over.get() && failures.isEmpty()) {
+    private void loop(ThrowingCallable workload, AtomicBoolean stopped) {
+        while (!stopped.get() && failures.isEmpty()) {
             try {
                 workload.call();
             } catch (Throwable failure) {

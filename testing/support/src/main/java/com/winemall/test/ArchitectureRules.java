@@ -187,7 +187,7 @@ public final class ArchitectureRules {
     /// the table. See [AddedColumns].
     @ArchTest
     public static final ArchRule SQL_NAMES_THE_COLUMNS_OF_TABLES =
-            classes().should(new NamesColumns()).allowEmptyShould(true);
+            classes().should(new ExplicitColumnsCondition()).allowEmptyShould(true);
 
     private static DescribedPredicate<JavaClass> areIndependentOfRequests() {
         var role =

@@ -11,7 +11,7 @@ public interface Backends {
 
     /// The JDBC URL of a new database, owned by the superuser `postgres`.
     default String freshDatabase() {
-        var name = "test_" + Chosen.DATABASES.incrementAndGet();
+        var name = "test_" + Holder.DATABASES.incrementAndGet();
         try (var connection =
                         DriverManager.getConnection(
                                 databases() + "postgres", "postgres", "postgres");
@@ -33,14 +33,14 @@ public interface Backends {
 
     /// Embedded servers, or containers with `-Pcontainers`.
     static Backends get() {
-        return Chosen.BACKENDS;
+        return Holder.BACKENDS;
     }
 
     static boolean areAvailable() {
-        return !Chosen.CONTAINERS || DockerClientFactory.instance().isDockerAvailable();
+        return !Holder.CONTAINERS || DockerClientFactory.instance().isDockerAvailable();
     }
 
-    final class Chosen {
+    final class Holder {
 
         private static final boolean CONTAINERS =
                 System.getProperty("winemall.test.backends", "embedded").equals("containers");
@@ -50,6 +50,6 @@ public interface Backends {
 
         private static final AtomicInteger DATABASES = new AtomicInteger();
 
-        private Chosen() {}
+        private Holder() {}
     }
 }

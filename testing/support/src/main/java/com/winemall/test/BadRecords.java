@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class BadRecords implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final String UNKNOWN_TYPE = "MakeCoffee";
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -69,8 +69,8 @@ public final class BadRecords implements AutoCloseable {
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(groupsByTopic()).containsOnlyKeys(good.keySet()));
         var groups = groupsByTopic();
-        groups.forEach((topic, by) ->
-                assertDeadLetters(topic, by, Objects.requireNonNull(good.get(topic))));
+        groups.forEach((topic, consumerGroups) ->
+                assertDeadLetters(topic, consumerGroups, Objects.requireNonNull(good.get(topic))));
     }
 
     /// The shop's settings have no dead letters, because each message replaces the earlier ones.
@@ -80,30 +80,30 @@ public final class BadRecords implements AutoCloseable {
         return groups;
     }
 
-    private void assertDeadLetters(String topic, Set<String> by, Message good) {
-        var mark = UUID.randomUUID().toString();
+    private void assertDeadLetters(String topic, Set<String> consumerGroups, Message good) {
+        var marker = UUID.randomUUID().toString();
         var type = Topic.nameOf(good.getClass());
         var json = JSON.writeValueAsBytes(good);
         // Once this record is handled, all consumers have their partitions.
-        assertHandled(topic, by, sent(topic, mark, json, headers(type)), TIMEOUT);
+        assertHandled(topic, consumerGroups, sent(topic, marker, json, headers(type)), TIMEOUT);
 
         var bad = bad(type, (ObjectNode) JSON.readTree(json));
         var sent =
                 Stream.concat(
-                                bad.stream().map(it -> send(topic, mark, it.value(), it.headers())),
-                                Stream.of(send(topic, mark, json, headers(type))))
+                                bad.stream().map(it -> send(topic, marker, it.value(), it.headers())),
+                                Stream.of(send(topic, marker, json, headers(type))))
                         .toList()
                         .stream()
                         .map(TestTopic::confirmed)
                         .toList();
-        assertHandled(topic, by, sent.getLast(), TIMEOUT);
+        assertHandled(topic, consumerGroups, sent.getLast(), TIMEOUT);
 
-        var letters = awaitLetters(mark, bad.size() * by.size());
+        var letters = awaitLetters(marker, bad.size() * consumerGroups.size());
         assertThat(letters)
                 .as("dead letters of %s", topic)
                 .allSatisfy(letter -> {
                     assertThat(letter.path("topic").asString()).isEqualTo(topic);
-                    assertThat(letter.path("key").asString()).isEqualTo(mark);
+                    assertThat(letter.path("key").asString()).isEqualTo(marker);
                     assertThat(letter.path("error").asString())
                             .startsWith("MalformedMessageException: ");
                     assertThat(letter.path("status").asString()).isEqualTo("WAITING");
@@ -111,12 +111,12 @@ public final class BadRecords implements AutoCloseable {
                 });
         bad.forEach(record ->
                 assertThat(letters)
-                        .as("of %s, %s", topic, record.what())
+                        .as("of %s, %s", topic, record.description())
                         .filteredOn(letter ->
                                 textOf(letter, "type").equals(record.type())
                                         && textOf(letter, "payload")
                                                 .equals(new String(record.value(), UTF_8)))
-                        .hasSize(by.size()));
+                        .hasSize(consumerGroups.size()));
         letters.forEach(this::discard);
     }
 
@@ -127,14 +127,14 @@ public final class BadRecords implements AutoCloseable {
     /// @param repair an action that removes it
     public void assertRedrivenAfterRepair(
             String topic, Message message, Runnable fault, Runnable repair) {
-        var mark = UUID.randomUUID().toString();
+        var marker = UUID.randomUUID().toString();
         var type = Topic.nameOf(message.getClass());
         var headers = headers(type);
         fault.run();
         JsonNode letter;
         try {
-            sent(topic, mark, JSON.writeValueAsBytes(message), headers);
-            letter = awaitLetters(mark, 1).getFirst();
+            sent(topic, marker, JSON.writeValueAsBytes(message), headers);
+            letter = awaitLetters(marker, 1).getFirst();
             assertThat(redriven(letter).path("status").asString())
                     .as("before the fault is repaired")
                     .isEqualTo("WAITING");
@@ -146,18 +146,18 @@ public final class BadRecords implements AutoCloseable {
 
         assertThat(redriven.path("status").asString()).as("%s", redriven).isEqualTo("REDRIVEN");
         assertThat(redriven.path("messageId").asString()).isEqualTo(headers.get("ce_id"));
-        assertThat(redriven.path("key").asString()).isEqualTo(mark);
+        assertThat(redriven.path("key").asString()).isEqualTo(marker);
         assertThat(redriven(letter)).as("redriven once more").isEqualTo(redriven);
     }
 
-    private static List<Bad> bad(String type, ObjectNode json) {
+    private static List<InvalidRecord> bad(String type, ObjectNode json) {
         var first = json.propertyNames().iterator().next();
-        List<Bad> bad = new ArrayList<>();
-        bad.add(new Bad("neither type nor JSON", null, new byte[] {'?', (byte) 0xff}));
-        bad.add(new Bad("invalid JSON", type, "{\"".getBytes(UTF_8)));
-        bad.add(new Bad("a missing field", type, json.deepCopy().without(first)));
-        bad.add(new Bad("a field of the wrong type", type, misplaced(json, first)));
-        bad.add(new Bad("an unknown type", UNKNOWN_TYPE, json));
+        List<InvalidRecord> bad = new ArrayList<>();
+        bad.add(new InvalidRecord("neither type nor JSON", null, new byte[] {'?', (byte) 0xff}));
+        bad.add(new InvalidRecord("invalid JSON", type, "{\"".getBytes(UTF_8)));
+        bad.add(new InvalidRecord("a missing field", type, json.deepCopy().without(first)));
+        bad.add(new InvalidRecord("a field of the wrong type", type, misplaced(json, first)));
+        bad.add(new InvalidRecord("an unknown type", UNKNOWN_TYPE, json));
         return bad;
     }
 
@@ -168,13 +168,13 @@ public final class BadRecords implements AutoCloseable {
     }
 
     private void assertHandled(
-            String topic, Set<String> by, RecordMetadata record, Duration atMost) {
+            String topic, Set<String> consumerGroups, RecordMetadata record, Duration atMost) {
         await("the record after the invalid ones on " + topic)
                 .atMost(atMost)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
-                .pollInterval(LOOK_INTERVAL)
-                .until(() -> by.stream().allMatch(group -> consumed.isHandled(group, record)));
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> consumerGroups.stream().allMatch(group -> consumed.isHandled(group, record)));
     }
 
     private static Map<String, String> headers(String type) {
@@ -191,23 +191,23 @@ public final class BadRecords implements AutoCloseable {
         return TestTopic.send(producer, topic, key, value, headers);
     }
 
-    private List<JsonNode> awaitLetters(String mark, int count) {
+    private List<JsonNode> awaitLetters(String marker, int count) {
         return await(count + " dead letters")
                 .atMost(TIMEOUT)
-                .pollInterval(LOOK_INTERVAL.multipliedBy(5))
-                .until(() -> letters(mark), found -> found.size() >= count);
+                .pollInterval(POLL_INTERVAL.multipliedBy(5))
+                .until(() -> letters(marker), found -> found.size() >= count);
     }
 
-    private List<JsonNode> letters(String mark) {
-        var answer =
+    private List<JsonNode> letters(String marker) {
+        var response =
                 http.get()
-                        .uri("/dead-letters?size=100&q={mark}", mark)
+                        .uri("/dead-letters?size=100&q={mark}", marker)
                         .exchange()
                         .expectStatus()
                         .isOk()
                         .returnResult(JsonNode.class)
                         .getResponseBody();
-        return Objects.requireNonNull(answer).path("content").valueStream().toList();
+        return Objects.requireNonNull(response).path("content").valueStream().toList();
     }
 
     private JsonNode redriven(JsonNode letter) {
@@ -220,7 +220,7 @@ public final class BadRecords implements AutoCloseable {
     }
 
     private JsonNode decided(JsonNode letter, String decision, String body) {
-        var answer =
+        var response =
                 http.post()
                         .uri("/dead-letters/{id}/{decision}", textOf(letter, "id"), decision)
                         .contentType(MediaType.APPLICATION_JSON)
@@ -230,28 +230,28 @@ public final class BadRecords implements AutoCloseable {
                         .isOk()
                         .returnResult(JsonNode.class)
                         .getResponseBody();
-        return Objects.requireNonNull(answer);
+        return Objects.requireNonNull(response);
     }
 
     private static String textOf(JsonNode letter, String field) {
         return letter.path(field).asString("");
     }
 
-    /// @param what the description shown if the assertion fails
-    /// @param claimed the type in its header; null for a record without headers
+    /// @param description the description shown if the assertion fails
+    /// @param declaredType the type in its header; null for a record without headers
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Bad(String what, @Nullable String claimed, byte[] value) {
+    private record InvalidRecord(String description, @Nullable String declaredType, byte[] value) {
 
-        Bad(String what, String claimed, JsonNode json) {
-            this(what, claimed, JSON.writeValueAsBytes(json));
+        InvalidRecord(String what, String declaredType, JsonNode json) {
+            this(what, declaredType, JSON.writeValueAsBytes(json));
         }
 
         String type() {
-            return claimed == null ? "" : claimed;
+            return declaredType == null ? "" : declaredType;
         }
 
         Map<String, String> headers() {
-            return claimed == null ? Map.of() : BadRecords.headers(claimed);
+            return declaredType == null ? Map.of() : BadRecords.headers(declaredType);
         }
     }
 }

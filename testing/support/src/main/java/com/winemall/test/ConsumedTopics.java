@@ -33,14 +33,14 @@ final class ConsumedTopics implements AutoCloseable {
 
     /// Each consumed topic with its consumer groups, without the group that collects dead letters.
     Map<String, Set<String>> groupsByTopic() {
-        List<String> own = new ArrayList<>();
-        for (GroupListing group : answer(admin.listGroups().all())) {
+        List<String> groupIds = new ArrayList<>();
+        for (GroupListing group : await(admin.listGroups().all())) {
             if (group.groupId().startsWith(groups) && !group.groupId().equals(deadLetters)) {
-                own.add(group.groupId());
+                groupIds.add(group.groupId());
             }
         }
         Map<String, Set<String>> byTopic = new TreeMap<>();
-        answer(admin.describeConsumerGroups(own).all())
+        await(admin.describeConsumerGroups(groupIds).all())
                 .forEach((name, group) ->
                         group.members().stream()
                                 .flatMap(member -> member.assignment().topicPartitions().stream())
@@ -54,7 +54,7 @@ final class ConsumedTopics implements AutoCloseable {
     /// Whether the group has committed the record's offset.
     boolean isHandled(String group, RecordMetadata record) {
         var offsets = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
-        var committed = answer(offsets).get(new TopicPartition(record.topic(), record.partition()));
+        var committed = await(offsets).get(new TopicPartition(record.topic(), record.partition()));
         return committed != null && committed.offset() > record.offset();
     }
 
@@ -63,7 +63,7 @@ final class ConsumedTopics implements AutoCloseable {
         admin.close();
     }
 
-    private static <T> T answer(KafkaFuture<T> future) {
+    private static <T> T await(KafkaFuture<T> future) {
         try {
             return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | InterruptedException | TimeoutException e) {

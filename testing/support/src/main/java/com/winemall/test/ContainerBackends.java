@@ -57,8 +57,8 @@ final class ContainerBackends implements Backends {
         });
     }
 
-    private static DockerImageName image(String official, String wanted) {
-        var name = System.getProperty("winemall.test.image." + official.replace('/', '.'), wanted);
+    private static DockerImageName image(String official, String defaultImage) {
+        var name = System.getProperty("winemall.test.image." + official.replace('/', '.'), defaultImage);
         return DockerImageName.parse(name).asCompatibleSubstituteFor(official);
     }
 }

@@ -29,13 +29,13 @@ final class EmbeddedBackends implements Backends {
                             PostgresServer.startWithoutSync(
                                     BINARIES,
                                     directory.resolve("postgres"),
-                                    FreePorts.one(),
+                                    FreePorts.next(),
                                     directory.resolve("postgres.log"))));
     private final SingletonSupplier<KafkaBroker> kafka =
             SingletonSupplier.of(() ->
                     stoppedLater(
                             KafkaBroker.start(
-                                    directory.resolve("kafka"), FreePorts.one(), FreePorts.one())));
+                                    directory.resolve("kafka"), FreePorts.next(), FreePorts.next())));
     private final SingletonSupplier<RedisServer> redis = SingletonSupplier.of(this::startRedis);
 
     EmbeddedBackends() {
@@ -73,7 +73,7 @@ final class EmbeddedBackends implements Backends {
                 RedisServer.start(
                         directory.resolve("redis-bin"),
                         directory.resolve("redis"),
-                        FreePorts.one(),
+                        FreePorts.next(),
                         directory.resolve("redis.log"));
         // Test reports include the system properties, where tools/test-summary finds this one.
         System.setProperty("embedded.redis.version", server.version());

@@ -43,7 +43,7 @@ public final class OtherVersions {
             ReserveStock ReserveStock.bare CommitStock ReleaseStock ReleaseStock.item ReturnStock
             AdResumptionRequested AdSuspensionRequested StockDepleted StockReplenished
             RequestReplenishment ReplenishmentFailed ReplenishmentFailed.bare
-            CustomerRegistered CustomerChanged CustomerBecameVip CustomerLeft
+            CustomerRegistered CustomerChanged CustomerBecameVip CustomerDeleted
             """
                     .lines()
                     .flatMap(line -> Stream.of(line.split(" ")))
@@ -78,28 +78,28 @@ public final class OtherVersions {
                 var type = file.getFileName().toString().replaceAll("\\..*", "");
                 var subject = UUID.randomUUID();
                 before.accept(type, subject);
-                var asItWas = about(subject, file);
-                records.add(send(sent, subject, type, asItWas));
-                records.add(send(sent, subject, type, withMore(asItWas)));
+                var original = about(subject, file);
+                records.add(send(sent, subject, type, original));
+                records.add(send(sent, subject, type, withUnknownFields(original)));
             }
             records.add(send(sent, UUID.randomUUID(), TYPE_OF_A_LATER_VERSION, "{}"));
             awaitHandled(group, records);
-            List<String> refused = new ArrayList<>();
+            List<String> rejected = new ArrayList<>();
             int unknown = 0;
             for (var letter : deadLetters.recordsToEnd()) {
                 if (TestTopic.header(letter, "ce_type").equals(TYPE_OF_A_LATER_VERSION)) {
                     unknown++;
                 } else {
-                    refused.add(
+                    rejected.add(
                             TestTopic.header(letter, "ce_type")
                                     + ": "
                                     + TestTopic.header(letter, "dlt_reason"));
                 }
             }
             if (unknown != 1) {
-                refused.add("dead letters for a message of an unknown type: " + unknown);
+                rejected.add("dead letters for a message of an unknown type: " + unknown);
             }
-            return refused;
+            return rejected;
         }
     }
 
@@ -125,7 +125,7 @@ public final class OtherVersions {
         }
     }
 
-    private static String withMore(String message) {
+    private static String withUnknownFields(String message) {
         var json = JSON.readTree(message);
         addTo(json);
         return json.toString();

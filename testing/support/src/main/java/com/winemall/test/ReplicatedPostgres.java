@@ -33,7 +33,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
     private final PostgresServer primary;
     private final PostgresServer replica;
     private final TcpProxy replication;
-    private final TcpProxy entrance;
+    private final TcpProxy clientProxy;
 
     private ReplicatedPostgres() throws IOException {
         var key = createKey();
@@ -52,7 +52,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
         configure("primary", "synchronous_standby_names = '*'", "wal_keep_size = 1GB");
         primary = startServer("primary");
-        entrance = TcpProxy.to(primary.port());
+        clientProxy = TcpProxy.to(primary.port());
         replication = TcpProxy.to(primary.port());
         configure(
                 "replica",
@@ -72,7 +72,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
     /// The value for `winemall.postgres.address`.
     public String address() {
-        return "127.0.0.1:" + entrance.port();
+        return "127.0.0.1:" + clientProxy.port();
     }
 
     /// The value for `winemall.postgres.parameters`.
@@ -95,17 +95,17 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
     /// The network between the clients and the address.
     public TcpProxy network() {
-        return entrance;
+        return clientProxy;
     }
 
     /// Cuts the replica off, so that each commit waits until [#reconnectReplica].
     public void disconnectReplica() {
-        replication.shut();
+        replication.stopListening();
     }
 
     /// Returns when the replica confirms commits again.
     public void reconnectReplica() {
-        replication.open();
+        replication.resumeListening();
         awaitReplica();
     }
 
@@ -123,27 +123,27 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
     /// From now on the primary confirms commits that the replica does not get.
     public void detachReplica() {
-        replication.shut();
+        replication.stopListening();
         jdbc(primary).sql("alter system set synchronous_standby_names = ''").update();
         awaitTrue(primary, "pg_reload_conf()");
     }
 
     /// The primary goes silent without closing a connection, and the replica takes over.
     public void failOver() {
-        entrance.silence();
+        clientProxy.blackhole();
         promoteReplica();
     }
 
     /// Promotes the replica, and gives it the address. The old primary keeps its connections.
     public void promoteReplica() {
-        replication.silence();
+        replication.blackhole();
         awaitTrue(replica, "pg_promote()");
-        entrance.switchTo(replica.port());
+        clientProxy.switchTo(replica.port());
     }
 
     @Override
     public void close() throws IOException {
-        entrance.close();
+        clientProxy.close();
         replication.close();
         replica.close();
         primary.close();
@@ -181,7 +181,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
         return PostgresServer.start(
                 EmbeddedBackends.BINARIES,
                 directory.resolve(name),
-                FreePorts.one(),
+                FreePorts.next(),
                 directory.resolve(name + ".log"));
     }
 

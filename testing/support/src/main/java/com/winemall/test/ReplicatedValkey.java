@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.embedded.FreePorts;
-import com.winemall.embedded.RedisProgram;
+import com.winemall.embedded.RedisExecutable;
 import com.winemall.embedded.TcpProxy;
 import java.io.File;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class ReplicatedValkey implements AutoCloseable {
     private static final int SLOTS = 16_384;
     private static final int SLOTS_PER_SHARD = Math.ceilDiv(SLOTS, SHARDS);
 
-    private final Path program = RedisProgram.installedValkey().orElseThrow().file();
+    private final Path program = RedisExecutable.installedValkey().orElseThrow().file();
     private final Path directory;
     private final SocketFactory sockets;
     private final List<Process> processes = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class ReplicatedValkey implements AutoCloseable {
     }
 
     public static boolean isInstalled() {
-        return RedisProgram.installedValkey().isPresent();
+        return RedisExecutable.installedValkey().isPresent();
     }
 
     public static ReplicatedValkey start(Mode mode) {
@@ -107,8 +107,8 @@ public final class ReplicatedValkey implements AutoCloseable {
     public void detachReplica(String key) {
         var shard = shardOf(key);
         shard.awaitReplica();
-        shard.replica().ask("CONFIG SET masterauth outdated");
-        shard.replica().ask("CLIENT KILL TYPE master");
+        shard.replica().execute("CONFIG SET masterauth outdated");
+        shard.replica().execute("CLIENT KILL TYPE master");
     }
 
     /// Freezes the primary, so that its connections stay open and silent. Behind one address the
@@ -124,8 +124,8 @@ public final class ReplicatedValkey implements AutoCloseable {
     /// Promotes the replica and gives it the one address. The old primary is not notified.
     public void promoteReplica() {
         var old = shards.getFirst();
-        old.replica().ask("REPLICAOF NO ONE");
-        old.replica().ask("CONFIG SET masterauth " + PASSWORD);
+        old.replica().execute("REPLICAOF NO ONE");
+        old.replica().execute("CONFIG SET masterauth " + PASSWORD);
         Objects.requireNonNull(address).switchTo(old.replica().port);
         shards.set(0, new Shard(/* primary= */ old.replica(), /* replica= */ old.primary()));
     }
@@ -149,7 +149,7 @@ public final class ReplicatedValkey implements AutoCloseable {
         if (shards.size() == 1) {
             return shards.getFirst();
         }
-        int slot = Integer.parseInt(shards.getFirst().replica().ask("CLUSTER KEYSLOT " + key));
+        int slot = Integer.parseInt(shards.getFirst().replica().execute("CLUSTER KEYSLOT " + key));
         return shards.get(slot / SLOTS_PER_SHARD);
     }
 
@@ -190,7 +190,7 @@ public final class ReplicatedValkey implements AutoCloseable {
     private void startCluster() throws IOException {
         List<Node> nodes = new ArrayList<>();
         for (int i = 0; i < 2 * SHARDS; i++) {
-            int bus = FreePorts.one();
+            int bus = FreePorts.next();
             var node =
                     server(
                             """
@@ -200,16 +200,16 @@ public final class ReplicatedValkey implements AutoCloseable {
                             cluster-node-timeout %d
                             """
                                     .formatted(bus, DOWN_AFTER_MILLIS));
-            node.ask("CLUSTER SET-CONFIG-EPOCH " + (i + 1));
-            nodes.forEach(it -> it.ask("CLUSTER MEET %s %d %d".formatted(HOST, node.port, bus)));
+            node.execute("CLUSTER SET-CONFIG-EPOCH " + (i + 1));
+            nodes.forEach(it -> it.execute("CLUSTER MEET %s %d %d".formatted(HOST, node.port, bus)));
             nodes.add(node);
         }
         for (int i = 0; i < SHARDS; i++) {
             var shard = new Shard(nodes.get(i), nodes.get(SHARDS + i));
             shards.add(shard);
             int last = Math.min(SLOTS, (i + 1) * SLOTS_PER_SHARD) - 1;
-            shard.primary().ask("CLUSTER ADDSLOTSRANGE %d %d".formatted(i * SLOTS_PER_SHARD, last));
-            var id = shard.primary().ask("CLUSTER MYID");
+            shard.primary().execute("CLUSTER ADDSLOTSRANGE %d %d".formatted(i * SLOTS_PER_SHARD, last));
+            var id = shard.primary().execute("CLUSTER MYID");
             shard.replica().awaitReply("CLUSTER REPLICATE " + id, "OK");
             nodes.forEach(it -> it.awaitReply("CLUSTER NODES", "slave " + id));
         }
@@ -268,7 +268,7 @@ public final class ReplicatedValkey implements AutoCloseable {
     private record Shard(Node primary, Node replica) {
 
         void replicate() {
-            replica.ask("REPLICAOF %s %d".formatted(HOST, primary.port));
+            replica.execute("REPLICAOF %s %d".formatted(HOST, primary.port));
         }
 
         void awaitReplica() {
@@ -280,7 +280,7 @@ public final class ReplicatedValkey implements AutoCloseable {
 
     private final class Node {
 
-        final int port = FreePorts.one();
+        final int port = FreePorts.next();
         final String password;
         final Process process;
 
@@ -311,7 +311,7 @@ public final class ReplicatedValkey implements AutoCloseable {
 
         long offset() {
             return Long.parseLong(
-                    ask("INFO replication")
+                    execute("INFO replication")
                             .replaceFirst("(?s).*master_repl_offset:(\\d+).*", "$1"));
         }
 
@@ -320,11 +320,11 @@ public final class ReplicatedValkey implements AutoCloseable {
                     .pollDelay(Duration.ZERO)
                     .ignoreExceptions()
                     .failFast("Valkey has stopped; see target/valkey.log", () -> !process.isAlive())
-                    .untilAsserted(() -> assertThat(ask(command)).contains(part));
+                    .untilAsserted(() -> assertThat(execute(command)).contains(part));
         }
 
         /// Returns the reply to a command, which has to be one text or number.
-        String ask(String command) {
+        String execute(String command) {
             try (var socket = sockets.createSocket(HOST, port)) {
                 socket.setSoTimeout((int) TIMEOUT.toMillis());
                 socket.getOutputStream()

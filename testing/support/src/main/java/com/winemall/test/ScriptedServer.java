@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 /// Stubs a provider's HTTP API: returns the responses that a test has scripted, and records the requests.
 public final class ScriptedServer implements AutoCloseable {
 
-    private static final int SILENT = 0;
-    private static final int BROKEN_OFF = 1;
+    private static final int NO_RESPONSE = 0;
+    private static final int TRUNCATED = 1;
 
-    private final Map<String, Deque<Answer>> answers = new ConcurrentHashMap<>();
+    private final Map<String, Deque<Response>> responses = new ConcurrentHashMap<>();
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final HttpServer server;
@@ -39,7 +39,7 @@ public final class ScriptedServer implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -50,25 +50,25 @@ public final class ScriptedServer implements AutoCloseable {
     /// Adds a response. The last one is repeated.
     ///
     /// @param request method and path, such as `GET /payments/1`
-    public void answer(String request, int status, String body) {
-        answers.computeIfAbsent(request, _ -> new ArrayDeque<>()).add(new Answer(status, body));
+    public void respond(String request, int status, String body) {
+        responses.computeIfAbsent(request, _ -> new ArrayDeque<>()).add(new Response(status, body));
     }
 
     /// Requests are received and get no response.
-    public void keepSilent(String request) {
-        answer(request, SILENT, "");
+    public void neverRespond(String request) {
+        respond(request, NO_RESPONSE, "");
     }
 
     /// The response begins with 200, and the connection is closed before its body is complete.
-    public void breakOff(String request) {
-        answer(request, BROKEN_OFF, "{");
+    public void truncateResponse(String request) {
+        respond(request, TRUNCATED, "{");
     }
 
     public List<Request> requests() {
         return List.copyOf(requests);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         var request = exchange.getRequestMethod() + " " + exchange.getRequestURI().getRawPath();
         requests.add(
                 new Request(
@@ -76,29 +76,29 @@ public final class ScriptedServer implements AutoCloseable {
                         exchange.getRequestURI().getQuery(),
                         exchange.getRequestHeaders(),
                         new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
-        var answer = next(request);
-        if (answer.status() == SILENT) {
+        var response = next(request);
+        if (response.status() == NO_RESPONSE) {
             awaitEnd();
         }
-        var body = answer.body().getBytes(UTF_8);
+        var body = response.body().getBytes(UTF_8);
         exchange.getResponseHeaders().add("Content-Type", "application/json");
-        if (answer.status() == BROKEN_OFF) {
+        if (response.status() == TRUNCATED) {
             exchange.sendResponseHeaders(200, body.length + 1L);
             exchange.getResponseBody().write(body);
             exchange.getResponseBody().flush();
             throw new IOException("truncated, as scripted");
         }
         exchange.sendResponseHeaders(
-                answer.status() == SILENT ? 503 : answer.status(), body.length);
+                response.status() == NO_RESPONSE ? 503 : response.status(), body.length);
         try (var out = exchange.getResponseBody()) {
             out.write(body);
         }
     }
 
-    private Answer next(String request) {
-        var scripted = answers.get(request);
+    private Response next(String request) {
+        var scripted = responses.get(request);
         if (scripted == null) {
-            return new Answer(501, "{\"type\":\"no response scripted for " + request + "\"}");
+            return new Response(501, "{\"type\":\"no response scripted for " + request + "\"}");
         }
         synchronized (scripted) {
             return scripted.size() > 1 ? scripted.removeFirst() : scripted.getFirst();
@@ -119,7 +119,7 @@ public final class ScriptedServer implements AutoCloseable {
         server.stop(0);
     }
 
-    private record Answer(int status, String body) {}
+    private record Response(int status, String body) {}
 
     /// @param line method and path
     /// @param query the decoded query string

@@ -57,8 +57,8 @@ public final class TestClock extends Clock {
 
     /// Like [#advance], up to a time. If that time has passed, the clock stays as it is.
     public void advanceTo(Instant time) {
-        var rest = Duration.between(instant(), time);
-        advance(rest.isNegative() ? Duration.ZERO : rest);
+        var remaining = Duration.between(instant(), time);
+        advance(remaining.isNegative() ? Duration.ZERO : remaining);
     }
 
     /// The sum of all advances.

@@ -29,13 +29,13 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
         var repeating = new RepeatingTask(task, delay);
-        return remembered(repeating, super.scheduleWithFixedDelay(repeating, delay));
+        return track(repeating, super.scheduleWithFixedDelay(repeating, delay));
     }
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
         var repeating = new RepeatingTask(task, delay);
-        return remembered(repeating, super.scheduleWithFixedDelay(repeating, start, delay));
+        return track(repeating, super.scheduleWithFixedDelay(repeating, start, delay));
     }
 
     @Override
@@ -51,10 +51,10 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
             return;
         }
         tasks.values().removeIf(ScheduledFuture::isCancelled);
-        var known = Set.copyOf(tasks.keySet());
-        runAll(known.stream().filter(repeating -> repeating.isDueAfter(passed)));
+        var existing = Set.copyOf(tasks.keySet());
+        runAll(existing.stream().filter(repeating -> repeating.isDueAfter(passed)));
         // These runs have scheduled the polling jobs that have become due.
-        runAll(tasks.keySet().stream().filter(repeating -> !known.contains(repeating)));
+        runAll(tasks.keySet().stream().filter(repeating -> !existing.contains(repeating)));
     }
 
     private void runAll(Stream<RepeatingTask> due) {
@@ -65,7 +65,7 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
         CompletableFuture.allOf(runs).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    private ScheduledFuture<?> remembered(RepeatingTask repeating, ScheduledFuture<?> runs) {
+    private ScheduledFuture<?> track(RepeatingTask repeating, ScheduledFuture<?> runs) {
         tasks.put(repeating, runs);
         return runs;
     }

@@ -180,7 +180,7 @@ public final class TestTokens {
 
     private static ScriptedServer serveKeys() {
         var server = new ScriptedServer();
-        server.answer("GET " + KEYS, 200, new JWKSet(KEY.toPublicJWK()).toString());
+        server.respond("GET " + KEYS, 200, new JWKSet(KEY.toPublicJWK()).toString());
         return server;
     }
 }

@@ -212,22 +212,22 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
     }
 
     /// Waits for the first matching message.
-    public M await(Predicate<? super M> wanted) {
+    public M await(Predicate<? super M> filter) {
         return awaitSoon("a message on " + name)
-                .until(() -> messages().stream().filter(wanted).findFirst(), Optional::isPresent)
+                .until(() -> messages().stream().filter(filter).findFirst(), Optional::isPresent)
                 .orElseThrow();
     }
 
     /// Waits for a number of matching messages.
-    public List<M> await(int count, Predicate<? super M> wanted) {
+    public List<M> await(int count, Predicate<? super M> filter) {
         return awaitSoon(count + " messages on " + name)
                 .until(
-                        () -> messages().stream().filter(wanted).toList(),
+                        () -> messages().stream().filter(filter).toList(),
                         found -> found.size() >= count);
     }
 
-    private static ConditionFactory awaitSoon(String what) {
-        return Awaitility.await(what)
+    private static ConditionFactory awaitSoon(String description) {
+        return Awaitility.await(description)
                 .atMost(TIMEOUT)
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(5));

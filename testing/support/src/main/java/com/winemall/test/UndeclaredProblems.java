@@ -20,10 +20,10 @@ public final class UndeclaredProblems extends AppenderBase<ILoggingEvent>
     private static final BlockingQueue<String> LINES = new LinkedBlockingQueue<>();
 
     /// Returns the lines since the last call.
-    public static Set<String> take() {
-        Set<String> taken = new TreeSet<>();
-        LINES.drainTo(taken);
-        return taken;
+    public static Set<String> drain() {
+        Set<String> lines = new TreeSet<>();
+        LINES.drainTo(lines);
+        return lines;
     }
 
     @Override
@@ -33,6 +33,6 @@ public final class UndeclaredProblems extends AppenderBase<ILoggingEvent>
 
     @Override
     public void afterEach(ExtensionContext context) {
-        assertThat(take()).as("add these to the @ProblemCodes of their operations").isEmpty();
+        assertThat(drain()).as("add these to the @ProblemCodes of their operations").isEmpty();
     }
 }

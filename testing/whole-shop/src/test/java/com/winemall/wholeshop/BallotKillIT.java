@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("nightly")
 class BallotKillIT {
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @Test
     void a_draw_that_is_killed_ends_with_the_orders_that_the_verifier_computes() throws Exception {
@@ -24,16 +24,16 @@ class BallotKillIT {
         var instances = MALL.parts().instances("order-service");
         var report = new StringWriter();
 
-        boolean allHold =
+        boolean passed =
                 new BallotDemo(
                                 MALL.client(),
                                 MALL.admin(),
                                 new VerifyBallotScript(MALL.home().project()),
                                 () -> instances.forEach(Part::kill),
-                                () -> MALL.starting().start(instances),
+                                () -> MALL.starter().start(instances),
                                 new PrintWriter(report))
                         .run();
 
-        assertThat(allHold).as("%s", report).isTrue();
+        assertThat(passed).as("%s", report).isTrue();
     }
 }

@@ -4,7 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.winemall.wholeshop.BuyingIT.assertHeading;
 import static com.winemall.wholeshop.BuyingIT.click;
 import static com.winemall.wholeshop.BuyingIT.pathInEmail;
-import static com.winemall.wholeshop.OpenMall.SHOP_URL;
+import static com.winemall.wholeshop.MallExtension.SHOP_URL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -24,11 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The shop behind a proxy with HTTPS on port 8443. The gateway knows `winemall.shop.url` only, and
 /// does not trust the proxy's headers.
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 @ExtendWith(Chromium.class)
 class BehindProxyIT {
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @TempDir private Path directory;
 
@@ -56,7 +56,7 @@ class BehindProxyIT {
     }
 
     @Test
-    void at_another_address_the_refusal_and_the_log_say_what_to_set(Page page) throws IOException {
+    void at_another_address_the_rejection_and_the_log_say_what_to_set(Page page) throws IOException {
         try (var _ = ReverseProxy.nginx(directory)) {
             page.navigate("https://other.localhost:8443/login");
 

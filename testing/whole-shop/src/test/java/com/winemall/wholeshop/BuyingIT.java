@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -19,14 +19,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A customer buys a bottle in a browser, from signing up to the link in the last email.
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 @ExtendWith(Chromium.class)
 class BuyingIT {
 
     private static final String SHOP = "http://localhost:8080";
     private static final String PASSWORD = "a long enough password";
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private final String address = "kim-" + UUID.randomUUID() + "@example.com";
 
@@ -57,7 +57,7 @@ class BuyingIT {
 
         page.navigate(SHOP + pathInEmail(address, "/orders/[\\w-]+"));
         assertHeading(page, "Thank you! Your order is confirmed");
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
     }
 
     @Test
@@ -117,7 +117,7 @@ class BuyingIT {
     /// @param path a regular expression
     static String pathInEmail(String address, String path) {
         var mailbox = new MailboxClient(Addresses.MAILBOX);
-        var link = Pattern.compile(Pattern.quote(OpenMall.SHOP_URL) + "(" + path + ")");
+        var link = Pattern.compile(Pattern.quote(MallExtension.SHOP_URL) + "(" + path + ")");
         return eventually()
                 .until(
                         () ->

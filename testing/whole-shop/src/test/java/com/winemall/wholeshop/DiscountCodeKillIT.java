@@ -1,6 +1,6 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
@@ -29,7 +29,7 @@ class DiscountCodeKillIT {
     private static final int EXPIRING = 20;
     private static final long DISCOUNT = 1_000;
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @AutoClose("shutdownNow")
     private final ExecutorService threads =
@@ -54,8 +54,8 @@ class DiscountCodeKillIT {
     }
 
     @Test
-    void exactly_100_orders_have_the_code_and_expired_orders_give_their_use_back() {
-        var customers = CustomerFactory.make(CUSTOMERS, MALL.admin());
+    void exactly_100_orders_have_the_code_and_expired_orders_release_their_use() {
+        var customers = CustomerFactory.create(CUSTOMERS, MALL.admin());
 
         // The head start makes sure that some uses are committed before the kill.
         var early = order(customers.subList(0, USES / 2));
@@ -63,7 +63,7 @@ class DiscountCodeKillIT {
         var late = order(customers.subList(USES / 2, CUSTOMERS));
         late.getFirst().join();
         MALL.part("coupon-service").kill();
-        OpenMall.OUT.println("coupon-service killed after " + uses().size() + " uses");
+        MallExtension.OUT.println("coupon-service killed after " + uses().size() + " uses");
         MALL.reopen();
         early.forEach(CompletableFuture::join);
         late.forEach(CompletableFuture::join);
@@ -74,7 +74,7 @@ class DiscountCodeKillIT {
         MALL.reopen();
         awaitOutcomes(USES - EXPIRING, CUSTOMERS - USES, EXPIRING);
 
-        order(CustomerFactory.make(2 * EXPIRING, MALL.admin())).forEach(CompletableFuture::join);
+        order(CustomerFactory.create(2 * EXPIRING, MALL.admin())).forEach(CompletableFuture::join);
         awaitOutcomes(USES, CUSTOMERS - USES + EXPIRING, EXPIRING);
         assertThat(
                         MALL.client()
@@ -83,7 +83,7 @@ class DiscountCodeKillIT {
                                 .body()
                                 .findValuesAsString("ruleId"))
                 .contains("DISCOUNT_CODE_WITHIN_LIMITS");
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
     }
 
     private List<CompletableFuture<Void>> order(List<Customer> customers) {
@@ -95,7 +95,7 @@ class DiscountCodeKillIT {
     private void order(Customer customer) {
         var order = new OrderRequest(List.of(new OrderRequest.Line(wine, 1)), CODE);
         MALL.client()
-                .patient()
+                .withRetries()
                 .post("/api/orders", customer.accessToken(), order, Map.of("Idempotency-Key", CODE))
                 .expect(202);
     }

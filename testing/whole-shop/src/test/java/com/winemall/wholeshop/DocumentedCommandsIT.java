@@ -4,7 +4,7 @@ import static com.winemall.wholeshop.Documents.blocks;
 import static com.winemall.wholeshop.Documents.commands;
 import static com.winemall.wholeshop.Documents.find;
 import static com.winemall.wholeshop.Documents.inlineCode;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -26,14 +26,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs the commands that the documents give for a running mall, as they are written there.
 @Tag("nightly")
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 class DocumentedCommandsIT {
 
     /// Makes each call of curl print its status after its response.
     private static final String CURL_WITH_STATUS =
             "curl() { command curl --silent --write-out '\\nHTTP %{http_code}\\n' \"$@\"; }\n";
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @TempDir private Path directory;
 
@@ -49,7 +49,7 @@ class DocumentedCommandsIT {
     }
 
     @Test
-    void a_program_reads_the_orders_and_a_till_reports_its_sales() throws IOException {
+    void an_integration_reads_the_orders_and_a_till_reports_its_sales() throws IOException {
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("At the POS", 6, Map.of("sku", "BAR-2019"));
         var till = Map.of("name", "Documented", "roles", List.of("CELLAR"));
@@ -68,14 +68,14 @@ class DocumentedCommandsIT {
 
     @ParameterizedTest
     @MethodSource("callsWithoutAnId")
-    void the_shop_answers_a_call_of_the_runbook(String call) throws IOException {
+    void the_shop_accepts_a_request_of_the_runbook(String call) throws IOException {
         assertThat(statusesOf(call)).allMatch(it -> it.matches("20."));
     }
 
     /// The commands follow no script, so the order may be in the wrong state for one of them.
     @ParameterizedTest
     @MethodSource("callsAboutAnOrder")
-    void the_shop_understands_a_call_about_an_order(String call) throws IOException {
+    void the_shop_understands_a_request_about_an_order(String call) throws IOException {
         assertThat(statusesOf(call.replace("<order id>", newOrder())))
                 .allMatch(it -> it.matches("20.|409"));
     }
@@ -83,7 +83,7 @@ class DocumentedCommandsIT {
     /// A misspelt path would get 404, too, so `DocumentsTest` checks the paths.
     @ParameterizedTest
     @MethodSource("callsWithAnotherId")
-    void the_shop_accepts_the_form_of_a_call_about_an_unknown_id(String call) throws IOException {
+    void the_shop_accepts_the_form_of_a_request_about_an_unknown_id(String call) throws IOException {
         assertThat(statusesOf(call.replaceAll("<[a-z ]*id>", UUID.randomUUID().toString())))
                 .containsOnly("404");
     }
@@ -134,7 +134,7 @@ class DocumentedCommandsIT {
 
     private static String newOrder() {
         var wine = new OfferClient(MALL.client(), MALL.admin()).wine("Runbook", 1);
-        var token = CustomerFactory.make(1, MALL.admin()).getFirst().accessToken();
+        var token = CustomerFactory.create(1, MALL.admin()).getFirst().accessToken();
         var order = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
         var placed = MALL.client().post("/api/orders", token, order, Map.of("Prefer", "wait=30"));
         return placed.expect(202).body().get("id").asString();

@@ -31,14 +31,14 @@ import tools.jackson.databind.json.JsonMapper;
 /// Calls every operation of `docs/reference/openapi.yaml` with random requests that are valid by
 /// it. The shop may reject them, but must not fail. `-Dmall.seed` and `-Dmall.rounds` try other and
 /// more requests.
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 class EveryOperationIT {
 
     private static final long SEED = Long.getLong("mall.seed", 1);
     private static final int ROUNDS = Integer.getInteger("mall.rounds", 4);
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private final Random random = new Random(SEED);
     private final JsonNode document =
@@ -64,13 +64,13 @@ class EveryOperationIT {
     }
 
     @Test
-    void no_valid_request_is_answered_with_a_server_error() throws Exception {
+    void no_valid_request_causes_a_server_error() throws Exception {
         Map<String, String> failures = new TreeMap<>();
         Map<Integer, Integer> statuses = new TreeMap<>();
         try (var http = HttpClient.newHttpClient()) {
             for (int round = 0; round < ROUNDS; round++) {
                 undo_what_concerns_the_whole_shop();
-                var things = newThings();
+                var fixtures = newFixtures();
                 for (var path : document.get("paths").properties()) {
                     for (var operation : path.getValue().properties()) {
                         // Random settings would close the shop or hide its wines for all other
@@ -79,34 +79,34 @@ class EveryOperationIT {
                                 && operation.getKey().equals("put")) {
                             continue;
                         }
-                        var call = call(path.getKey(), operation.getValue(), things);
-                        var token = round % 2 == 0 ? MALL.admin() : things.customerToken();
-                        var answer =
+                        var call = call(path.getKey(), operation.getValue(), fixtures);
+                        var token = round % 2 == 0 ? MALL.admin() : fixtures.customerToken();
+                        var response =
                                 http.send(
                                         call.request(operation.getKey(), token),
                                         BodyHandlers.ofString());
-                        statuses.merge(answer.statusCode(), 1, Integer::sum);
-                        if (answer.statusCode() >= 500) {
+                        statuses.merge(response.statusCode(), 1, Integer::sum);
+                        if (response.statusCode() >= 500) {
                             failures.put(
                                     operation.getValue().get("operationId").asString(),
-                                    call + " " + answer.body());
+                                    call + " " + response.body());
                         }
                     }
                 }
             }
         }
-        OpenMall.OUT.println("responses by status: " + statuses);
+        MallExtension.OUT.println("responses by status: " + statuses);
 
         assertThat(failures).isEmpty();
         assertThat(statuses.get(200))
                 .as("requests that were carried out")
                 .isGreaterThan(ROUNDS * 20);
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
     }
 
-    private Things newThings() {
+    private Fixtures newFixtures() {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
+        var customer = CustomerFactory.create(1, MALL.admin()).getFirst();
         var wine = offers.wine("Random", 100);
         var lines = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 2)));
         var order =
@@ -128,7 +128,7 @@ class EveryOperationIT {
                             Map.of("method", "CARD", "token", "tok_ok"))
                     .expect(200, 202);
         }
-        return new Things(
+        return new Fixtures(
                 customer.accessToken(),
                 Map.of(
                         "products",
@@ -147,16 +147,16 @@ class EveryOperationIT {
                         offers.campaign("Random", 5)));
     }
 
-    private Call call(String template, JsonNode operation, Things things) {
-        var ids = things.ids().values().stream().sorted().toList();
-        var own = things.ids().get(template.split("/", -1)[2]);
+    private Call call(String template, JsonNode operation, Fixtures fixtures) {
+        var ids = fixtures.ids().values().stream().sorted().toList();
+        var resourceId = fixtures.ids().get(template.split("/", -1)[2]);
         var path = template;
         var query = new StringJoiner("&", "?", "").setEmptyValue("");
         for (var parameter : operation.path("parameters")) {
             var name = parameter.get("name").asString();
             var place = parameter.get("in").asString();
             if (place.equals("path")) {
-                var value = values.of(parameter.get("schema"), own == null ? ids : List.of(own));
+                var value = values.of(parameter.get("schema"), resourceId == null ? ids : List.of(resourceId));
                 path = path.replace("{" + name + "}", encoded(value).replace("+", "%20"));
             } else if (place.equals("query")
                     && (parameter.path("required").asBoolean(false) || random.nextInt(3) == 0)) {
@@ -184,7 +184,7 @@ class EveryOperationIT {
     }
 
     /// @param ids the resource IDs, keyed by the preceding path segment
-    private record Things(String customerToken, Map<String, String> ids) {}
+    private record Fixtures(String customerToken, Map<String, String> ids) {}
 
     /// @param contentType the content type; empty without a body
     private record Call(String target, String contentType, String body) {

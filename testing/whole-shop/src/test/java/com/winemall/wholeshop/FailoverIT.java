@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
 import static com.winemall.local.client.OfferClient.PRICE;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Addresses;
@@ -9,7 +9,7 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.net.URI;
@@ -35,14 +35,14 @@ import tools.jackson.databind.JsonNode;
 /// the payment provider keep everything. After the repairs, the audit holds, the provider has
 /// exactly the money of the orders that go on, and the customers have their emails.
 @Tag("nightly")
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 class FailoverIT {
 
     private static final String CANCELLED_EMAIL = ".*(has been cancelled|취소되었습니다).*";
     private static final String REFUNDED_EMAIL = ".*(refund has been issued|환불이 완료).*";
     private static final String PAID_EMAIL = ".*(payment received|결제가 완료).*";
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private final Operator operator = new Operator(MALL);
     private final MallClient provider = new MallClient(Addresses.PAYMENTS);
@@ -53,8 +53,8 @@ class FailoverIT {
     @BeforeEach
     void open() {
         // After PostgreSQL has restarted, a service can still reject a call with a dead connection.
-        offers = new OfferClient(MALL.client().patient(), MALL.admin());
-        customers = CustomerFactory.make(10, MALL.admin());
+        offers = new OfferClient(MALL.client().withRetries(), MALL.admin());
+        customers = CustomerFactory.create(10, MALL.admin());
     }
 
     @AfterEach
@@ -322,7 +322,7 @@ class FailoverIT {
 
     private static void awaitConnections() {
         eventually()
-                .until(() -> MALL.broken().stream().noneMatch(it -> it.contains("no response")));
+                .until(() -> MALL.brokenRules().stream().noneMatch(it -> it.contains("no response")));
     }
 
     private void cancel(Placed order) {
@@ -376,7 +376,7 @@ class FailoverIT {
                 200,
                 202);
         awaitStatus(order, "PREPARING");
-        assertTold(order, PAID_EMAIL);
+        assertEmailed(order, PAID_EMAIL);
         return order;
     }
 
@@ -384,7 +384,7 @@ class FailoverIT {
         return request(customer, "/api/sales/" + release + "/entries", Map.of(), 201);
     }
 
-    private Answer ship(Placed order) {
+    private MallResponse ship(Placed order) {
         return MALL.client()
                 .post(
                         order.path("/shipment"),
@@ -396,7 +396,7 @@ class FailoverIT {
                                 Long.toString(System.nanoTime())));
     }
 
-    private Answer request(Customer customer, String path, Object body) {
+    private MallResponse request(Customer customer, String path, Object body) {
         return MALL.client().post(path, customer.accessToken(), body);
     }
 
@@ -418,7 +418,7 @@ class FailoverIT {
     private void assertStaysUntilTheAuditHoldsIt(Placed refunded, Placed other) {
         var first = soon().until(() -> ship(other), it -> it.status() < 500);
         assertThat(first.expect(409).body().get("code").asString()).isEqualTo("SHIPPING_STOPPED");
-        soon().atMost(OpenMall.TIMEOUT)
+        soon().atMost(MallExtension.TIMEOUT)
                 .until(() -> {
                     assertThat(ship(refunded).status()).isNotEqualTo(200);
                     return ship(other).status() == 200;
@@ -440,18 +440,18 @@ class FailoverIT {
         assertThat(found.has("hold")).as("a hold in %s", found).isFalse();
         assertThat(found.get("total").asLong()).isEqualTo(paid);
         assertThat(moneyOf(order)).isEqualTo(paid);
-        assertTold(order, PAID_EMAIL);
+        assertEmailed(order, PAID_EMAIL);
     }
 
     private void assertEnded(Placed order, String... emails) {
         awaitStatus(order, "CANCELLED");
         soon().untilAsserted(() -> assertThat(moneyOf(order)).isZero());
         for (var email : emails) {
-            assertTold(order, email);
+            assertEmailed(order, email);
         }
     }
 
-    private static void assertTold(Placed order, String subject) {
+    private static void assertEmailed(Placed order, String subject) {
         var mailbox = new MailboxClient(Addresses.MAILBOX);
         soon().untilAsserted(() ->
                 assertThat(mailbox.to(order.customer.email()))

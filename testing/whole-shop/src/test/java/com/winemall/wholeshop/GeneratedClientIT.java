@@ -1,6 +1,6 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.yaml.snakeyaml.nodes.Tag.TIMESTAMP;
 
@@ -27,19 +27,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Compares `docs/reference/openapi.yaml` with the running shop.
 @Tag("nightly")
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 class GeneratedClientIT {
 
     private static final Path DOCUMENT = Path.of("../../docs/reference/openapi.yaml");
     private static final URI SHOP = URI.create("http://localhost:8080");
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @Test
     void a_client_made_by_openapi_generator_places_orders_and_reads_their_pages(
             @TempDir Path client) throws Exception {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
+        var customer = CustomerFactory.create(1, MALL.admin()).getFirst();
 
         new GeneratedClient(DOCUMENT, client, SHOP)
                 .assertOrdersAndLists(offers, customer, UnknownFields.FAIL);
@@ -50,7 +50,7 @@ class GeneratedClientIT {
             @TempDir Path client) throws Exception {
         var generated = new GeneratedClient(DOCUMENT, client, SHOP);
         generated.generate("Cancellation:Entry:Sale:Product:Refund");
-        var customer = CustomerFactory.make(1, MALL.admin()).getFirst().accessToken();
+        var customer = CustomerFactory.create(1, MALL.admin()).getFirst().accessToken();
 
         var output =
                 generated.run(

@@ -1,6 +1,6 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Addresses;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// "Kafka data loss" and "Consumer offsets reset" of `docs/operations/runbook.md`.
 @Tag("nightly")
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 class KafkaFaultsIT {
 
     private static final String PASSWORD = "gone by tomorrow";
@@ -39,10 +39,10 @@ class KafkaFaultsIT {
     private static final LedgerClient LEDGER = new LedgerClient(Addresses.PAYMENTS);
 
     /// Orders go on without the consumers of these services.
-    private static final List<String> READING_LATE =
+    private static final List<String> LAGGING_SERVICES =
             List.of("notification-service", "user-service");
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private final MallKafka kafka = new MallKafka();
     private final MallClient mall = MALL.client();
@@ -54,7 +54,7 @@ class KafkaFaultsIT {
     void close() throws IOException {
         kafka.close();
         if (isDisconnected) {
-            restartLateReaders(MallKafka.ADDRESS);
+            restartLaggingServices(MallKafka.ADDRESS);
         }
         operator.cleanUp();
     }
@@ -65,33 +65,33 @@ class KafkaFaultsIT {
         var offers = new OfferClient(mall, MALL.admin());
         var wine = offers.wine("Lost", 1_000);
         var sixPack = offers.wine("Lost case", 10, Map.of("packSize", 6));
-        var customers = CustomerFactory.make(4, MALL.admin());
+        var customers = CustomerFactory.create(4, MALL.admin());
         var collecting = customers.get(0);
         var wealthy = customers.get(1);
         var moving = customers.get(2);
         var formerVip = customers.get(3);
-        var leaving = signUp();
-        var givenUp = paidOrder(formerVip, wine, 100);
+        var deleted = signUp();
+        var cancelled = paidOrder(formerVip, wine, 100);
         eventually()
                 .until(() ->
-                        gradeOf(formerVip).equals("VIP") && !MAILBOX.to(leaving.email()).isEmpty());
+                        gradeOf(formerVip).equals("VIP") && !MAILBOX.to(deleted.email()).isEmpty());
         kafka.awaitRead(_ -> true);
 
-        restartLateReaders(NO_BROKER);
-        var newcomer = new SignUpClient(mall).make(1).getFirst();
+        restartLaggingServices(NO_BROKER);
+        var newcomer = new SignUpClient(mall).create(1).getFirst();
         mall.patch("/api/users/me", moving.accessToken(), Map.of("name", "Moved Away")).expect(200);
-        leave(leaving);
+        deleteAccount(deleted);
         var ready = paidOrder(collecting, wine, 1);
         staff(ready, "readiness", Map.of());
         var large = paidOrder(wealthy, wine, 100);
         var shipped = shipAndRefund(paidOrder(newcomer, wine, 2), newcomer, wine);
-        staff(givenUp, "cancellation", Map.of());
+        staff(cancelled, "cancellation", Map.of());
         offer(offers.wine("Lost offer", 2), moving);
         eventually()
                 .until(() ->
                         LEDGER.totals().refunded()
                                 == before.refunded() + 100 * OfferClient.PRICE + 2 * REFUND);
-        kafka.awaitRead(group -> READING_LATE.stream().noneMatch(group::startsWith));
+        kafka.awaitRead(group -> LAGGING_SERVICES.stream().noneMatch(group::startsWith));
         kafka.deleteAllRecords();
         // The consumers of the other services have to run for the orders, so what they would have
         // missed is taken from their tables.
@@ -99,17 +99,17 @@ class KafkaFaultsIT {
                 "products", "update stock_hold set sent = false where order_id = '%s'", shipped);
         MallDatabases.run("orders", "delete from pack_size where product_id = '%s'", sixPack);
         MallDatabases.run(
-                "orders", "delete from former_customer where customer_id = '%s'", leaving.id());
+                "orders", "delete from former_customer where customer_id = '%s'", deleted.id());
         var timeline = steps(shipped);
         MallDatabases.run(
                 "orchestrator",
                 "delete from saga_log where order_id = '%s' and message_type = 'OrderPaid'",
                 shipped);
-        restartLateReaders(MallKafka.ADDRESS);
+        restartLaggingServices(MallKafka.ADDRESS);
         var later = paidOrder(newcomer, wine, 1);
 
         awaitRegularAuditNaming(
-                ready, large, shipped, givenUp, sixPack, newcomer.id(), leaving.id());
+                ready, large, shipped, cancelled, sixPack, newcomer.id(), deleted.id());
         // Lost records are no reason to end an order.
         operator.repairAllWithoutEndingOrders();
 
@@ -125,16 +125,16 @@ class KafkaFaultsIT {
                         "CORRECT_PACK_SIZE");
         assertThat(emailsOf(collecting))
                 .containsOnly("ORDER_PAID", "ORDER_READY", "PICKUP_REMINDER");
-        assertTold(wealthy, "ORDER_PAID", "BECAME_VIP");
-        assertTold(moving, "ALLOCATION_OFFERED");
-        assertTold(
+        assertEmailed(wealthy, "ORDER_PAID", "BECAME_VIP");
+        assertEmailed(moving, "ALLOCATION_OFFERED");
+        assertEmailed(
                 formerVip,
                 "PAYMENT_REQUEST",
                 "ORDER_PAID",
                 "BECAME_VIP",
                 "ORDER_CANCELED",
                 "ORDER_REFUNDED");
-        assertTold(
+        assertEmailed(
                 newcomer,
                 "ORDER_PAID",
                 "ORDER_SHIPPED",
@@ -168,7 +168,7 @@ class KafkaFaultsIT {
                 .containsExactly("Moved Away");
         assertThat(List.of(gradeOf(wealthy), gradeOf(formerVip)))
                 .containsExactly("VIP", "STANDARD");
-        assertThat(rowsWith(List.of(leaving.email()))).isEmpty();
+        assertThat(rowsWith(List.of(deleted.email()))).isEmpty();
         assertThat(steps(shipped)).isEqualTo(timeline);
         assertThat(statusOf(later)).isEqualTo("PREPARING");
         assertMoneySince(before, 204 * OfferClient.PRICE, 100 * OfferClient.PRICE + 2 * REFUND);
@@ -180,13 +180,13 @@ class KafkaFaultsIT {
         var before = LEDGER.totals();
         var offers = new OfferClient(mall, MALL.admin());
         var wine = offers.wine("Replayed", 1_000);
-        var customers = CustomerFactory.make(3, MALL.admin());
+        var customers = CustomerFactory.create(3, MALL.admin());
         var buyer = customers.getFirst();
-        var leaving = signUp();
+        var deleted = signUp();
         shipAndRefund(paidOrder(buyer, wine, 100), buyer, wine);
         var ready = paidOrder(customers.get(1), wine, 1);
         staff(ready, "readiness", Map.of());
-        staff(paidOrder(leaving, wine, 1), "cancellation", Map.of());
+        staff(paidOrder(deleted, wine, 1), "cancellation", Map.of());
         var allocation = offer(offers.wine("Replayed offer", 2), customers.get(2));
         offers.claim(offers.campaign("Replayed", 1), buyer);
         mall.put("/api/users/me/marketing", buyer.accessToken(), Map.of("agreed", true))
@@ -195,12 +195,12 @@ class KafkaFaultsIT {
                 .until(() ->
                         LEDGER.totals().refunded()
                                 == before.refunded() + OfferClient.PRICE + 2 * REFUND);
-        leave(leaving);
+        deleteAccount(deleted);
         awaitQuiet();
         mall.put("/api/products/" + wine + "/restock-subscription", buyer.accessToken(), Map.of())
                 .expect(204);
         var cellar = "cellar-" + wine + "@example.com";
-        tellOfNewOrders(List.of(cellar));
+        setNewOrderRecipients(List.of(cellar));
         var words =
                 Stream.concat(
                                 customers.stream().map(Customer::id),
@@ -208,15 +208,15 @@ class KafkaFaultsIT {
                                         wine,
                                         ready,
                                         allocation,
-                                        leaving.id(),
-                                        leaving.email(),
+                                        deleted.id(),
+                                        deleted.email(),
                                         cellar))
                         .toList();
         var rows = rowsWith(words);
         var recipients =
                 Stream.concat(
                                 customers.stream().map(Customer::email),
-                                Stream.of(leaving.email(), cellar))
+                                Stream.of(deleted.email(), cellar))
                         .toList();
         var emails = emailsToOrAbout(recipients, "Replayed");
         assertThat(emails).isNotEmpty();
@@ -225,8 +225,8 @@ class KafkaFaultsIT {
         kafka.sendAgain(kafka.recordsFrom(start));
         awaitQuiet();
 
-        assertThat(withoutAnswers(rowsWith(words)))
-                .containsExactlyInAnyOrderElementsOf(withoutAnswers(rows));
+        assertThat(withoutReplies(rowsWith(words)))
+                .containsExactlyInAnyOrderElementsOf(withoutReplies(rows));
 
         // This is what the retention of emails does one day, and it takes their keys away.
         MallDatabases.run(
@@ -238,7 +238,7 @@ class KafkaFaultsIT {
         kafka.rewindTo(start);
         awaitQuiet();
 
-        tellOfNewOrders(List.of());
+        setNewOrderRecipients(List.of());
         assertThat(MALL.home().log("notification-service"))
                 .content()
                 .contains("duplicate records skipped by idempotent consumer");
@@ -248,23 +248,23 @@ class KafkaFaultsIT {
         assertThat(kafka.recordsFrom(ends))
                 .allMatch(record -> record.topic().equals("order.settings"));
         assertThat(emailsToOrAbout(recipients, "Replayed")).isEqualTo(emails);
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
         assertMoneySince(before, 102 * OfferClient.PRICE, OfferClient.PRICE + 2 * REFUND);
     }
 
     // The faults and their repairs.
 
-    private void restartLateReaders(String broker) throws IOException {
+    private void restartLaggingServices(String broker) throws IOException {
         isDisconnected = true;
         var control = new MallClient(URI.create("http://127.0.0.1:8087"));
-        for (var service : READING_LATE) {
+        for (var service : LAGGING_SERVICES) {
             Files.writeString(
                     MALL.home().directory().resolve("run/all-in-one.settings"),
                     "--" + service + ":spring.kafka.consumer.bootstrap-servers=" + broker + "\n",
                     StandardOpenOption.APPEND);
             control.put("/services/" + service, null, Map.of());
         }
-        eventually().until(() -> READING_LATE.stream().allMatch(it -> MALL.part(it).isReady()));
+        eventually().until(() -> LAGGING_SERVICES.stream().allMatch(it -> MALL.part(it).isReady()));
         eventually()
                 .untilAsserted(() -> MALL.client().get("/api/users/me", MALL.admin()).expect(200));
         isDisconnected = !broker.equals(MallKafka.ADDRESS);
@@ -296,7 +296,7 @@ class KafkaFaultsIT {
                 user.get("id").asString(), email, "Leaving", mall.login(email, PASSWORD));
     }
 
-    private void leave(Customer customer) {
+    private void deleteAccount(Customer customer) {
         mall.delete("/api/users/me", customer.accessToken(), Map.of("password", PASSWORD))
                 .expect(204);
     }
@@ -380,7 +380,7 @@ class KafkaFaultsIT {
                 .expect(200, 201, 202);
     }
 
-    private void tellOfNewOrders(List<String> addresses) {
+    private void setNewOrderRecipients(List<String> addresses) {
         mall.put(
                         "/api/notifications/new-order-recipients",
                         MALL.admin(),
@@ -453,7 +453,7 @@ class KafkaFaultsIT {
 
     /// Leaves out where the replies to copied records are stored: in the saga's log, and as the
     /// version of the last outcome that an order has seen, which is a change with a number.
-    private static List<String> withoutAnswers(List<String> rows) {
+    private static List<String> withoutReplies(List<String> rows) {
         return rows.stream()
                 .filter(row -> !row.startsWith("saga_log"))
                 .map(row -> row.replaceAll("\"(saga_version|change_number)\": \\d+", ""))
@@ -477,7 +477,7 @@ class KafkaFaultsIT {
 
     /// Checks that the customer has exactly these emails, and that they have arrived. Only a
     /// request to pay may have been withdrawn, because the payment came first.
-    private static void assertTold(Customer customer, String... kinds) {
+    private static void assertEmailed(Customer customer, String... kinds) {
         eventually(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .untilAsserted(() -> {

@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.TIMEOUT;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.TIMEOUT;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
@@ -44,7 +44,7 @@ import tools.jackson.databind.JsonNode;
 ///
 /// Groups of parts are killed during orders, one group after the other, and the one process during
 /// payments. `-Dmall.all=true` also kills groups during payments, and each part alone. With several
-/// instances of each service (see [OpenMall]) the first one is killed. Skipped if another program,
+/// instances of each service (see [MallExtension]) the first one is killed. Skipped if another program,
 /// such as a running mall, uses the mall's ports.
 abstract class KillsUnderLoad {
 
@@ -53,18 +53,18 @@ abstract class KillsUnderLoad {
     private static final int SCARCE_EACH = 4;
     private static final int SCARCE_UNITS = 100;
     private static final int PLACED_BEFORE_A_KILL = 120;
-    private static final int AT_ONCE = 64;
+    private static final int CONCURRENCY = 64;
     private static final int TO_PAY_EACH = 4;
     private static final int PAID_BEFORE_A_KILL = 60;
 
     /// More emails than one test causes.
     private static final int EMAILS_MAX = 5 * CUSTOMERS * ORDERS_EACH;
 
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
     private static final LedgerClient LEDGER = new LedgerClient(Addresses.PAYMENTS);
     private static final MailboxClient MAILBOX = new MailboxClient(Addresses.MAILBOX);
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private static MallClient mall;
     private static String admin;
@@ -79,14 +79,14 @@ abstract class KillsUnderLoad {
     @MethodSource("victimsOfOrders")
     void every_order_ends_and_no_email_is_sent_twice_when_parts_are_killed(
             List<List<String>> victims) {
-        var crowd = Crowd.gather();
+        var load = OrderLoad.create();
         MAILBOX.empty();
         var placed = new AtomicInteger();
 
         Map<String, Scenario> scenarios;
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
-                var placing = crowd.placeAll(threads, placed);
+                var placing = load.placeAll(threads, placed);
                 killAndStart(victims, placed, PLACED_BEFORE_A_KILL);
                 scenarios = placing.join();
             } finally {
@@ -96,15 +96,15 @@ abstract class KillsUnderLoad {
         }
 
         assertThat(scenarios).hasSize(CUSTOMERS * ORDERS_EACH);
-        eventually(TIMEOUT).untilAsserted(() -> assertThat(pending(crowd)).isEmpty());
-        var orders = crowd.orders();
+        eventually(TIMEOUT).untilAsserted(() -> assertThat(pending(load)).isEmpty());
+        var orders = load.orders();
         assertThat(orders.keySet()).isEqualTo(scenarios.keySet());
-        assertThat(outcomes(orders, scenarios)).isEqualTo(Crowd.expectedOutcomes());
-        MALL.auditHolds();
+        assertThat(outcomes(orders, scenarios)).isEqualTo(OrderLoad.expectedOutcomes());
+        MALL.assertAuditHolds();
         eventually(TIMEOUT)
                 .untilAsserted(() -> {
                     makePaymentRequestsDue();
-                    assertThat(untold(orders.keySet())).isEmpty();
+                    assertThat(unnotified(orders.keySet())).isEmpty();
                 });
         assertThat(emailsPerOrder(orders.keySet()).values()).allMatch(emails -> emails == 1);
     }
@@ -113,7 +113,7 @@ abstract class KillsUnderLoad {
     @MethodSource("victimsOfPayments")
     void every_payment_settles_once_when_parts_are_killed(List<List<String>> victims) {
         var before = LEDGER.totals();
-        var payers = Payers.gather();
+        var payers = Payers.create();
         var paid = new AtomicInteger();
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -134,7 +134,7 @@ abstract class KillsUnderLoad {
         assertThat(now.captured() - before.captured()).isEqualTo(payers.total());
         assertThat(now.held() - before.held()).isZero();
         assertThat(now.refunded() - before.refunded()).isZero();
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
     }
 
     static Stream<List<List<String>>> victimsOfOrders() {
@@ -172,22 +172,22 @@ abstract class KillsUnderLoad {
         return Stream.concat(Stream.of(groups), alone);
     }
 
-    /// @param done number of requests that are finished
+    /// @param completed number of requests that are finished
     /// @param between number of further finished requests before the next group is killed
-    private static void killAndStart(List<List<String>> groups, AtomicInteger done, int between) {
+    private static void killAndStart(List<List<String>> groups, AtomicInteger completed, int between) {
         int enough = 0;
         for (var victims : groups) {
             enough += between;
             int now = enough;
-            await().atMost(TIMEOUT).until(() -> done.get() >= now);
+            await().atMost(TIMEOUT).until(() -> completed.get() >= now);
             var parts = victims.stream().map(MALL::part).toList();
             parts.forEach(Part::kill);
-            MALL.starting().start(parts);
+            MALL.starter().start(parts);
         }
     }
 
-    private static Set<String> pending(Crowd crowd) {
-        return crowd.orders().entrySet().stream()
+    private static Set<String> pending(OrderLoad load) {
+        return load.orders().entrySet().stream()
                 .filter(order -> status(order.getValue()).equals("PENDING"))
                 .map(Map.Entry::getKey)
                 .collect(toSet());
@@ -217,19 +217,19 @@ abstract class KillsUnderLoad {
 
     /// Orders whose customers got no email. An email that is IN_DOUBT does not count: its instance
     /// was killed during the call to SES, which may have sent it.
-    private static Map<String, String> untold(Set<String> orders) {
-        var told = emailsPerOrder(orders).keySet();
-        Map<String, String> untold = new HashMap<>();
+    private static Map<String, String> unnotified(Set<String> orders) {
+        var notified = emailsPerOrder(orders).keySet();
+        Map<String, String> unnotified = new HashMap<>();
         for (var order : orders) {
-            if (told.contains(order)) {
+            if (notified.contains(order)) {
                 continue;
             }
             var emails = emailsAbout(order);
             if (emails.stream().noneMatch(email -> status(email).equals("IN_DOUBT"))) {
-                untold.put(order, emails.isEmpty() ? "no email was written" : emails.toString());
+                unnotified.put(order, emails.isEmpty() ? "no email was written" : emails.toString());
             }
         }
-        return untold;
+        return unnotified;
     }
 
     private static List<JsonNode> emailsAbout(String order) {
@@ -265,15 +265,15 @@ abstract class KillsUnderLoad {
 
     /// 50 customers with 10 orders each: one order with their own coupon, one with another
     /// customer's coupon, four for a wine that is enough for half of them, and four for two wines.
-    private record Crowd(
+    private record OrderLoad(
             List<Customer> customers,
             Map<Customer, String> coupons,
             String scarce,
             String plenty,
             String other) {
 
-        static Crowd gather() {
-            var customers = CustomerFactory.make(CUSTOMERS, admin);
+        static OrderLoad create() {
+            var customers = CustomerFactory.create(CUSTOMERS, admin);
             var offers = new OfferClient(mall, admin);
             var campaign = offers.campaign("Load", CUSTOMERS);
             var coupons =
@@ -282,7 +282,7 @@ abstract class KillsUnderLoad {
                                     toMap(
                                             customer -> customer,
                                             customer -> offers.claim(campaign, customer)));
-            return new Crowd(
+            return new OrderLoad(
                     customers,
                     coupons,
                     offers.wine("Scarce", SCARCE_UNITS),
@@ -309,7 +309,7 @@ abstract class KillsUnderLoad {
         /// @return what was ordered, by order id
         CompletableFuture<Map<String, Scenario>> placeAll(
                 ExecutorService threads, AtomicInteger placed) {
-            var turns = new Semaphore(AT_ONCE);
+            var permits = new Semaphore(CONCURRENCY);
             List<CompletableFuture<Map.Entry<String, Scenario>>> orders = new ArrayList<>();
             for (int round = 0; round < ORDERS_EACH; round++) {
                 for (int i = 0; i < customers.size(); i++) {
@@ -320,13 +320,13 @@ abstract class KillsUnderLoad {
                     orders.add(
                             CompletableFuture.supplyAsync(
                                     () -> {
-                                        turns.acquireUninterruptibly();
+                                        permits.acquireUninterruptibly();
                                         try {
                                             var id = place(customer, body);
                                             placed.incrementAndGet();
                                             return Map.entry(id, scenario);
                                         } finally {
-                                            turns.release();
+                                            permits.release();
                                         }
                                     },
                                     threads));
@@ -377,19 +377,19 @@ abstract class KillsUnderLoad {
             var key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
             long deadline = System.nanoTime() + TIMEOUT.toNanos();
             while (true) {
-                String refusal;
+                String rejection;
                 try {
-                    var answer = mall.post("/api/orders", customer.accessToken(), body, key);
-                    if (answer.status() == 202) {
-                        return answer.body().get("id").asString();
+                    var response = mall.post("/api/orders", customer.accessToken(), body, key);
+                    if (response.status() == 202) {
+                        return response.body().get("id").asString();
                     }
-                    refusal = answer.toString();
-                    assertThat(answer.status()).as(refusal).isIn(409, 500, 502, 503, 504);
+                    rejection = response.toString();
+                    assertThat(response.status()).as(rejection).isIn(409, 500, 502, 503, 504);
                 } catch (UncheckedIOException e) {
-                    refusal = e.toString();
+                    rejection = e.toString();
                 }
-                assertThat(System.nanoTime()).as(refusal).isLessThan(deadline);
-                LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+                assertThat(System.nanoTime()).as(rejection).isLessThan(deadline);
+                LockSupport.parkNanos(RETRY_DELAY.toNanos());
             }
         }
 
@@ -411,13 +411,13 @@ abstract class KillsUnderLoad {
                         List.of("tok_declined", "tok_ok"),
                         List.of("tok_unavailable", "tok_lost_reply"));
 
-        static Payers gather() {
+        static Payers create() {
             var wine = new OfferClient(mall, admin).wine("To be paid", 100_000);
-            var body = Map.<String, Object>of("lines", List.of(Crowd.line(wine)));
+            var body = Map.<String, Object>of("lines", List.of(OrderLoad.line(wine)));
             Map<String, Customer> orders = new HashMap<>();
-            for (var customer : CustomerFactory.make(CUSTOMERS, admin)) {
+            for (var customer : CustomerFactory.create(CUSTOMERS, admin)) {
                 for (int i = 0; i < TO_PAY_EACH; i++) {
-                    orders.put(Crowd.place(customer, body), customer);
+                    orders.put(OrderLoad.place(customer, body), customer);
                 }
             }
             var payers = new Payers(orders);
@@ -447,14 +447,14 @@ abstract class KillsUnderLoad {
 
         /// @param paid the counter of paid orders
         CompletableFuture<Void> payAll(ExecutorService threads, AtomicInteger paid) {
-            var turns = new Semaphore(AT_ONCE);
+            var permits = new Semaphore(CONCURRENCY);
             var kinds = new AtomicInteger();
             return CompletableFuture.allOf(
                     orders.entrySet().stream()
                             .map(order ->
                                     CompletableFuture.runAsync(
                                             () -> {
-                                                turns.acquireUninterruptibly();
+                                                permits.acquireUninterruptibly();
                                                 try {
                                                     var cards =
                                                             CARDS.get(
@@ -463,7 +463,7 @@ abstract class KillsUnderLoad {
                                                     pay(order.getKey(), order.getValue(), cards);
                                                     paid.incrementAndGet();
                                                 } finally {
-                                                    turns.release();
+                                                    permits.release();
                                                 }
                                             },
                                             threads))
@@ -475,24 +475,24 @@ abstract class KillsUnderLoad {
             long deadline = System.nanoTime() + TIMEOUT.toNanos();
             for (int i = 0; ; i++) {
                 var card = cards.get(Math.min(i, cards.size() - 1));
-                String refusal;
+                String rejection;
                 try {
-                    var answer =
+                    var response =
                             mall.post(
                                     "/api/orders/" + order + "/payment",
                                     customer.accessToken(),
                                     Map.of("method", "CARD", "token", card));
-                    if (answer.status() == 200
-                            || answer.body().path("orderStatus").asString("").equals("PREPARING")) {
+                    if (response.status() == 200
+                            || response.body().path("orderStatus").asString("").equals("PREPARING")) {
                         return;
                     }
-                    refusal = answer.toString();
-                    assertThat(answer.status()).as(refusal).isIn(202, 402, 409, 500, 502, 503, 504);
+                    rejection = response.toString();
+                    assertThat(response.status()).as(rejection).isIn(202, 402, 409, 500, 502, 503, 504);
                 } catch (UncheckedIOException e) {
-                    refusal = e.toString();
+                    rejection = e.toString();
                 }
-                assertThat(System.nanoTime()).as(refusal).isLessThan(deadline);
-                LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+                assertThat(System.nanoTime()).as(rejection).isLessThan(deadline);
+                LockSupport.parkNanos(RETRY_DELAY.toNanos());
             }
         }
     }

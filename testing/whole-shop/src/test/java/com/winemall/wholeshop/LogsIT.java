@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.WatchingIT.buy;
-import static com.winemall.wholeshop.WatchingIT.randomHex;
+import static com.winemall.wholeshop.ObservabilityIT.buy;
+import static com.winemall.wholeshop.ObservabilityIT.randomHex;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,7 +21,7 @@ class LogsIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @Test
     void log_lines_about_an_order_have_its_id_and_its_trace_id() {

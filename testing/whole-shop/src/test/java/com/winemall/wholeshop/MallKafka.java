@@ -1,6 +1,6 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static java.util.stream.Collectors.toMap;
 
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class MallKafka implements AutoCloseable {
     }
 
     private Map<TopicPartition, Long> offsets(OffsetSpec which) {
-        var wanted =
+        var specs =
                 reader.listTopics().values().stream()
                         .flatMap(List::stream)
                         .filter(it -> !it.topic().startsWith("__"))
@@ -52,7 +52,7 @@ final class MallKafka implements AutoCloseable {
                                 toMap(
                                         it -> new TopicPartition(it.topic(), it.partition()),
                                         _ -> which));
-        return answer(admin.listOffsets(wanted).all()).entrySet().stream()
+        return await(admin.listOffsets(specs).all()).entrySet().stream()
                 .collect(toMap(Map.Entry::getKey, it -> it.getValue().offset()));
     }
 
@@ -91,7 +91,7 @@ final class MallKafka implements AutoCloseable {
                                 toMap(
                                         Map.Entry::getKey,
                                         it -> RecordsToDelete.beforeOffset(it.getValue())));
-        answer(admin.deleteRecords(all).all());
+        await(admin.deleteRecords(all).all());
     }
 
     /// Resets all consumers' offsets while they run. Offsets can be changed only in an empty group, so
@@ -113,23 +113,23 @@ final class MallKafka implements AutoCloseable {
                                                                             new OffsetAndMetadata(
                                                                                     start.get(
                                                                                             it))));
-                                    answer(
+                                    await(
                                             admin.removeMembersFromConsumerGroup(
                                                             group,
                                                             new RemoveMembersFromConsumerGroupOptions())
                                                     .all());
-                                    answer(admin.alterConsumerGroupOffsets(group, offsets).all());
+                                    await(admin.alterConsumerGroupOffsets(group, offsets).all());
                                 }));
     }
 
     /// Waits until these groups have read everything, and no new record has come of that.
-    void awaitRead(Predicate<String> isWanted) {
+    void awaitRead(Predicate<String> filter) {
         eventually()
                 .pollInSameThread()
                 .until(() -> {
                     var ends = ends();
                     var starts = offsets(OffsetSpec.earliest());
-                    return groups(isWanted).stream().allMatch(group -> hasRead(group, starts, ends))
+                    return groups(filter).stream().allMatch(group -> hasRead(group, starts, ends))
                             && ends.equals(ends());
                 });
     }
@@ -139,7 +139,7 @@ final class MallKafka implements AutoCloseable {
             String group, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
         var committed = committed(group);
         var assigned =
-                answer(admin.describeConsumerGroups(List.of(group)).all())
+                await(admin.describeConsumerGroups(List.of(group)).all())
                         .get(group)
                         .members()
                         .stream()
@@ -151,19 +151,19 @@ final class MallKafka implements AutoCloseable {
     }
 
     /// The groups named `database` have no consumer; their offsets store something else.
-    private List<String> groups(Predicate<String> isWanted) {
-        return answer(admin.listGroups().all()).stream()
+    private List<String> groups(Predicate<String> filter) {
+        return await(admin.listGroups().all()).stream()
                 .map(GroupListing::groupId)
                 .filter(group -> !group.endsWith(".database"))
-                .filter(isWanted)
+                .filter(filter)
                 .toList();
     }
 
     private Map<TopicPartition, OffsetAndMetadata> committed(String group) {
-        return answer(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+        return await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
     }
 
-    private static <T> T answer(KafkaFuture<T> future) {
+    private static <T> T await(KafkaFuture<T> future) {
         try {
             return future.get();
         } catch (ExecutionException | InterruptedException e) {

@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.OUT;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.OUT;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.UnexpectedResponseException;
@@ -25,17 +25,17 @@ final class Operator {
     private static final Duration GRACE = Duration.ofSeconds(11);
 
     /// The operator gives up if the audit stays broken for so long after the last repair.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration REPAIR_TIMEOUT = Duration.ofMinutes(2);
 
     private static final String END_ORDER = "END_ORDER";
     private static final Set<String> KEEPING = Set.of("KEEP_ORDER", "REFUND_LATER_BUYER");
 
-    private final OpenMall mall;
+    private final MallExtension mall;
     private final Map<String, Set<String>> repairs = new HashMap<>();
     private final Set<String> tried = new HashSet<>();
     private Instant lastChange = Instant.now();
 
-    Operator(OpenMall mall) {
+    Operator(MallExtension mall) {
         this.mall = mall;
     }
 
@@ -71,7 +71,7 @@ final class Operator {
     void awaitFindings(String... subjects) {
         eventually()
                 .untilAsserted(() -> {
-                    var broken = mall.broken();
+                    var broken = mall.brokenRules();
                     assertThat(findings())
                             .as("the subjects of %s", broken)
                             .extracting(it -> it.get("subject").asString())
@@ -126,7 +126,7 @@ final class Operator {
                         .pollInSameThread()
                         .until(
                                 () -> auditAndRepair(mayEndOrders),
-                                isDone -> isDone || hasPassed(PATIENCE));
+                                isDone -> isDone || hasPassed(REPAIR_TIMEOUT));
         if (!holds) {
             throw new AssertionError(report());
         }
@@ -135,7 +135,7 @@ final class Operator {
     /// @return whether the audit holds, and the last repair is older than its grace period
     private boolean auditAndRepair(boolean mayEndOrders) {
         boolean isAtRest = hasPassed(GRACE);
-        if (mall.broken().isEmpty()) {
+        if (mall.brokenRules().isEmpty()) {
             return isAtRest;
         }
         for (var finding : findings()) {
@@ -204,7 +204,7 @@ final class Operator {
     private String report() {
         List<String> lines = new ArrayList<>();
         lines.add("The audit does not hold after the repairs:");
-        lines.addAll(mall.broken());
+        lines.addAll(mall.brokenRules());
         for (var finding : findings()) {
             var preview = mall.client().get(pathOf(finding) + "/repairs", mall.admin());
             lines.add(describe(finding));
@@ -218,9 +218,9 @@ final class Operator {
         List<JsonNode> findings = new ArrayList<>();
         int pages = 1;
         for (int page = 0; page < pages; page++) {
-            var answer = get("/api/audit/findings?size=100&page=" + page);
-            pages = answer.at("/page/totalPages").asInt();
-            answer.get("content").valueStream().forEach(findings::add);
+            var response = get("/api/audit/findings?size=100&page=" + page);
+            pages = response.at("/page/totalPages").asInt();
+            response.get("content").valueStream().forEach(findings::add);
         }
         return findings;
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 class PosKillIT {
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     static Stream<String> victims() {
         return Boolean.getBoolean("mall.all")
@@ -32,15 +32,15 @@ class PosKillIT {
         Runnable crash =
                 () -> {
                     part.kill();
-                    MALL.starting().start(List.of(part));
+                    MALL.starter().start(List.of(part));
                 };
         var report = new StringWriter();
         // The till's key needs a recent login.
         MALL.logIn();
 
-        boolean allHold =
+        boolean passed =
                 new PosDemo(MALL.client(), MALL.admin(), crash, new PrintWriter(report)).run();
 
-        assertThat(allHold).as("%s", report).isTrue();
+        assertThat(passed).as("%s", report).isTrue();
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -36,7 +36,7 @@ final class PostgresBackups implements AutoCloseable {
     /// Starts archiving.
     PostgresBackups(Path directory) throws IOException, SQLException {
         int server =
-                ask("select current_setting('server_version_num')::int / 10000", Integer.class);
+                query("select current_setting('server_version_num')::int / 10000", Integer.class);
         var version = Pattern.compile("\\d+").matcher(dump.run("--version"));
         assumeTrue(
                 version.find() && Integer.parseInt(version.group()) >= server,
@@ -44,7 +44,7 @@ final class PostgresBackups implements AutoCloseable {
         this.directory = directory;
         this.archive = Files.createDirectory(directory.resolve("archive"));
         // Without a slot, the checkpoint of a base backup removes log that is not archived yet.
-        ask(
+        query(
                 "select slot_name from pg_create_physical_replication_slot('archive', true)",
                 String.class);
         this.archiver =
@@ -60,8 +60,8 @@ final class PostgresBackups implements AutoCloseable {
     }
 
     /// Runs a query with one value in the database `orders` of the mall.
-    static <T> T ask(String query, Class<T> type) throws SQLException {
-        return ask(PORT, query, type);
+    static <T> T query(String query, Class<T> type) throws SQLException {
+        return query(PORT, query, type);
     }
 
     void backUp(String database) throws IOException {
@@ -80,16 +80,16 @@ final class PostgresBackups implements AutoCloseable {
 
     /// Recovery to a moment needs a commit after it, so this makes one.
     private void awaitArchived() throws SQLException {
-        ask("select pg_logical_emit_message(true, 'backups', '', true)::text", String.class);
+        query("select pg_logical_emit_message(true, 'backups', '', true)::text", String.class);
         var archived =
                 "select count(*) > 0 from pg_stat_replication where flush_lsn >= '%s'"
-                        .formatted(ask("select pg_current_wal_lsn()::text", String.class));
+                        .formatted(query("select pg_current_wal_lsn()::text", String.class));
         eventually()
                 .failFast(() ->
                         assertThat(archiver.isAlive())
                                 .as(Files.readString(directory.resolve("archiver.log")))
                                 .isTrue())
-                .until(() -> ask(archived, Boolean.class));
+                .until(() -> query(archived, Boolean.class));
     }
 
     /// Puts a database, as it was when its base backup was made, into the mall's empty server.
@@ -131,7 +131,7 @@ final class PostgresBackups implements AutoCloseable {
         var log = directory.resolve("recovery.log");
         try (var _ = PostgresServer.start(directory.resolve("bin"), data, RECOVERY_PORT, log)) {
             eventually()
-                    .until(() -> !ask(RECOVERY_PORT, "select pg_is_in_recovery()", Boolean.class));
+                    .until(() -> !query(RECOVERY_PORT, "select pg_is_in_recovery()", Boolean.class));
             dump.run(at(RECOVERY_PORT, database), "--format=custom", "--file=" + file);
         }
         restore.run(at(PORT, database), "--exit-on-error", file);
@@ -147,7 +147,7 @@ final class PostgresBackups implements AutoCloseable {
         return "--dbname=postgresql://postgres@127.0.0.1:%d/%s".formatted(port, database);
     }
 
-    private static <T> T ask(int port, String query, Class<T> type) throws SQLException {
+    private static <T> T query(int port, String query, Class<T> type) throws SQLException {
         var url = "jdbc:postgresql://127.0.0.1:%d/orders?user=postgres".formatted(port);
         try (Connection connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement();

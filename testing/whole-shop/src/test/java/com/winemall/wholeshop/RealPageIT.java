@@ -35,14 +35,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Records what a page in Chromium sends, and holds the pages of `./mall bench release` against it.
 /// Both send the same, equally often. The exception is the order after its payment, which a page
 /// loads only if the payment is slow or the provider's webhook comes first.
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 @ExtendWith(Chromium.class)
 class RealPageIT {
 
     private static final URI SHOP = URI.create("http://localhost:8080");
     private static final String ORDER = "Order one bottle";
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private final List<String> sent = new CopyOnWriteArrayList<>();
     private final List<String> received = new CopyOnWriteArrayList<>();
@@ -125,7 +125,7 @@ class RealPageIT {
                 const parse = JSON.parse;
                 JSON.parse = (text) => parse(text.replace('"status":"SOLD_OUT"', '"status":"OPEN"'));
                 """);
-        var winner = CustomerFactory.make(1, MALL.admin()).getFirst();
+        var winner = CustomerFactory.create(1, MALL.admin()).getFirst();
         MALL.client()
                 .post("/api/sales/" + sale.id() + "/entries", winner.accessToken(), Map.of())
                 .expect(201);

@@ -1,13 +1,13 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,12 +20,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /// A release from its planning to its cancellation, with all services.
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 class ReleaseIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @Test
     @Tag("nightly")
@@ -49,7 +49,7 @@ class ReleaseIT {
                         start.plusSeconds(60).toString());
         var id = post("/api/sales", plan).expect(201).body().get("id").asString();
         var sale = "/api/sales/" + id;
-        var customers = CustomerFactory.make(2, MALL.admin());
+        var customers = CustomerFactory.create(2, MALL.admin());
         var first = customers.getFirst();
         var waitlisted = customers.getLast();
 
@@ -94,7 +94,7 @@ class ReleaseIT {
                                 it -> it.has("orderId"));
         assertThat(request.get("granted").asInt()).isEqualTo(1);
         var granted = payable(request);
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
 
         post(sale + "/cancellation", Map.of("message", "The pallet fell.")).expect(200);
         eventually(TIMEOUT)
@@ -114,11 +114,11 @@ class ReleaseIT {
                                 .filteredOn(email -> email.text().contains("The pallet fell."))
                                 .extracting(email -> email.to())
                                 .contains(first.email(), waitlisted.email()));
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
     }
 
     @Test
-    void a_replacement_is_refused_until_the_release_gives_up_one_of_its_five_unsold_bottles() {
+    void a_replacement_is_rejected_until_the_release_frees_one_of_its_five_unsold_bottles() {
         var wine = new OfferClient(MALL.client(), MALL.admin()).wine("Broken", 6);
         var start = Instant.now().plus(Duration.ofDays(1));
         var plan =
@@ -135,7 +135,7 @@ class ReleaseIT {
                         start.plusSeconds(60).toString());
         var sale = "/api/sales/" + post("/api/sales", plan).expect(201).body().get("id").asString();
         post(sale + "/open", Map.of()).expect(200);
-        var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
+        var customer = CustomerFactory.create(1, MALL.admin()).getFirst();
         var order = payable(enter(sale, customer).expect(201).body());
         MALL.client()
                 .post(
@@ -147,9 +147,9 @@ class ReleaseIT {
         post(order + "/shipment", Map.of("carrier", "CJ", "trackingNumber", "1")).expect(200);
         var bottle = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
 
-        var refusal = post(order + "/replacements", bottle).expect(409).body();
+        var rejection = post(order + "/replacements", bottle).expect(409).body();
 
-        assertThat(refusal.get("code").asString()).isEqualTo("NO_STOCK_TO_REPLACE");
+        assertThat(rejection.get("code").asString()).isEqualTo("NO_STOCK_TO_REPLACE");
         MALL.client().patch(sale, MALL.admin(), Map.of("quantity", 5)).expect(200);
         eventually(TIMEOUT).until(() -> get("/api/products/" + wine).get("available").asInt() == 1);
         post(order + "/replacements", bottle).expect(202);
@@ -168,7 +168,7 @@ class ReleaseIT {
         return order;
     }
 
-    private static Answer enter(String sale, Customer customer) {
+    private static MallResponse enter(String sale, Customer customer) {
         return MALL.client().post(sale + "/entries", customer.accessToken(), Map.of());
     }
 
@@ -180,7 +180,7 @@ class ReleaseIT {
         return MALL.client().get(path, MALL.admin()).expect(200).body();
     }
 
-    private static Answer post(String path, Object body) {
+    private static MallResponse post(String path, Object body) {
         return MALL.client().post(path, MALL.admin(), body);
     }
 }

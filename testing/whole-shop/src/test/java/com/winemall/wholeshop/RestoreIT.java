@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.OUT;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.OUT;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// one after the other while customers order and pay, and then PostgreSQL, Kafka and Redis lose
 /// their disks.
 @Tag("nightly")
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 class RestoreIT {
 
     private static final int RATE = 10;
@@ -40,7 +40,7 @@ class RestoreIT {
     private static final List<String> DATABASES =
             List.of("notifications", "users", "coupons", "products", "orchestrator", "orders");
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private final Operator operator = new Operator(MALL);
 
@@ -58,7 +58,7 @@ class RestoreIT {
             throws IOException, SQLException {
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Restored", 1_000_000);
-        var customers = CustomerFactory.make(50, MALL.admin());
+        var customers = CustomerFactory.create(50, MALL.admin());
         var customer = customers.getFirst();
         var coupon = offers.claim(offers.campaign("Restored", 1), customer);
         try (var backups = new PostgresBackups(directory);
@@ -87,13 +87,13 @@ class RestoreIT {
             for (var database : DATABASES) {
                 backups.restore(database, database.equals("notifications") ? later : moment);
             }
-            PostgresBackups.ask("select record_data_loss()::text", String.class);
+            PostgresBackups.query("select record_data_loss()::text", String.class);
             MALL.reopen();
             awaitWorkInProgress(orders);
             operator.awaitFindings(lostOrder);
             operator.repairAll();
             nothingIsSoldUntilTheDataLossIsResolved(customer, wine);
-            var restored = orders.known();
+            var restored = orders.statuses();
             assertThat(restored)
                     .containsKeys(placedBefore.toArray(String[]::new))
                     .containsEntry(lostOrder, "CANCELLED");
@@ -109,22 +109,22 @@ class RestoreIT {
     private static void theAuditFindsPaidOrdersWithoutStock() {
         var payments = MALL.part("payments");
         payments.stop();
-        MALL.starting()
+        MALL.starter()
                 .start(MALL.parts().all().stream().filter(part -> part != payments).toList());
         MALL.logIn();
         eventually()
                 .untilAsserted(() ->
-                        assertThat(MALL.broken())
+                        assertThat(MALL.brokenRules())
                                 .anyMatch(check -> check.contains("is PREPARING, its saga at")));
     }
 
     private void nothingIsSoldUntilTheDataLossIsResolved(Customer customer, String wine) {
         var body = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
-        var refusal =
+        var rejection =
                 MALL.client()
                         .post("/api/orders", customer.accessToken(), body, Map.of())
                         .expect(503);
-        assertThat(refusal.body().get("code").asString()).isEqualTo("SELLING_STOPPED");
+        assertThat(rejection.body().get("code").asString()).isEqualTo("SELLING_STOPPED");
         operator.awaitDataLosses("order-service");
         operator.resolveDataLosses();
     }
@@ -137,13 +137,13 @@ class RestoreIT {
             var disk = MALL.home().data().resolve(server);
             Files.move(disk, Files.createTempDirectory(disk.getParent(), "lost").resolve(server));
         }
-        MALL.starting().start(List.of(MALL.part("postgres")));
+        MALL.starter().start(List.of(MALL.part("postgres")));
     }
 
     private static void awaitWorkInProgress(SteadyOrders orders) {
         eventually()
                 .untilAsserted(() ->
-                        assertThat(Set.copyOf(orders.known().values()))
+                        assertThat(Set.copyOf(orders.statuses().values()))
                                 .isSubsetOf("NOTPAYED", "PREPARING"));
     }
 
@@ -159,7 +159,7 @@ class RestoreIT {
                 eventually()
                         .until(
                                 () -> MALL.client().post("/api/orders", token, body, key),
-                                answer -> answer.status() == 202)
+                                response -> response.status() == 202)
                         .body()
                         .get("id")
                         .asString();
@@ -176,6 +176,6 @@ class RestoreIT {
     }
 
     private static OffsetDateTime now() throws SQLException {
-        return PostgresBackups.ask("select now()", OffsetDateTime.class);
+        return PostgresBackups.query("select now()", OffsetDateTime.class);
     }
 }

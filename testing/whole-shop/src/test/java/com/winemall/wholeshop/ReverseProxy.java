@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/// A proxy with HTTPS at [OpenMall#SHOP_URL], configured as `docs/operations/operations.md` says.
+/// A proxy with HTTPS at [MallExtension#SHOP_URL], configured as `docs/operations/operations.md` says.
 /// Only the host and the paths differ, it listens on the loopback interface, and HAProxy takes
 /// fewer connections.
 final class ReverseProxy implements AutoCloseable {
@@ -23,7 +23,7 @@ final class ReverseProxy implements AutoCloseable {
     static final URI PLAIN_ADDRESS = URI.create("http://localhost:8079");
 
     private static final String STATISTICS = "/load-balancer";
-    private static final URI SHOP = URI.create(OpenMall.SHOP_URL);
+    private static final URI SHOP = URI.create(MallExtension.SHOP_URL);
     private static final Path DOCUMENT = Path.of("../../docs/operations/operations.md");
 
     private final Process process;
@@ -150,7 +150,7 @@ final class ReverseProxy implements AutoCloseable {
                         "-keyout=" + certificate + ".key");
         var log = directory.resolve("proxy.log");
         var process = command.redirectOutput(log.toFile()).start();
-        await().atMost(OpenMall.TIMEOUT).until(() -> !process.isAlive() || listens());
+        await().atMost(MallExtension.TIMEOUT).until(() -> !process.isAlive() || listens());
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
         return new ReverseProxy(process);
     }

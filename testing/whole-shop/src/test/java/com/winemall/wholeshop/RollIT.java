@@ -1,8 +1,8 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.OUT;
-import static com.winemall.wholeshop.OpenMall.TIMEOUT;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.OUT;
+import static com.winemall.wholeshop.MallExtension.TIMEOUT;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,9 +35,9 @@ class RollIT {
     private static final int BEFORE = 3 * RATE;
 
     /// Time until the gateway notices a lost connection.
-    private static final Duration HEARD_OF_WITHIN = Duration.ofMillis(100);
+    private static final Duration DETECTION_TIME = Duration.ofMillis(100);
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     private String wine;
 
@@ -49,7 +49,7 @@ class RollIT {
             awaitMore(orders, BEFORE);
 
             orders.end();
-            OUT.println(service + " rolled: " + orders.figures());
+            OUT.println(service + " rolled: " + orders.summary());
             assertThat(orders.failed()).isEmpty();
             eachOrderIsThereOnce(orders);
         }
@@ -65,12 +65,12 @@ class RollIT {
         MALL.scaling().scale(service, 2);
         try (var orders = begin()) {
             MALL.parts().instances(service, 2).getLast().kill();
-            var heardOf = Instant.now().plus(HEARD_OF_WITHIN);
+            var detectedAt = Instant.now().plus(DETECTION_TIME);
             awaitMore(orders, 2 * BEFORE);
 
             orders.end();
-            OUT.println("one of two of " + service + " killed: " + orders.figures());
-            assertThat(orders.failed()).allMatch(failed -> failed.began().isBefore(heardOf));
+            OUT.println("one of two of " + service + " killed: " + orders.summary());
+            assertThat(orders.failed()).allMatch(failed -> failed.began().isBefore(detectedAt));
             orders.placeLost();
             eachOrderIsThereOnce(orders);
         }
@@ -90,7 +90,7 @@ class RollIT {
                 awaitMore(orders, BEFORE);
             }
             orders.end();
-            OUT.println("one instance of each service killed, one added: " + orders.figures());
+            OUT.println("one instance of each service killed, one added: " + orders.summary());
             orders.placeLost();
 
             // Slow restarts leave thousands of unpaid orders, so the timeout starts after them.
@@ -98,7 +98,7 @@ class RollIT {
             eventually()
                     .untilAsserted(() -> {
                         orders.payRemaining();
-                        assertThat(Set.copyOf(orders.known().values())).containsOnly("PREPARING");
+                        assertThat(Set.copyOf(orders.statuses().values())).containsOnly("PREPARING");
                     });
             eachOrderIsThereOnce(orders);
             assertThat(ledger.totals().captured() - capturedBefore)
@@ -113,8 +113,8 @@ class RollIT {
         var instances = MALL.parts().instances(service, 3);
         var remaining = List.of(instances.getFirst(), instances.getLast());
         instances.get(1).kill();
-        MALL.starting().start(remaining);
-        MALL.parts().offer(service, remaining);
+        MALL.starter().start(remaining);
+        MALL.parts().register(service, remaining);
     }
 
     private static void restoreInstances(String service) {
@@ -128,7 +128,7 @@ class RollIT {
 
     private SteadyOrders begin() {
         wine = new OfferClient(MALL.client(), MALL.admin()).wine("Rolled", 1_000_000);
-        var customers = CustomerFactory.make(CUSTOMERS, MALL.admin());
+        var customers = CustomerFactory.create(CUSTOMERS, MALL.admin());
         var orders = SteadyOrders.begin(MALL.client(), customers, wine, RATE);
         awaitMore(orders, BEFORE);
         return orders;
@@ -137,13 +137,13 @@ class RollIT {
     private void eachOrderIsThereOnce(SteadyOrders orders) {
         eventually()
                 .untilAsserted(() ->
-                        assertThat(Set.copyOf(orders.known().values()))
+                        assertThat(Set.copyOf(orders.statuses().values()))
                                 .isSubsetOf("NOTPAYED", "PREPARING"));
-        assertThat(orders.known().keySet()).isEqualTo(orders.placed().keySet());
+        assertThat(orders.statuses().keySet()).isEqualTo(orders.placed().keySet());
         var stock = stock();
         assertThat(stock.get("held").asInt() + 1_000_000 - stock.get("onHand").asInt())
                 .isEqualTo(orders.placed().size());
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
     }
 
     private JsonNode stock() {

@@ -7,7 +7,7 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import java.time.Duration;
 import java.util.Collections;
@@ -47,7 +47,7 @@ final class ShopCalls {
     ShopCalls(MallClient client) {
         this.client = client;
         logIn();
-        this.customers = CustomerFactory.make(CUSTOMERS, admin).iterator();
+        this.customers = CustomerFactory.create(CUSTOMERS, admin).iterator();
     }
 
     /// Gets a new token for the administrator, which also counts as a recent login.
@@ -75,7 +75,7 @@ final class ShopCalls {
         return client.get(path, admin).expect(200).body();
     }
 
-    Answer post(String path, Object body) {
+    MallResponse post(String path, Object body) {
         return client.post(path, admin, body);
     }
 
@@ -89,16 +89,16 @@ final class ShopCalls {
         return awaitStatus("/api/orders/" + placed.get("id").asString(), "NOTPAYED");
     }
 
-    Answer enter(String sale, Customer customer) {
+    MallResponse enter(String sale, Customer customer) {
         return client.post("/api/sales/" + sale + "/entries", customer.accessToken(), Map.of());
     }
 
-    Answer entryIn(String sale, Customer customer) {
+    MallResponse entryIn(String sale, Customer customer) {
         return client.get("/api/sales/" + sale + "/entries/me", customer.accessToken()).expect(200);
     }
 
     /// Returns the order of an admitted entry when it can be paid.
-    String orderOf(Answer entry) {
+    String orderOf(MallResponse entry) {
         return awaitStatus("/api/orders/" + entry.body().get("orderId").asString(), "NOTPAYED");
     }
 
@@ -157,8 +157,8 @@ final class ShopCalls {
         return client.get("/api/audit", admin).brokenRules();
     }
 
-    /// Unlike [OpenMall#eventually()], this fails at the first request that gets an error.
+    /// Unlike [MallExtension#eventually()], this fails at the first request that gets an error.
     private static ConditionFactory withoutErrors() {
-        return Awaitility.await().atMost(OpenMall.TIMEOUT).pollInterval(Duration.ofMillis(250));
+        return Awaitility.await().atMost(MallExtension.TIMEOUT).pollInterval(Duration.ofMillis(250));
     }
 }

@@ -1,12 +1,12 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Part;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class SoldOutKillIT {
     private static final Map<String, Object> BODY =
             Map.of("quantity", 1, "padding", "x".repeat(2_800));
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @AutoClose("shutdownNow")
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -50,8 +50,8 @@ class SoldOutKillIT {
     @BeforeEach
     void openRelease() {
         gateways = MALL.parts().instances("gateway", 2);
-        MALL.starting().start(gateways);
-        clients = gateways.stream().map(it -> client(it.ports().getFirst()).patient()).toList();
+        MALL.starter().start(gateways);
+        clients = gateways.stream().map(it -> client(it.ports().getFirst()).withRetries()).toList();
         var offers = new OfferClient(MALL.client(), MALL.admin());
         release =
                 "/api/sales/"
@@ -64,17 +64,17 @@ class SoldOutKillIT {
     }
 
     @Test
-    void no_winner_is_told_sold_out_and_a_returned_bottle_is_sold_once() throws IOException {
-        var winners = CustomerFactory.make(BOTTLES, MALL.admin());
-        var losers = CustomerFactory.make(LOSERS, MALL.admin());
+    void no_winner_gets_sold_out_and_a_returned_bottle_is_sold_once() throws IOException {
+        var winners = CustomerFactory.create(BOTTLES, MALL.admin());
+        var losers = CustomerFactory.create(LOSERS, MALL.admin());
         var orders = outcomes(click(winners));
         assertThat(orders).doesNotHaveDuplicates().doesNotContain("SOLD_OUT");
         // A gateway that has just started would need longer than a batch's timeout to queue a
         // burst.
-        assertThat(outcomes(click(CustomerFactory.make(LOSERS, MALL.admin()))))
+        assertThat(outcomes(click(CustomerFactory.create(LOSERS, MALL.admin()))))
                 .containsOnly("SOLD_OUT");
 
-        var first = rush(losers, winners);
+        var first = burst(losers, winners);
 
         assertThat(outcomes(first.losers())).containsOnly("SOLD_OUT");
         assertThat(outcomes(first.winners())).isEqualTo(orders);
@@ -90,7 +90,7 @@ class SoldOutKillIT {
                                         winners.getFirst().accessToken(),
                                         Map.of())
                                 .expect(200, 202));
-        var second = rush(losers, winners);
+        var second = burst(losers, winners);
         CompletableFuture.anyOf(second.losers().toArray(CompletableFuture[]::new)).join();
         MALL.part("order-service").kill();
         MALL.reopen();
@@ -104,26 +104,26 @@ class SoldOutKillIT {
                 });
         assertThat(seen).as("the rejection, and one new order").hasSize(2).contains("SOLD_OUT");
         assertThat(historySize("ADMITTED")).isEqualTo(BOTTLES + 1);
-        MALL.auditHolds();
+        MALL.assertAuditHolds();
     }
 
     /// Suspends order-service until all clicks are queued, with the winners at the end of the
     /// backlogs.
-    private Rush rush(List<Customer> losers, List<Customer> winners) throws IOException {
+    private Burst burst(List<Customer> losers, List<Customer> winners) throws IOException {
         signalOrderService("-STOP");
         try {
             var ofLosers = click(losers);
             awaitQueued(LOSERS);
             var ofWinners = click(winners.reversed()).reversed();
             awaitQueued(LOSERS + BOTTLES);
-            return new Rush(ofLosers, ofWinners);
+            return new Burst(ofLosers, ofWinners);
         } finally {
             signalOrderService("-CONT");
         }
     }
 
     /// The customers alternate between the gateways. Each always sends the same idempotency key.
-    private List<CompletableFuture<Answer>> click(List<Customer> customers) {
+    private List<CompletableFuture<MallResponse>> click(List<Customer> customers) {
         return IntStream.range(0, customers.size())
                 .mapToObj(i ->
                         CompletableFuture.supplyAsync(
@@ -131,7 +131,7 @@ class SoldOutKillIT {
                 .toList();
     }
 
-    private Answer click(MallClient gateway, Customer customer) {
+    private MallResponse click(MallClient gateway, Customer customer) {
         return gateway.post(
                 release + "/entries",
                 customer.accessToken(),
@@ -140,7 +140,7 @@ class SoldOutKillIT {
     }
 
     /// Returns the order id or the problem code of each response.
-    private static List<String> outcomes(List<CompletableFuture<Answer>> clicks) {
+    private static List<String> outcomes(List<CompletableFuture<MallResponse>> clicks) {
         return clicks.stream()
                 .map(it -> it.join().expect(201, 409))
                 .map(it -> it.body().get(it.status() == 201 ? "orderId" : "code").asString())
@@ -177,7 +177,7 @@ class SoldOutKillIT {
     }
 
     private static void signalOrderService(String signal) throws IOException {
-        for (var instance : MALL.parts().instances("order-service", OpenMall.INSTANCES)) {
+        for (var instance : MALL.parts().instances("order-service", MallExtension.INSTANCES)) {
             new InstalledProgram(Path.of("/bin/sh"))
                     .run("-c", "kill " + signal + " " + instance.process().orElseThrow().pid());
         }
@@ -187,6 +187,6 @@ class SoldOutKillIT {
         return new MallClient(URI.create("http://127.0.0.1:" + port));
     }
 
-    private record Rush(
-            List<CompletableFuture<Answer>> losers, List<CompletableFuture<Answer>> winners) {}
+    private record Burst(
+            List<CompletableFuture<MallResponse>> losers, List<CompletableFuture<MallResponse>> winners) {}
 }

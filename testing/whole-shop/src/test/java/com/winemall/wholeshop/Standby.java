@@ -1,6 +1,6 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 
 import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.PostgresServer;
@@ -21,7 +21,7 @@ final class Standby implements AutoCloseable {
     private final PostgresServer server;
 
     /// Restarts the mall's server, because a copy of a stopped server is a base backup.
-    Standby(OpenMall mall) throws IOException {
+    Standby(MallExtension mall) throws IOException {
         primary = mall.part("postgres");
         primaryData = mall.home().data().resolve("postgres");
         data = mall.home().data().resolve("standby");
@@ -31,7 +31,7 @@ final class Standby implements AutoCloseable {
         Files.createFile(data.resolve("standby.signal"));
         server =
                 PostgresServer.start(
-                        mall.home().binaries(), data, FreePorts.one(), mall.home().log("standby"));
+                        mall.home().binaries(), data, FreePorts.next(), mall.home().log("standby"));
         follow("host=127.0.0.1 port=%d user=postgres".formatted(primary.ports().getFirst()));
     }
 

@@ -81,7 +81,7 @@ final class SteadyOrders implements AutoCloseable {
 
     /// Pays the orders that still await their payment.
     void payRemaining() {
-        var statuses = known();
+        var statuses = statuses();
         try (var payers = Executors.newFixedThreadPool(PAYERS)) {
             placed.forEach((order, customer) -> {
                 if ("NOTPAYED".equals(statuses.get(order))) {
@@ -102,27 +102,27 @@ final class SteadyOrders implements AutoCloseable {
     }
 
     /// The statuses of all orders of these customers, by order id.
-    Map<String, String> known() {
-        Map<String, String> known = new HashMap<>();
+    Map<String, String> statuses() {
+        Map<String, String> statuses = new HashMap<>();
         for (var customer : customers) {
             int pages = 1;
             for (int page = 0; page < pages; page++) {
-                var answer =
+                var response =
                         mall.get("/api/orders?size=100&page=" + page, customer.accessToken())
                                 .expect(200)
                                 .body();
-                pages = answer.at("/page/totalPages").asInt();
-                answer.get("content")
+                pages = response.at("/page/totalPages").asInt();
+                response.get("content")
                         .forEach(order ->
-                                known.put(
+                                statuses.put(
                                         order.get("id").asString(),
                                         order.get("status").asString()));
             }
         }
-        return known;
+        return statuses;
     }
 
-    String figures() {
+    String summary() {
         List<Long> sorted = new ArrayList<>(nanos);
         Collections.sort(sorted);
         return "%d orders placed, %d requests failed; order latency %s (p50), %s (p99), %s at most"
@@ -157,13 +157,13 @@ final class SteadyOrders implements AutoCloseable {
     /// @return a missing node if the order was not accepted
     private JsonNode place(Customer customer, String key) {
         var headers = Map.of("Idempotency-Key", key, "Prefer", "wait=10");
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         var order = post("/api/orders", customer, body, headers, 202);
         if (order.isMissingNode()) {
             lost.add(new Lost(customer, key));
             return order;
         }
-        nanos.add(System.nanoTime() - began);
+        nanos.add(System.nanoTime() - startedAt);
         placed.put(order.get("id").asString(), customer);
         return order;
     }
@@ -175,13 +175,13 @@ final class SteadyOrders implements AutoCloseable {
             Map<String, Object> content,
             Map<String, String> headers,
             int... statuses) {
-        var began = Instant.now();
+        var startedAt = Instant.now();
         try {
             return mall.post(path, customer.accessToken(), content, headers)
                     .expect(statuses)
                     .body();
         } catch (UncheckedIOException | UnexpectedResponseException e) {
-            failed.add(new Failed(began, e.toString()));
+            failed.add(new Failed(startedAt, e.toString()));
             return MissingNode.getInstance();
         }
     }
@@ -189,5 +189,5 @@ final class SteadyOrders implements AutoCloseable {
     private record Lost(Customer customer, String key) {}
 
     /// @param began when the request was sent
-    record Failed(Instant began, String why) {}
+    record Failed(Instant began, String reason) {}
 }

@@ -20,7 +20,7 @@ final class TraceCollector implements AutoCloseable {
     private static final HexFormat HEX = HexFormat.of();
 
     private final HttpServer server;
-    private final Queue<Hop> hops = new ConcurrentLinkedQueue<>();
+    private final Queue<Span> spans = new ConcurrentLinkedQueue<>();
 
     private TraceCollector(HttpServer server) {
         this.server = server;
@@ -31,13 +31,13 @@ final class TraceCollector implements AutoCloseable {
                 new TraceCollector(
                         HttpServer.create(
                                 new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), 0));
-        collector.server.createContext(endpoint.getPath(), collector::take);
+        collector.server.createContext(endpoint.getPath(), collector::receive);
         collector.server.start();
         return collector;
     }
 
     Trace trace(String id) {
-        return new Trace(hops.stream().filter(hop -> hop.trace().equals(id)).toList());
+        return new Trace(spans.stream().filter(it -> it.trace().equals(id)).toList());
     }
 
     @Override
@@ -45,7 +45,7 @@ final class TraceCollector implements AutoCloseable {
         server.stop(0);
     }
 
-    private void take(HttpExchange exchange) throws IOException {
+    private void receive(HttpExchange exchange) throws IOException {
         try (exchange) {
             for (var process :
                     ExportTraceServiceRequest.parseFrom(exchange.getRequestBody())
@@ -53,8 +53,8 @@ final class TraceCollector implements AutoCloseable {
                 var service = text(process.getResource().getAttributesList(), "service.name");
                 for (var scope : process.getScopeSpansList()) {
                     for (var span : scope.getSpansList()) {
-                        hops.add(
-                                new Hop(
+                        spans.add(
+                                new Span(
                                         HEX.formatHex(span.getTraceId().toByteArray()),
                                         HEX.formatHex(span.getSpanId().toByteArray()),
                                         HEX.formatHex(span.getParentSpanId().toByteArray()),
@@ -82,7 +82,7 @@ final class TraceCollector implements AutoCloseable {
     ///
     /// @param parent the parent span ID; empty for a root span
     /// @param attributes the names of its attributes
-    record Hop(
+    record Span(
             String trace,
             String id,
             String parent,
@@ -101,24 +101,24 @@ final class TraceCollector implements AutoCloseable {
     }
 
     /// The spans of one trace.
-    record Trace(List<Hop> hops) {
+    record Trace(List<Span> spans) {
 
         /// Spans whose parent is missing.
-        List<Hop> lost(String root) {
-            var known = hops.stream().map(Hop::id).collect(Collectors.toSet());
-            return hops.stream()
-                    .filter(hop -> !hop.parent().equals(root) && !known.contains(hop.parent()))
+        List<Span> orphans(String root) {
+            var ids = spans.stream().map(Span::id).collect(Collectors.toSet());
+            return spans.stream()
+                    .filter(it -> !it.parent().equals(root) && !ids.contains(it.parent()))
                     .toList();
         }
 
         List<String> names() {
-            return hops.stream().map(Hop::toString).distinct().toList();
+            return spans.stream().map(Span::toString).distinct().toList();
         }
 
         Set<String> servicesWithDatabase() {
-            return hops.stream()
-                    .filter(Hop::isInDatabase)
-                    .map(Hop::service)
+            return spans.stream()
+                    .filter(Span::isInDatabase)
+                    .map(Span::service)
                     .collect(Collectors.toSet());
         }
     }

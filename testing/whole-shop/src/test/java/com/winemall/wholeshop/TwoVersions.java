@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.OUT;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.OUT;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.local.command.PartStarter;
@@ -32,20 +32,20 @@ final class TwoVersions implements AutoCloseable {
     private final Parts present = new Parts(home, SETTINGS, false);
     private final Parts previous =
             new Parts(new MallHome(PROJECT, PREVIOUS_BUILD, DIRECTORY), SETTINGS, false);
-    private final PartStarter starting = new PartStarter(home, OUT);
+    private final PartStarter starter = new PartStarter(home, OUT);
 
     /// Starts the previous release with empty databases.
     void startPrevious() {
         assumeTrue(
                 Files.exists(PREVIOUS_BUILD.resolve("built")),
                 "Run testing/release/build-previous first");
-        OpenMall.assumeFreePorts(previous);
-        home.forgetData();
+        MallExtension.assumeFreePorts(previous);
+        home.deleteData();
         MallHome.deleteRecursively(home.logs());
-        previous.offerAll();
-        starting.start(present.foundation());
-        starting.start(previous.services());
-        offer("gateway", previous("gateway"));
+        previous.registerAll();
+        starter.start(present.infrastructure());
+        starter.start(previous.services());
+        register("gateway", previous("gateway"));
     }
 
     /// The description of the API that the previous release has published.
@@ -62,21 +62,21 @@ final class TwoVersions implements AutoCloseable {
     }
 
     void start(Part instance) {
-        starting.start(List.of(instance));
+        starter.start(List.of(instance));
     }
 
     /// Sends the requests for a service to another instance, and stops the one that had them.
-    void handOver(String service, Part from, Part to) {
-        offer(service, to);
+    void switchOver(String service, Part from, Part to) {
+        register(service, to);
         from.stop();
     }
 
     /// The load balancer finds the gateways that are ready by itself.
-    private void offer(String service, Part instance) {
+    private void register(String service, Part instance) {
         if (instance.isGateway()) {
             eventually().until(() -> ReverseProxy.balancesTo(instance.ports().getFirst()));
         } else {
-            present.offer(service, List.of(instance));
+            present.register(service, List.of(instance));
         }
     }
 

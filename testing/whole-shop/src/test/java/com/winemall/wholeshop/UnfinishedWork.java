@@ -4,8 +4,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.winemall.local.client.OfferClient.PRICE;
 import static com.winemall.wholeshop.BuyingIT.assertHeading;
 import static com.winemall.wholeshop.BuyingIT.click;
-import static com.winemall.wholeshop.OpenMall.SHOP_URL;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.SHOP_URL;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.partitioningBy;
@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class UnfinishedWork {
 
     /// The part of the work that follows the update.
-    interface Rest {
+    interface Continuation {
         void finish() throws Exception;
     }
 
@@ -58,16 +58,16 @@ final class UnfinishedWork {
         this.client = shop.client();
     }
 
-    Rest unpaidOrders() {
+    Continuation unpaidOrders() {
         var wine = shop.offers().wine("Unpaid", 3);
         var customer = shop.newCustomer();
         var coupon = shop.offers().claim(shop.offers().campaign("Unpaid", 1), customer);
         var kept = shop.order(customer, wine, 1, Map.of());
-        var givenUp = shop.order(customer, wine, 2, Map.of("promoCode", coupon));
-        long discounted = shop.get(givenUp).get("total").asLong();
+        var cancelled = shop.order(customer, wine, 2, Map.of("promoCode", coupon));
+        long discounted = shop.get(cancelled).get("total").asLong();
         return () -> {
             shop.pay(customer, kept);
-            client.post(givenUp + "/cancellation", customer.accessToken(), Map.of()).expect(202);
+            client.post(cancelled + "/cancellation", customer.accessToken(), Map.of()).expect(202);
             shop.await("/api/products/" + wine + "/stock", it -> it.get("available").asInt() == 2);
 
             var again = shop.order(customer, wine, 2, Map.of("promoCode", coupon));
@@ -75,7 +75,7 @@ final class UnfinishedWork {
         };
     }
 
-    Rest halfRefundedOrder() {
+    Continuation halfRefundedOrder() {
         var wine = shop.offers().wine("Half refunded", 2);
         var customer = shop.newCustomer();
         var order = shop.pay(customer, shop.order(customer, wine, 2, Map.of()));
@@ -97,7 +97,7 @@ final class UnfinishedWork {
         shop.awaitRefunds(order, 1);
     }
 
-    Rest box() {
+    Continuation box() {
         var wine = shop.offers().wine("Boxed", 2);
         var customer = shop.newCustomer();
         var first = shop.order(customer, wine, 1, Map.of("fulfilment", ShopCalls.DELIVERY));
@@ -115,7 +115,7 @@ final class UnfinishedWork {
         };
     }
 
-    Rest halfPaidTransfer() {
+    Continuation halfPaidTransfer() {
         offerTransfers();
         var wine = shop.offers().wine("Transferred", 1);
         var customer = shop.newCustomer();
@@ -166,7 +166,7 @@ final class UnfinishedWork {
         shop.post(order + "/money-entries", entry).expect(200);
     }
 
-    Rest releaseWithWaitlist() {
+    Continuation releaseWithWaitlist() {
         var release = releaseOfOneBottle(Map.of("hasWaitlist", true));
         var winner = shop.newCustomer();
         var next = shop.newCustomer();
@@ -186,7 +186,7 @@ final class UnfinishedWork {
 
     /// A customer gets a bottle from the waitlist, and the time to pay for it ends after the
     /// update.
-    Rest runningDeadline() {
+    Continuation runningDeadline() {
         var release =
                 releaseOfOneBottle(Map.of("hasWaitlist", true, "paymentWindow", SOON.toString()));
         var winner = shop.newCustomer();
@@ -205,7 +205,7 @@ final class UnfinishedWork {
         return shop.offers().release("Release", shop.offers().wine("Released", 1), 1, terms);
     }
 
-    Rest ballotWithEntries() {
+    Continuation ballotWithEntries() {
         var entriesUntil = Instant.now().plus(SOON).truncatedTo(ChronoUnit.SECONDS);
         var dates = Map.of("entriesUntil", entriesUntil, "drawAt", entriesUntil.plusSeconds(10));
         var wine = shop.offers().wine("Drawn", 2);
@@ -231,7 +231,7 @@ final class UnfinishedWork {
     }
 
     /// A bare number in a name could be read as a vintage or a size.
-    Rest runningImport() {
+    Continuation runningImport() {
         var list =
                 IntStream.rangeClosed(1, IMPORTED_WINES)
                         .mapToObj("Lot A%dZ,Domaine Exemple,Red,France,39000,6\n"::formatted)
@@ -254,7 +254,7 @@ final class UnfinishedWork {
         };
     }
 
-    Rest loginAndApiKey() {
+    Continuation loginAndApiKey() {
         var user = CustomerFactory.withLogins(1, 1, shop.admin()).getFirst();
         var till = Map.of("name", "Till", "roles", List.of("CELLAR"));
         var key = shop.post("/api/keys", till).expect(201).body().get("key").asString();
@@ -272,7 +272,7 @@ final class UnfinishedWork {
     }
 
     /// The receiver rejects an event for as long as the condition holds.
-    Rest webhookThatFailsWhile(BooleanSupplier isFailing) throws IOException {
+    Continuation webhookThatFailsWhile(BooleanSupplier isFailing) throws IOException {
         List<WebhookCall> calls = new CopyOnWriteArrayList<>();
         var receiver =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -288,7 +288,7 @@ final class UnfinishedWork {
                                     new String(exchange.getRequestBody().readAllBytes(), UTF_8),
                                     isFailing.getAsBoolean() ? 500 : 204);
                     calls.add(call);
-                    exchange.sendResponseHeaders(call.answer(), -1);
+                    exchange.sendResponseHeaders(call.status(), -1);
                     exchange.close();
                 });
         receiver.start();
@@ -300,8 +300,8 @@ final class UnfinishedWork {
         var customer = shop.newCustomer();
         refundOneBottle(shop.pay(customer, shop.order(customer, wine, 2, Map.of())), wine);
         eventually().until(() -> !calls.isEmpty());
-        var refused = calls.getFirst();
-        assertThat(refused.answer()).isEqualTo(500);
+        var rejected = calls.getFirst();
+        assertThat(rejected.status()).isEqualTo(500);
         return () -> {
             var path = "/api/webhooks/" + created.get("id").asString();
             shop.await(path + "/deliveries?status=PENDING", it -> it.get("content").isEmpty());
@@ -310,16 +310,16 @@ final class UnfinishedWork {
 
             var accepted =
                     calls.stream()
-                            .filter(it -> it.id().equals(refused.id()) && it.answer() == 204)
+                            .filter(it -> it.id().equals(rejected.id()) && it.status() == 204)
                             .toList();
-            assertThat(accepted).extracting(WebhookCall::body).containsExactly(refused.body());
+            assertThat(accepted).extracting(WebhookCall::body).containsExactly(rejected.body());
             assertThat(accepted.getFirst().isSignedWith(created.get("secret").asString())).isTrue();
         };
     }
 
     /// A customer adds a passkey, and waits on the page of a release that opens after the update.
     /// Until the payment, the labels are those of the previous release.
-    Rest openPageWithPasskey(Page page) {
+    Continuation openPageWithPasskey(Page page) {
         var user = CustomerFactory.withLogins(1, 0, shop.admin()).getFirst();
         var tomorrow = Instant.now().plus(Duration.ofDays(1));
         var wine = shop.offers().wine("Awaited", 1);
@@ -356,9 +356,9 @@ final class UnfinishedWork {
         };
     }
 
-    /// @param answer the status with which the receiver has responded
+    /// @param status the status with which the receiver has responded
     private record WebhookCall(
-            String id, String timestamp, String signature, String body, int answer) {
+            String id, String timestamp, String signature, String body, int status) {
 
         /// Checks the signature as the specification Standard Webhooks says.
         boolean isSignedWith(String secret) throws GeneralSecurityException {

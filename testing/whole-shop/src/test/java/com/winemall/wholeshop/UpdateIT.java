@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.wholeshop.OpenMall.OUT;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.OUT;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +11,7 @@ import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.command.CommandFailedException;
 import com.winemall.wholeshop.GeneratedClient.UnknownFields;
-import com.winemall.wholeshop.UnfinishedWork.Rest;
+import com.winemall.wholeshop.UnfinishedWork.Continuation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class UpdateIT {
 
     private static final int ORDERS_PER_SECOND = 3;
     private static final int STEADY_CUSTOMERS = 50;
-    private static final String REFUSAL = "The database has data of a newer version";
+    private static final String VERSION_GUARD_MESSAGE = "The database has data of a newer version";
 
     @TempDir private Path directory;
     @AutoClose private final TwoVersions mall = new TwoVersions();
@@ -53,7 +53,7 @@ class UpdateIT {
         mall.startPrevious();
         shop = new ShopCalls(client);
         var work = new UnfinishedWork(shop);
-        var rests =
+        var continuations =
                 new ArrayList<>(
                         List.of(
                                 work.unpaidOrders(),
@@ -67,13 +67,13 @@ class UpdateIT {
 
         for (var service : orderOfUpdates()) {
             mall.start(mall.present(service));
-            rests.addAll(beginAtTheLastMoment(work, service));
-            mall.handOver(service, mall.previous(service), mall.present(service));
+            continuations.addAll(beginAtTheLastMoment(work, service));
+            mall.switchOver(service, mall.previous(service), mall.present(service));
             assertShopWorks(service + " was updated");
         }
 
-        for (var rest : rests) {
-            rest.finish();
+        for (var continuation : continuations) {
+            continuation.finish();
         }
         new GeneratedClient(
                         TwoVersions.previousDescription(),
@@ -83,22 +83,22 @@ class UpdateIT {
         assertShopWorks("all that was begun has ended");
         assertThat(mall.loggedErrors()).isEmpty();
 
-        assertPreviousRefusesNewData();
+        assertPreviousRejectsNewData();
         for (var service : orderOfUpdates().reversed()) {
             mall.start(mall.previous(service));
-            mall.handOver(service, mall.present(service), mall.previous(service));
+            mall.switchOver(service, mall.present(service), mall.previous(service));
             assertShopWorks(service + " was rolled back");
         }
 
         orders.end();
-        OUT.println(orders.figures());
+        OUT.println(orders.summary());
         assertThat(orders.failed()).isEmpty();
         eventually()
                 .untilAsserted(() ->
-                        assertThat(Set.copyOf(orders.known().values()))
+                        assertThat(Set.copyOf(orders.statuses().values()))
                                 .containsOnly("NOTPAYED", "PREPARING"));
-        assertThat(orders.known().keySet()).isEqualTo(orders.placed().keySet());
-        assertThat(mall.loggedErrors()).allMatch(line -> line.contains(REFUSAL));
+        assertThat(orders.statuses().keySet()).isEqualTo(orders.placed().keySet());
+        assertThat(mall.loggedErrors()).allMatch(line -> line.contains(VERSION_GUARD_MESSAGE));
     }
 
     private static List<String> orderOfUpdates() throws IOException {
@@ -109,12 +109,12 @@ class UpdateIT {
 
     private void beginOrders() {
         var wine = shop.offers().wine("Steady", 1_000_000);
-        var customers = CustomerFactory.make(STEADY_CUSTOMERS, shop.admin());
+        var customers = CustomerFactory.create(STEADY_CUSTOMERS, shop.admin());
         orders = SteadyOrders.begin(client, customers, wine, ORDERS_PER_SECOND);
     }
 
     /// This work goes on by itself, and would be over before its service is replaced.
-    private List<Rest> beginAtTheLastMoment(UnfinishedWork work, String service)
+    private List<Continuation> beginAtTheLastMoment(UnfinishedWork work, String service)
             throws IOException {
         return switch (service) {
             case "notification-service" ->
@@ -133,8 +133,8 @@ class UpdateIT {
         var customer = shop.newCustomer();
         var release = offers.release("Stage", offers.wine("Stage", 1), 1);
         var won = shop.pay(customer, shop.orderOf(shop.enter(release, customer).expect(201)));
-        var refusal = shop.enter(release, shop.newCustomer()).expect(409).body();
-        assertThat(refusal.get("code").asString()).as(stage).isEqualTo("SOLD_OUT");
+        var rejection = shop.enter(release, shop.newCustomer()).expect(409).body();
+        assertThat(rejection.get("code").asString()).as(stage).isEqualTo("SOLD_OUT");
         shop.post(won + "/cancellation", Map.of("reason", "The bottle broke.")).expect(202);
         shop.awaitRefunds(won, 1);
 
@@ -151,7 +151,7 @@ class UpdateIT {
     }
 
     /// Plants a version guard, because not every release has one. Its query always finds a row.
-    private void assertPreviousRefusesNewData() {
+    private void assertPreviousRejectsNewData() {
         MallDatabases.run(
                 "coupons",
                 """

@@ -16,12 +16,12 @@ class YearOfOrdersBenchmark extends YearOfOrdersIT {
     private final List<String> slowPages = new ArrayList<>();
 
     @Override
-    void checkAnswers(String path, Map<String, Integer> calls) {
+    void checkResponses(String path, Map<String, Integer> calls) {
         long begun = System.nanoTime();
-        super.checkAnswers(path, calls);
-        var taken = Duration.ofNanos(System.nanoTime() - begun);
-        OpenMall.OUT.printf("%5d ms  %s%n", taken.toMillis(), path);
-        if (taken.compareTo(TARGET) > 0) {
+        super.checkResponses(path, calls);
+        var elapsed = Duration.ofNanos(System.nanoTime() - begun);
+        MallExtension.OUT.printf("%5d ms  %s%n", elapsed.toMillis(), path);
+        if (elapsed.compareTo(TARGET) > 0) {
             slowPages.add(path);
         }
     }

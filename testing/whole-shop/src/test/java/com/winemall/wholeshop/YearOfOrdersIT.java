@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.wholeshop.OpenMall.eventually;
+import static com.winemall.wholeshop.MallExtension.eventually;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// requests that the pages make.
 ///
 /// Runs last, by its name: the mall's audit does not hold afterwards.
-@Tag(OpenMall.ONE_PROCESS)
+@Tag(MallExtension.ONE_PROCESS)
 @ExtendWith(Chromium.class)
 @Tag("nightly")
 class YearOfOrdersIT {
@@ -69,10 +69,10 @@ class YearOfOrdersIT {
                     "/console/emails?status=SUPPRESSED",
                     "/console/emails?q=customer12345@example.com");
 
-    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+    @RegisterExtension private static final MallExtension MALL = new MallExtension();
 
     @Test
-    void every_page_of_the_console_gets_its_answers(Page page) throws SQLException {
+    void every_page_of_the_console_gets_its_responses(Page page) throws SQLException {
         var ids = fill();
         page.navigate(SHOP + "/console");
         page.evaluate("localStorage.setItem('language', 'en')");
@@ -82,7 +82,7 @@ class YearOfOrdersIT {
         assertThat(page.getByText("Oldest payment")).isVisible();
 
         for (var path : pages(ids)) {
-            checkAnswers(
+            checkResponses(
                     path,
                     callsOf(page, path).stream()
                             .collect(toMap(call -> call, YearOfOrdersIT::statusOf)));
@@ -97,7 +97,7 @@ class YearOfOrdersIT {
     private static Map<String, String> fill() throws SQLException {
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Year", 10);
-        var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
+        var customer = CustomerFactory.create(1, MALL.admin()).getFirst();
         var release = offers.release("Year", wine, 1);
         post("/api/sales/" + release + "/close", MALL.admin(), Map.of());
         var order = delivered(wine, customer);
@@ -278,7 +278,7 @@ class YearOfOrdersIT {
     /// Sends all of a page's requests concurrently.
     ///
     /// @param calls the requests, each with its expected status
-    void checkAnswers(String path, Map<String, Integer> calls) {
+    void checkResponses(String path, Map<String, Integer> calls) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             calls.keySet().stream()
                     .map(call ->

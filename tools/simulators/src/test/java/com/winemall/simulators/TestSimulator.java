@@ -49,8 +49,8 @@ public final class TestSimulator implements AutoCloseable {
                 SimulatorsApplication.simulator(name).run(arguments(name, data, settings)));
     }
 
-    /// @param delays the test double for the real delays
-    public static TestSimulator start(String name, Path data, Sleeper delays, String... settings) {
+    /// @param sleeper the test double for the real delays
+    public static TestSimulator start(String name, Path data, Sleeper sleeper, String... settings) {
         return new TestSimulator(
                 SimulatorsApplication.simulator(name)
                         .initializers(context ->
@@ -58,7 +58,7 @@ public final class TestSimulator implements AutoCloseable {
                                         .registerBean(
                                                 "testDelays",
                                                 Sleeper.class,
-                                                () -> delays,
+                                                () -> sleeper,
                                                 definition -> definition.setPrimary(true)))
                         .run(arguments(name, data, settings)));
     }

@@ -53,11 +53,11 @@ public final class TestSubscriber implements AutoCloseable {
                     new Message(
                             exchange.getRequestHeaders(),
                             new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-            var refusal = refusals.poll();
-            if (refusal == null) {
+            var rejection = refusals.poll();
+            if (rejection == null) {
                 messages.add(message);
             }
-            exchange.sendResponseHeaders(refusal == null ? 204 : refusal, -1);
+            exchange.sendResponseHeaders(rejection == null ? 204 : rejection, -1);
         }
     }
 }

@@ -38,7 +38,7 @@ class ProofOfWorkService implements RetentionPolicyProvider {
     private static final Duration VALID_FOR = Duration.ofMinutes(10);
 
     /// Much longer than a challenge is valid, because the clocks of instances may differ.
-    private static final Duration SPENT_KEPT_FOR = Duration.ofHours(1);
+    private static final Duration SPENT_RETENTION = Duration.ofHours(1);
 
     private final Settings settings;
     private final ServiceSecret secret;
@@ -56,22 +56,22 @@ class ProofOfWorkService implements RetentionPolicyProvider {
     /// @return what the caller has to [#spend]; empty if the shop asks for no proof
     /// @throws ProblemException `PROOF_REQUIRED` with a new `challenge`, if the shop asks for a
     ///   proof and it is missing or invalid
-    Optional<Solved> require(EmailAddress email, @Nullable String proof) {
+    Optional<Solution> require(EmailAddress email, @Nullable String proof) {
         if (settings.proofOfWork() == 0) {
             return Optional.empty();
         }
-        var solved = proof == null ? null : verify(email, proof);
-        if (solved == null) {
+        var solution = proof == null ? null : verify(email, proof);
+        if (solution == null) {
             throw proofRequired(email);
         }
-        return Optional.of(solved);
+        return Optional.of(solution);
     }
 
     /// Call this in the transaction that opens the account, so that a sign-up that fails or is
     /// retried with its `Idempotency-Key` needs no new proof.
     ///
     /// @throws ProblemException `PROOF_REQUIRED` if the challenge has been spent before
-    void spend(Solved solved) {
+    void spend(Solution solution) {
         int added =
                 jdbc.sql(
                                 """
@@ -79,18 +79,18 @@ class ProofOfWorkService implements RetentionPolicyProvider {
                                 values (:challenge, :now)
                                 on conflict do nothing
                                 """)
-                        .param("challenge", solved.challenge())
+                        .param("challenge", solution.challenge())
                         .param("now", utc(clock.instant()))
                         .update();
         if (added == 0) {
-            throw proofRequired(solved.email());
+            throw proofRequired(solution.email());
         }
     }
 
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.forTable("spent_challenge", "spent_at < :before", SPENT_KEPT_FOR));
+                RetentionPolicy.forTable("spent_challenge", "spent_at < :before", SPENT_RETENTION));
     }
 
     private ProblemException proofRequired(EmailAddress email) {
@@ -105,13 +105,13 @@ class ProofOfWorkService implements RetentionPolicyProvider {
                 .formatHex(secret.hmac(ServiceSecret.Purpose.PROOFS_OF_WORK, email.key()));
     }
 
-    private @Nullable Solved verify(EmailAddress email, String proof) {
+    private @Nullable Solution verify(EmailAddress email, String proof) {
         try {
             var payload =
                     JsonMapper.shared()
                             .readValue(Base64.getDecoder().decode(proof), Altcha.Payload.class);
             return Altcha.verifySolution(payload, keyFor(email), true)
-                    ? new Solved(email, payload.challenge)
+                    ? new Solution(email, payload.challenge)
                     : null;
         } catch (Exception e) {
             // The library passes on any exception that its parsers throw.
@@ -137,7 +137,7 @@ class ProofOfWorkService implements RetentionPolicyProvider {
     }
 
     /// @param challenge the signed hash, which is the same however the payload is written
-    record Solved(EmailAddress email, String challenge) {}
+    record Solution(EmailAddress email, String challenge) {}
 
     /// @param proofOfWork the most hashes that a sign-up takes; on average it takes half as many. 0
     ///   turns the proof off

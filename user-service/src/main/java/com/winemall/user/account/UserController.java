@@ -143,7 +143,7 @@ class UserController {
             content = @Content(schema = @Schema(implementation = Profile.class)))
     ResponseEntity<?> signUp(@Valid @RequestBody SignUp body, HttpServletRequest request) {
         var email = new EmailAddress(body.email());
-        var solved = proofs.require(email, body.proof());
+        var solution = proofs.require(email, body.proof());
         var holder = users.findByEmailKey(email.key());
         var hash = holder.isPresent() ? null : passwords.hash(body.password());
         return idempotency.once(
@@ -154,8 +154,8 @@ class UserController {
                     if (hash == null) {
                         throw new EmailTakenException(holder.orElseThrow());
                     }
-                    solved.ifPresent(proofs::spend);
-                    var wanted =
+                    solution.ifPresent(proofs::spend);
+                    var newUser =
                             new NewUser(
                                     email,
                                     body.name(),
@@ -164,15 +164,15 @@ class UserController {
                                     Role.CUSTOMER,
                                     false);
                     return register(
-                            body.locale() == null ? wanted.withLocaleAsDefault() : wanted,
+                            body.locale() == null ? newUser.withLocaleAsDefault() : newUser,
                             Boolean.TRUE.equals(body.marketing()));
                 });
     }
 
-    private ResponseEntity<?> register(NewUser wanted, boolean marketing) {
-        var user = registerUsers.handle(wanted);
+    private ResponseEntity<?> register(NewUser newUser, boolean marketing) {
+        var user = registerUsers.handle(newUser);
         consents.decide(user, marketing, MarketingChoice.Source.SIGN_UP);
-        confirmEmail.request(user, wanted.email());
+        confirmEmail.request(user, newUser.email());
         log.atInfo().addKeyValue("customerId", user.id()).log("user registered");
         return ResponseEntity.created(URI.create("/api/users/" + user.id())).body(user.profile());
     }
@@ -185,7 +185,7 @@ class UserController {
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me")
-    Profile own(Caller caller) {
+    Profile profile(Caller caller) {
         return users.findOneById(caller.id().value())
                 .map(User::profile)
                 .orElseThrow(AccountDeletedException::new);
@@ -306,7 +306,7 @@ class UserController {
     })
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void leave(Caller caller, @Valid @RequestBody Leave body, HttpServletRequest request) {
+    void delete(Caller caller, @Valid @RequestBody AccountDeletionRequest body, HttpServletRequest request) {
         deleteAccount.handle(verifier.verify(caller, body.password(), request));
     }
 
@@ -318,7 +318,7 @@ class UserController {
     /// A request to delete the current user's account.
     ///
     /// @param password the current password
-    record Leave(@NotNull @PasswordLength(min = 1) Secret password) {}
+    record AccountDeletionRequest(@NotNull @PasswordLength(min = 1) Secret password) {}
 
     /// A request to create an account.
     ///

@@ -81,8 +81,8 @@ class FirstAdministratorInitializer implements ApplicationRunner {
         }
     }
 
-    private void register(Account wanted) {
-        var holder = users.findByEmailKey(wanted.email().key()).orElse(null);
+    private void register(Account configured) {
+        var holder = users.findByEmailKey(configured.email().key()).orElse(null);
         if (holder != null) {
             if (holder.role() != Role.ADMIN) {
                 log.atWarn()
@@ -94,11 +94,11 @@ class FirstAdministratorInitializer implements ApplicationRunner {
             return;
         }
         try {
-            var hash = passwords.hash(wanted.password());
+            var hash = passwords.hash(configured.password());
             var administrator =
                     registerUsers.handle(
                             new NewUser(
-                                            wanted.email(),
+                                            configured.email(),
                                             NAME,
                                             hash,
                                             Languages.DEFAULT,

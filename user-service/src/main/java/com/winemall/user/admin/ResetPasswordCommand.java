@@ -58,7 +58,7 @@ final class ResetPasswordCommand
                                             new CustomerId(id),
                                             Purpose.RESET_PASSWORD,
                                             email,
-                                            EmailTokenRepository.AskedBy.STAFF,
+                                            EmailTokenRepository.Requester.STAFF,
                                             () -> true));
             // A command that fails leaves the account as it was.
             if (token.isPresent()) {

@@ -111,8 +111,8 @@ public class ApiKeyRepository {
                     .addKeyValue("keyId", key.id())
                     .log("API key revoked by the recovery of its creator's account");
         }
-        tell(SecurityChange.KEYS_REVOKED, administrator, recent);
-        tell(SecurityChange.KEYS_KEPT, administrator, valid("true", Map.of()));
+        report(SecurityChange.KEYS_REVOKED, administrator, recent);
+        report(SecurityChange.KEYS_KEPT, administrator, valid("true", Map.of()));
     }
 
     private List<ApiKey> valid(String condition, Map<String, ?> parameters) {
@@ -125,7 +125,7 @@ public class ApiKeyRepository {
                 .list();
     }
 
-    private void tell(SecurityChange change, User administrator, List<ApiKey> keys) {
+    private void report(SecurityChange change, User administrator, List<ApiKey> keys) {
         if (!keys.isEmpty()) {
             securityChanges.report(
                     change,

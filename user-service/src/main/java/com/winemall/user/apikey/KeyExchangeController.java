@@ -23,8 +23,8 @@ class KeyExchangeController {
 
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping(KeyExchange.PATH)
-    KeyExchange.Answer exchange(@RequestBody KeyExchange.Request body) {
-        return new KeyExchange.Answer(
+    KeyExchange.Response exchange(@RequestBody KeyExchange.Request body) {
+        return new KeyExchange.Response(
                 keys.use(new Secret(body.key()))
                         .map(key ->
                                 tokens.issueToKey(

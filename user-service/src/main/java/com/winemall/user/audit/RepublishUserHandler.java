@@ -2,7 +2,7 @@ package com.winemall.user.audit;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.OrderBottleRepository;
 import com.winemall.user.users.UserChangeRepository;
@@ -45,7 +45,7 @@ class RepublishUserHandler {
         changes.raiseVersionAbove(id, knownVersion);
         var user = users.findLockedById(id.value()).orElse(null);
         if (user == null) {
-            events.publish(new CustomerLeft(id, knownVersion + 1, clock.instant()));
+            events.publish(new CustomerDeleted(id, knownVersion + 1, clock.instant()));
             return;
         }
         events.publishChange(user);

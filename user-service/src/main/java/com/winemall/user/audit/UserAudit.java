@@ -108,7 +108,7 @@ class UserAudit {
     }
 
     @Bean
-    Resync correctGrade(PaidOrderListener grades, TransactionOperations transaction) {
+    Resync correctGrade(PaidOrderListener paidOrderListener, TransactionOperations transaction) {
         return new Resync(
                 "grade",
                 gap -> {
@@ -122,7 +122,7 @@ class UserAudit {
                                     .findAny()
                                     .orElse(null);
                     transaction.executeWithoutResult(
-                            _ -> grades.correct(new OrderId(gap.id()), customer));
+                            _ -> paidOrderListener.correct(new OrderId(gap.id()), customer));
                 });
     }
 }

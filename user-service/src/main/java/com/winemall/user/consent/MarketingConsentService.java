@@ -56,8 +56,8 @@ public class MarketingConsentService {
             throw new ProblemException(
                     UserProblem.UNDER_AGE, "Pass the age check before you agree to marketing");
         }
-        boolean isFirstRefusal = !agreed && source != Source.SIGN_UP && user.marketing() == null;
-        if (user.agreesToMarketing() == agreed && !isFirstRefusal) {
+        boolean isFirstOptOut = !agreed && source != Source.SIGN_UP && user.marketing() == null;
+        if (user.agreesToMarketing() == agreed && !isFirstOptOut) {
             return;
         }
         store(user, agreed, source);

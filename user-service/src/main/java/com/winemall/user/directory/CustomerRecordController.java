@@ -10,7 +10,7 @@ import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
-import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.session.RevocationRepository;
 import com.winemall.user.session.SessionRepository;
@@ -91,7 +91,7 @@ class CustomerRecordController {
             description = "Includes group names and the marketing consent history, newest first.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/record")
-    CustomerRecord ownRecord(Caller caller) {
+    CustomerRecord myRecord(Caller caller) {
         return recordOf(
                 users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new));
     }
@@ -197,7 +197,7 @@ class CustomerRecordController {
     @PostMapping("/{id}/claim-links")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void sendClaimLink(@PathVariable UUID id) {
-        if (!claimAccount.sendLink(unclaimed(id), AskedBy.STAFF)) {
+        if (!claimAccount.sendLink(unclaimed(id), Requester.STAFF)) {
             throw new RetryLaterException(CommonProblem.TOO_MANY_REQUESTS, Duration.ofDays(1));
         }
     }

@@ -67,9 +67,9 @@ class GroupInvitationController {
         }
         var ids = groups.membersOf(group).stream().map(CustomerGroupService.GroupMember::id);
         List<Outcome> outcomes = new ArrayList<>();
-        for (var some : ids.gather(Gatherers.windowFixed(USERS_PER_TRANSACTION)).toList()) {
+        for (var batch : ids.gather(Gatherers.windowFixed(USERS_PER_TRANSACTION)).toList()) {
             transaction.executeWithoutResult(_ -> {
-                for (var user : users.findLockedByIdInOrderById(some)) {
+                for (var user : users.findLockedByIdInOrderById(batch)) {
                     if (user.isUnclaimed() && user.block() == null) {
                         outcomes.add(invite(user, includeRefusing));
                     }
@@ -79,12 +79,12 @@ class GroupInvitationController {
         return new GroupInvitations(
                 Collections.frequency(outcomes, Outcome.INVITED),
                 Collections.frequency(outcomes, Outcome.INVITED_BEFORE),
-                Collections.frequency(outcomes, Outcome.REFUSING));
+                Collections.frequency(outcomes, Outcome.OPTED_OUT));
     }
 
     private Outcome invite(User user, boolean includeRefusing) {
         if (!includeRefusing && user.marketing() != null && !user.agreesToMarketing()) {
-            return Outcome.REFUSING;
+            return Outcome.OPTED_OUT;
         }
         return claimAccount.inviteWithGroup(user) ? Outcome.INVITED : Outcome.INVITED_BEFORE;
     }
@@ -92,7 +92,7 @@ class GroupInvitationController {
     private enum Outcome {
         INVITED,
         INVITED_BEFORE,
-        REFUSING
+        OPTED_OUT
     }
 
     /// The result of inviting a group's unclaimed, unblocked accounts.

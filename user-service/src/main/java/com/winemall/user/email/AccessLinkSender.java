@@ -2,7 +2,7 @@ package com.winemall.user.email;
 
 import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
-import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.users.EmailAddress;
 import com.winemall.user.users.User;
@@ -66,7 +66,7 @@ class AccessLinkSender {
                         user.id(),
                         purpose,
                         user.email(),
-                        AskedBy.VISITOR,
+                        Requester.VISITOR,
                         () ->
                                 user.emailConfirmed()
                                         || user.isUnclaimed()

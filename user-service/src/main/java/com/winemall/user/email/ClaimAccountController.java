@@ -5,7 +5,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;
@@ -72,7 +72,7 @@ class ClaimAccountController {
         transaction.executeWithoutResult(_ ->
                 find(body)
                         .filter(User::isUnclaimed)
-                        .ifPresent(it -> handler.sendLink(it, AskedBy.VISITOR)));
+                        .ifPresent(it -> handler.sendLink(it, Requester.VISITOR)));
     }
 
     private Optional<User> find(ClaimLinkRequest body) {

@@ -5,7 +5,7 @@ import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.consent.MarketingConsentService;
-import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.users.AccountDeletedException;
 import com.winemall.user.users.EmailAddress;
@@ -55,8 +55,8 @@ public class ClaimAccountHandler {
     /// the address comes from the merchant, and a stranger could use that quota up by signing up.
     ///
     /// @return false if no link was sent, because the limit of links is reached
-    public boolean sendLink(User user, AskedBy askedBy) {
-        return requestEmail(user, askedBy, false);
+    public boolean sendLink(User user, Requester requester) {
+        return requestEmail(user, requester, false);
     }
 
     /// Sends the link as one of many, in an email that waits for more urgent ones.
@@ -65,12 +65,12 @@ public class ClaimAccountHandler {
     /// @return false if no link was sent, because the user has a valid one from staff
     public boolean inviteWithGroup(User user) {
         return !tokens.hasLinkFromStaff(user.id(), Purpose.CLAIM_ACCOUNT)
-                && requestEmail(user, AskedBy.STAFF, true);
+                && requestEmail(user, Requester.STAFF, true);
     }
 
-    private boolean requestEmail(User user, AskedBy askedBy, boolean toGroup) {
+    private boolean requestEmail(User user, Requester requester, boolean toGroup) {
         var request =
-                tokens.create(user.id(), Purpose.CLAIM_ACCOUNT, user.email(), askedBy, () -> true)
+                tokens.create(user.id(), Purpose.CLAIM_ACCOUNT, user.email(), requester, () -> true)
                         .map(token ->
                                 new AccountClaimRequested(
                                         user.id(),

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.users.AccountDeletedException;
 import com.winemall.user.users.EmailAddress;
@@ -117,7 +117,7 @@ public class ConfirmEmailHandler {
                                 user.id(),
                                 Purpose.CONFIRM_EMAIL,
                                 email.value(),
-                                AskedBy.VISITOR,
+                                Requester.VISITOR,
                                 () -> quota.take(email))
                         .map(token ->
                                 new EmailConfirmationRequested(
@@ -134,8 +134,8 @@ public class ConfirmEmailHandler {
 
     /// Returns the address that is notified of its replacement, if any. An unconfirmed one may be a
     /// stranger's, so the notice counts against its quota.
-    private @Nullable String addressToNotify(User user, EmailAddress wanted) {
-        if (user.email().equals(wanted.value())) {
+    private @Nullable String addressToNotify(User user, EmailAddress requested) {
+        if (user.email().equals(requested.value())) {
             return null;
         }
         return user.emailConfirmed() || quota.take(new EmailAddress(user.email()))
@@ -171,7 +171,7 @@ public class ConfirmEmailHandler {
             throw new EmailTakenException();
         }
         boolean changed = !user.email().equals(email.value());
-        if (!user.emailConfirmed() && mailboxes.include(email)) {
+        if (!user.emailConfirmed() && mailboxes.contains(email)) {
             // The time is rounded up, because access tokens carry it in whole seconds.
             user.countFrom(clock.instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1));
         } else if (user.emailConfirmed() && changed) {
@@ -179,7 +179,7 @@ public class ConfirmEmailHandler {
         }
         var accountStateBefore = user.accountState();
         user.confirmEmail(email, clock.instant());
-        EmailTakenException.ifRefused(() -> users.saveAndFlush(user));
+        EmailTakenException.translate(() -> users.saveAndFlush(user));
         if (changed) {
             tokens.deleteAll(user.id());
         }

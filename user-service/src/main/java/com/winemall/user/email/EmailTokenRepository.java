@@ -45,9 +45,9 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
             CustomerId customerId,
             Purpose purpose,
             String email,
-            AskedBy askedBy,
+            Requester requester,
             BooleanSupplier mailboxQuota) {
-        if (countLocked(customerId, purpose, askedBy) >= PER_USER_MAX
+        if (countLocked(customerId, purpose, requester) >= PER_USER_MAX
                 || !mailboxQuota.getAsBoolean()) {
             return Optional.empty();
         }
@@ -63,13 +63,13 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                 .param("purpose", purpose.name())
                 .param("email", email)
                 .param("expiresAt", utc(clock.instant().plus(purpose.lifetime)))
-                .param("byStaff", askedBy == AskedBy.STAFF)
+                .param("byStaff", requester == Requester.STAFF)
                 .update();
         return Optional.of(token);
     }
 
     /// Locks the user first, so that concurrent requests see each other's tokens.
-    private int countLocked(CustomerId customerId, Purpose purpose, AskedBy askedBy) {
+    private int countLocked(CustomerId customerId, Purpose purpose, Requester requester) {
         jdbc.sql("select id from user_account where id = :customer for no key update")
                 .param("customer", customerId.value())
                 .query(_ -> {});
@@ -83,7 +83,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                         """)
                 .param("customer", customerId.value())
                 .param("purpose", purpose.name())
-                .param("byStaff", askedBy == AskedBy.STAFF)
+                .param("byStaff", requester == Requester.STAFF)
                 .param("now", utc(now))
                 .param("recent", utc(now.plus(purpose.lifetime).minus(COUNTED_FOR)))
                 .query(Integer.class)
@@ -135,7 +135,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
     }
 
     /// Each has a quota of its own, so that a stranger cannot keep staff from helping a customer.
-    public enum AskedBy {
+    public enum Requester {
         VISITOR,
         STAFF
     }

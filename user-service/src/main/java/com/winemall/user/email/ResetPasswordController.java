@@ -4,7 +4,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Requester;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordHasher;
@@ -79,7 +79,7 @@ class ResetPasswordController {
     @PermitAll
     @PostMapping
     @ResponseStatus(HttpStatus.ACCEPTED)
-    void request(@Valid @RequestBody Forgotten body) {
+    void request(@Valid @RequestBody PasswordResetLinkRequest body) {
         var email = new EmailAddress(body.email());
         transaction.executeWithoutResult(
                 _ -> users.findByEmailKey(email.key()).ifPresent(this::sendLink));
@@ -88,7 +88,7 @@ class ResetPasswordController {
     /// An unclaimed account has never had a password, so it gets the link that claims it.
     private void sendLink(User user) {
         if (user.isUnclaimed()) {
-            claimAccount.sendLink(user, AskedBy.VISITOR);
+            claimAccount.sendLink(user, Requester.VISITOR);
         } else {
             links.sendResetLink(user);
         }
@@ -130,7 +130,7 @@ class ResetPasswordController {
     /// A request for a password reset link.
     ///
     /// @param email the email address
-    record Forgotten(@NotNull @ValidEmailAddress String email) {}
+    record PasswordResetLinkRequest(@NotNull @ValidEmailAddress String email) {}
 
     /// A request to reset a password.
     ///

@@ -67,13 +67,13 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
     /// them again.
     @Override
     protected void handle(List<OrderEvent> messages) {
-        Map<OrderId, Row> news = new HashMap<>();
+        Map<OrderId, Row> rows = new HashMap<>();
         messages.stream()
                 .flatMap(message -> rowOf(message).stream())
-                .forEach(row -> news.merge(row.orderId(), row, Row::and));
-        if (!news.isEmpty()) {
+                .forEach(row -> rows.merge(row.orderId(), row, Row::and));
+        if (!rows.isEmpty()) {
             // Sorted by id, so that two instances cannot deadlock.
-            orders.lower(news.values())
+            orders.lower(rows.values())
                     .forEach(id -> users.findLockedById(id).ifPresent(this::grade));
         }
     }
@@ -107,8 +107,8 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
             // Only a full refund counts here, because a partial refund of money removes no bottles.
             case OrderRefunded refunded when refunded.inFull() ->
                     Optional.of(new Row(refunded.orderId(), null, Bottles.NONE));
-            case PaymentChargedBack lost when lost.inFull() ->
-                    Optional.of(new Row(lost.orderId(), null, Bottles.NONE));
+            case PaymentChargedBack chargeback when chargeback.inFull() ->
+                    Optional.of(new Row(chargeback.orderId(), null, Bottles.NONE));
             default -> Optional.empty();
         };
     }

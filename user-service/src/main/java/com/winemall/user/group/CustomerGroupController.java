@@ -128,12 +128,12 @@ class CustomerGroupController {
     @PostMapping("/{id}/members")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void changeGroupMembers(@PathVariable UUID id, @Valid @RequestBody GroupChange body) {
-        var joining = Set.copyOf(Objects.requireNonNullElse(body.add(), List.<UUID>of()));
-        var leaving = Set.copyOf(Objects.requireNonNullElse(body.remove(), List.<UUID>of()));
-        if (!Collections.disjoint(joining, leaving)) {
+        var toAdd = Set.copyOf(Objects.requireNonNullElse(body.add(), List.<UUID>of()));
+        var toRemove = Set.copyOf(Objects.requireNonNullElse(body.remove(), List.<UUID>of()));
+        if (!Collections.disjoint(toAdd, toRemove)) {
             throw ProblemException.invalid("remove", "must not have a customer who is also in add");
         }
-        groups.changeMembers(lock(id), joining, leaving);
+        groups.changeMembers(lock(id), toAdd, toRemove);
     }
 
     private CustomerGroupId lock(UUID id) {

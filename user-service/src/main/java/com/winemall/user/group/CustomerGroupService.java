@@ -124,16 +124,16 @@ public class CustomerGroupService {
     /// Ignores ids that no user has. The caller must hold the [#lock].
     ///
     /// @throws ProblemException `TOO_MANY_GROUPS`
-    void changeMembers(CustomerGroupId group, Set<UUID> joining, Set<UUID> leaving) {
+    void changeMembers(CustomerGroupId group, Set<UUID> toAdd, Set<UUID> toRemove) {
         // The ids are sorted as texts, which is the order in which PostgreSQL locks their rows.
         var sorted =
-                Stream.concat(joining.stream(), leaving.stream())
+                Stream.concat(toAdd.stream(), toRemove.stream())
                         .distinct()
                         .sorted(Comparator.comparing(UUID::toString));
         List<User> changed = new ArrayList<>();
-        for (var some : sorted.gather(Gatherers.windowFixed(USERS_PER_QUERY)).toList()) {
-            for (var user : users.findLockedByIdInOrderById(some)) {
-                if (joining.contains(user.getId()) ? join(user, group) : user.leave(group)) {
+        for (var batch : sorted.gather(Gatherers.windowFixed(USERS_PER_QUERY)).toList()) {
+            for (var user : users.findLockedByIdInOrderById(batch)) {
+                if (toAdd.contains(user.getId()) ? join(user, group) : user.leave(group)) {
                     changed.add(user);
                 }
             }

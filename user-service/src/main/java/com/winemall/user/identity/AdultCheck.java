@@ -14,25 +14,25 @@ public interface AdultCheck {
     /// Returns within seconds.
     ///
     /// @param token the token that the agency gave the user's browser
-    Answer identify(CustomerId user, String token);
+    Result identify(CustomerId user, String token);
 
     /// Tests the connection to the agency and the shop's key, without identifying a person.
     ProviderStatus probe();
 
-    sealed interface Answer {
+    sealed interface Result {
 
         /// @param person an identifier that is the same wherever this person is identified. In
         ///   Korea that is the CI (connecting information), not the site-specific DI
-        record Identified(String person, int yearOfBirth) implements Answer {}
+        record Identified(String person, int yearOfBirth) implements Result {}
 
         /// The agency does not know the token, or gave it to another user.
-        record UnknownToken() implements Answer {}
+        record UnknownToken() implements Result {}
 
         /// The person used a certificate that does not reveal their identity. Another certificate
         /// may work.
-        record Incomplete() implements Answer {}
+        record Incomplete() implements Result {}
 
         /// The agency did not respond; trying again may help.
-        record NoAnswer() implements Answer {}
+        record NoResponse() implements Result {}
     }
 }

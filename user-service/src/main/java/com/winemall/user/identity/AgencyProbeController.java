@@ -25,7 +25,7 @@ class AgencyProbeController {
             description = "`state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.")
     @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/identification")
-    ProviderStatus askAgency() {
+    ProviderStatus probeIdentification() {
         return agency.map(AdultCheck::probe)
                 .orElseGet(() ->
                         new ProviderStatus(

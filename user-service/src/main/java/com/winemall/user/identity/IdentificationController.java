@@ -27,19 +27,19 @@ class IdentificationController {
 
     private final MarketingConsentService consents;
     private final Optional<AdultCheck> agency;
-    private final IdentifiedPersonRepository people;
+    private final IdentifiedPersonRepository identifiedPersonRepository;
     private final AgeLimit ageLimit;
     private final Clock clock;
 
     IdentificationController(
             MarketingConsentService consents,
             Optional<AdultCheck> agency,
-            IdentifiedPersonRepository people,
+            IdentifiedPersonRepository identifiedPersonRepository,
             AgeLimit ageLimit,
             Clock clock) {
         this.consents = consents;
         this.agency = agency;
-        this.people = people;
+        this.identifiedPersonRepository = identifiedPersonRepository;
         this.ageLimit = ageLimit;
         this.clock = clock;
     }
@@ -78,28 +78,28 @@ class IdentificationController {
     @ProblemCodes({"403 UNDER_AGE", "422 IDENTIFICATION_INCOMPLETE"})
     @PostMapping("/api/users/me/identification")
     Profile identify(Caller caller, @Valid @RequestBody Identification body) {
-        var answer =
+        var result =
                 agency.orElseThrow(IdentificationController::noAgency)
                         .identify(caller.id(), body.token().value());
-        return switch (answer) {
-            case AdultCheck.Answer.Identified(var person, var yearOfBirth) -> {
+        return switch (result) {
+            case AdultCheck.Result.Identified(var person, var yearOfBirth) -> {
                 if (yearOfBirth > ageLimit.latestYearOfBirth(clock.instant())) {
                     consents.excludeMinor(caller.id());
                     throw new ProblemException(
                             UserProblem.UNDER_AGE,
                             "You may buy wine from 1 January of the year in which you turn 19");
                 }
-                yield people.identify(caller.id(), person)
+                yield identifiedPersonRepository.identify(caller.id(), person)
                         .orElseThrow(AccountDeletedException::new)
                         .profile();
             }
-            case AdultCheck.Answer.UnknownToken _ ->
+            case AdultCheck.Result.UnknownToken _ ->
                     throw ProblemException.invalid("token", "is unknown to the agency");
-            case AdultCheck.Answer.Incomplete _ ->
+            case AdultCheck.Result.Incomplete _ ->
                     throw new ProblemException(
                             UserProblem.IDENTIFICATION_INCOMPLETE,
                             "This certificate does not give us the connecting information (CI). Choose another one, such as PASS, or ask the shop");
-            case AdultCheck.Answer.NoAnswer _ -> throw unavailable();
+            case AdultCheck.Result.NoResponse _ -> throw unavailable();
         };
     }
 

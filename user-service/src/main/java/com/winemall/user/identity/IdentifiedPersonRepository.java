@@ -29,7 +29,7 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
 
     /// How long a person is retained after deleting the last account. It is longer than any sale
     /// or campaign.
-    private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
+    private static final Duration RETENTION = Duration.ofDays(365);
 
     private static final Logger log = LoggerFactory.getLogger(IdentifiedPersonRepository.class);
 
@@ -110,11 +110,11 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
                 RetentionPolicy.removedBy(
-                        IdentifiedPersonRepository::noteThoseWhoLeft, Duration.ZERO),
-                RetentionPolicy.forTable("person", "left_at <= :before", REMEMBERED_FOR));
+                        IdentifiedPersonRepository::markDeleted, Duration.ZERO),
+                RetentionPolicy.forTable("person", "left_at <= :before", RETENTION));
     }
 
-    private static int noteThoseWhoLeft(JdbcClient jdbc, Instant now, int max) {
+    private static int markDeleted(JdbcClient jdbc, Instant now, int max) {
         return jdbc.sql(
                         """
                         update person

@@ -37,7 +37,7 @@ class PortOneAdultCheckClient implements AdultCheck {
     private static final String URL = "https://api.portone.io";
     private static final int DIGITS = 8;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final RestClient http;
     private final String storeId;
@@ -48,12 +48,12 @@ class PortOneAdultCheckClient implements AdultCheck {
     @Autowired
     PortOneAdultCheckClient(
             IdentificationSettings settings, RestClient.Builder builder, IdGenerator ids) {
-        this(URL, TIME_LIMIT, settings, builder, ids);
+        this(URL, TIMEOUT, settings, builder, ids);
     }
 
     PortOneAdultCheckClient(
             String url,
-            Duration timeLimit,
+            Duration timeout,
             IdentificationSettings settings,
             RestClient.Builder builder,
             IdGenerator ids) {
@@ -61,7 +61,7 @@ class PortOneAdultCheckClient implements AdultCheck {
         this.storeId = require("store-id", settings.storeId());
         this.channelKey = require("channel-key", settings.channelKey());
         var secret = require("api-secret", Secret.valueOf(settings.apiSecret()));
-        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, timeLimit);
+        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, timeout);
         this.http =
                 builder.baseUrl(url)
                         .defaultHeader(HttpHeaders.AUTHORIZATION, "PortOne " + secret)
@@ -92,20 +92,20 @@ class PortOneAdultCheckClient implements AdultCheck {
     }
 
     @Override
-    public Answer identify(CustomerId user, String token) {
+    public Result identify(CustomerId user, String token) {
         if (!token.startsWith(prefix(user))) {
-            return new Answer.UnknownToken();
+            return new Result.UnknownToken();
         }
         try {
             var verification = find(token);
-            return verification == null ? new Answer.NoAnswer() : answer(verification);
+            return verification == null ? new Result.NoResponse() : resultOf(verification);
         } catch (HttpClientErrorException.NotFound _) {
-            return new Answer.UnknownToken();
+            return new Result.UnknownToken();
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("reason", e.getClass().getSimpleName())
                     .log("identity verification provider did not respond");
-            return new Answer.NoAnswer();
+            return new Result.NoResponse();
         }
     }
 
@@ -136,18 +136,18 @@ class PortOneAdultCheckClient implements AdultCheck {
                 .body(Verification.class);
     }
 
-    private static Answer answer(Verification verification) {
+    private static Result resultOf(Verification verification) {
         var person = verification.verifiedCustomer();
         if (!verification.status().equals("VERIFIED") || person == null) {
-            return new Answer.UnknownToken();
+            return new Result.UnknownToken();
         }
         if (person.ci() == null || person.birthDate() == null) {
             // Kakao's certificate at KG Inicis, and all certificates at KCP, come without a CI
             // unless the merchant's contract includes it.
             log.warn("identification without CI or birth date; see docs/operations/payments.md");
-            return new Answer.Incomplete();
+            return new Result.Incomplete();
         }
-        return new Answer.Identified(person.ci(), person.birthDate().getYear());
+        return new Result.Identified(person.ci(), person.birthDate().getYear());
     }
 
     private record Verification(String status, @Nullable Person verifiedCustomer) {}

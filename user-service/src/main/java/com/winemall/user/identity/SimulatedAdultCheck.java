@@ -39,18 +39,18 @@ class SimulatedAdultCheck implements AdultCheck {
     }
 
     @Override
-    public Answer identify(CustomerId user, String token) {
+    public Result identify(CustomerId user, String token) {
         int youngest = ageLimit.latestYearOfBirth(clock.instant());
         if (token.equals(ADULT)) {
-            return new Answer.Identified(ids.next().toString(), youngest);
+            return new Result.Identified(ids.next().toString(), youngest);
         }
         if (token.startsWith(ADULT + ":")) {
-            return new Answer.Identified(token.substring(ADULT.length() + 1), youngest);
+            return new Result.Identified(token.substring(ADULT.length() + 1), youngest);
         }
         return switch (token) {
-            case "tok_minor" -> new Answer.Identified(ids.next().toString(), youngest + 1);
-            case "tok_unavailable" -> new Answer.NoAnswer();
-            default -> new Answer.UnknownToken();
+            case "tok_minor" -> new Result.Identified(ids.next().toString(), youngest + 1);
+            case "tok_unavailable" -> new Result.NoResponse();
+            default -> new Result.UnknownToken();
         };
     }
 }

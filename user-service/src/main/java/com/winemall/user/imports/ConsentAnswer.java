@@ -32,7 +32,7 @@ enum ConsentAnswer {
         this.words = " " + words + " ";
     }
 
-    boolean refuses() {
+    boolean isOptOut() {
         return this == NO || this == CROSS || this == UNSUBSCRIBED;
     }
 

@@ -146,11 +146,11 @@ final class CustomerFile {
         if (hasUnknownAnswer) {
             remark(Remark.UNKNOWN_ANSWER, cells);
         }
-        var refusedAt = refusedAt(cells, answers);
+        var optedOutAt = optedOutAt(cells, answers);
         boolean isUnanswered = hasConsentColumn && cells.get("consent").isEmpty();
         boolean hasDate = !cells.get("consentAt").isEmpty();
         boolean agrees =
-                refusedAt == null
+                optedOutAt == null
                         && !isUnanswered
                         && (answers.isEmpty()
                                 ? hasDate
@@ -164,7 +164,7 @@ final class CustomerFile {
                 cells.get("note"),
                 agrees ? consentAt(cells) : null,
                 agrees && !hasDate ? statement : null,
-                refusedAt,
+                optedOutAt,
                 hasUnknownAnswer);
     }
 
@@ -179,15 +179,15 @@ final class CustomerFile {
     }
 
     /// An opt-out without a readable date counts from now, so that it ends every consent.
-    private @Nullable Instant refusedAt(MappedFile.Row cells, Set<ConsentAnswer> answers) {
-        boolean saysNo = answers.stream().anyMatch(ConsentAnswer::refuses);
+    private @Nullable Instant optedOutAt(MappedFile.Row cells, Set<ConsentAnswer> answers) {
+        boolean optsOut = answers.stream().anyMatch(ConsentAnswer::isOptOut);
         return cells.all("unsubscribedAt").stream()
                 .filter(it ->
                         !PLACEHOLDER.matcher(it).matches()
                                 && ConsentAnswer.of(it) != ConsentAnswer.NO)
                 .map(it -> ConsentDates.read(it, zone, now).orElse(now))
                 .max(Comparator.naturalOrder())
-                .orElse(saysNo ? now : null);
+                .orElse(optsOut ? now : null);
     }
 
     private @Nullable Instant consentAt(MappedFile.Row cells) {

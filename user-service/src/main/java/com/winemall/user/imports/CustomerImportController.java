@@ -136,7 +136,7 @@ class CustomerImportController {
         }
         handler.handle(rows, options, report);
         if (!dryRun) {
-            choices.remember(mapped);
+            choices.save(mapped);
             log.atInfo()
                     .addKeyValue("added", report.added)
                     .addKeyValue("updated", report.updated)

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param note the note; empty if the file has none
 /// @param consentAt when the customer agreed to marketing; null if the file does not show that
 /// @param statement the merchant's statement, if it supplies the consent date
-/// @param refusedAt when the customer opted out of marketing; null if the file does not show that
+/// @param optedOutAt when the customer opted out of marketing; null if the file does not show that
 /// @param hasUnknownAnswer whether a column about marketing has a value that is not understood
 record CustomerRow(
         int number,
@@ -29,23 +29,23 @@ record CustomerRow(
         String note,
         @Nullable Instant consentAt,
         @Nullable ConsentStatement statement,
-        @Nullable Instant refusedAt,
+        @Nullable Instant optedOutAt,
         boolean hasUnknownAnswer) {
 
-    boolean refuses() {
-        return refusedAt != null;
+    boolean optsOut() {
+        return optedOutAt != null;
     }
 
     /// Merges a later row with the same address. An opt-out or an unknown answer in either row
     /// counts.
     CustomerRow and(CustomerRow later) {
-        var refusal =
-                Stream.of(refusedAt, later.refusedAt)
+        var optOut =
+                Stream.of(optedOutAt, later.optedOutAt)
                         .filter(Objects::nonNull)
                         .max(Comparator.naturalOrder())
                         .orElse(null);
         boolean isUnknown = hasUnknownAnswer || later.hasUnknownAnswer;
-        boolean mayAgree = refusal == null && !isUnknown;
+        boolean mayAgree = optOut == null && !isUnknown;
         var consenting = consentAt == null ? later : this;
         return new CustomerRow(
                 number,
@@ -56,7 +56,7 @@ record CustomerRow(
                 note.isEmpty() ? later.note : note,
                 mayAgree ? consenting.consentAt : null,
                 mayAgree ? consenting.statement : null,
-                refusal,
+                optOut,
                 isUnknown);
     }
 }

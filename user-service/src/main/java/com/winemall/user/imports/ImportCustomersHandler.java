@@ -131,21 +131,21 @@ class ImportCustomersHandler {
         }
 
         void apply(CustomerRow row) {
-            var known = existing.get(row.email().key());
-            var obstacle = obstacle(row, known);
-            if (obstacle != null) {
-                report.remark(obstacle, row);
-                applyOnlyRefusal(
-                        row, known == null ? byConfirmedMailbox.get(row.email().mailbox()) : known);
+            var existingUser = existing.get(row.email().key());
+            var skipReason = skipReason(row, existingUser);
+            if (skipReason != null) {
+                report.remark(skipReason, row);
+                applyOnlyOptOut(
+                        row, existingUser == null ? byConfirmedMailbox.get(row.email().mailbox()) : existingUser);
                 return;
             }
-            var user = known == null ? newAccount(row) : known;
+            var user = existingUser == null ? newAccount(row) : existingUser;
             boolean hasChanged = rules.applyProfile(row, user, groupsOf(row));
-            if (rules.applyRefusal(row, user) || rules.applyConsent(row, user)) {
+            if (rules.applyOptOut(row, user) || rules.applyConsent(row, user)) {
                 decided.add(user);
                 hasChanged = true;
             }
-            if (known == null) {
+            if (existingUser == null) {
                 added.add(user);
                 report.added++;
             } else if (hasChanged) {
@@ -156,22 +156,22 @@ class ImportCustomersHandler {
             }
         }
 
-        private void applyOnlyRefusal(CustomerRow row, @Nullable User user) {
-            if (user != null && rules.applyRefusal(row, user)) {
+        private void applyOnlyOptOut(CustomerRow row, @Nullable User user) {
+            if (user != null && rules.applyOptOut(row, user)) {
                 decided.add(user);
                 changed.add(user);
                 report.updated++;
             }
         }
 
-        private @Nullable Remark obstacle(CustomerRow row, @Nullable User known) {
-            if (known != null) {
-                return known.emailConfirmed() || known.isUnclaimed() ? null : Remark.NOT_CONFIRMED;
+        private @Nullable Remark skipReason(CustomerRow row, @Nullable User existingUser) {
+            if (existingUser != null) {
+                return existingUser.emailConfirmed() || existingUser.isUnclaimed() ? null : Remark.NOT_CONFIRMED;
             }
             if (byConfirmedMailbox.containsKey(row.email().mailbox())) {
                 return Remark.SAME_MAILBOX;
             }
-            return former.contains(row.email()) ? Remark.LEFT : null;
+            return former.contains(row.email()) ? Remark.FORMER_ADDRESS : null;
         }
 
         /// The account is named by its address until the row gives it a name. Emails do not greet a

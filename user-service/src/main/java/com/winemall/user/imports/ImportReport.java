@@ -40,7 +40,7 @@ final class ImportReport {
                         .map(it ->
                                 new CustomerRemark(
                                         it.getKey(),
-                                        it.getKey().leavesRowOut,
+                                        it.getKey().skipsRow,
                                         it.getValue().size(),
                                         it.getValue().stream().limit(ROWS_NAMED_MAX).toList()))
                         .sorted(Comparator.comparing(it -> !it.leftOut()))

@@ -8,7 +8,7 @@ enum Remark {
     /// The row is merged into the earlier one with the same address.
     REPEATED(false),
     /// An account with this mailbox was deleted, or changed its address, within the last year.
-    LEFT(true),
+    FORMER_ADDRESS(true),
     /// The address has an account but is not confirmed, so a stranger may have created it.
     NOT_CONFIRMED(true),
     /// Another account has confirmed the same mailbox, with or without a `+tag`.
@@ -37,9 +37,9 @@ enum Remark {
     /// The note would be too long.
     NOTE_LEFT_OUT(false);
 
-    final boolean leavesRowOut;
+    final boolean skipsRow;
 
-    Remark(boolean leavesRowOut) {
-        this.leavesRowOut = leavesRowOut;
+    Remark(boolean skipsRow) {
+        this.skipsRow = skipsRow;
     }
 }

@@ -63,18 +63,18 @@ record RowRules(Instant now, ImportReport report) {
     /// without a consent it is not stored, so that the corrected file can still bring one.
     ///
     /// @return whether the user has a new decision
-    boolean applyRefusal(CustomerRow row, User user) {
+    boolean applyOptOut(CustomerRow row, User user) {
         var before = user.marketing();
-        boolean refuses = before == null ? row.refuses() : before.agreed() && ends(before, row);
-        if (refuses) {
+        boolean optsOut = before == null ? row.optsOut() : before.agreed() && ends(before, row);
+        if (optsOut) {
             user.decide(new MarketingChoice(false, now, Source.IMPORT));
         }
-        return refuses;
+        return optsOut;
     }
 
     private boolean ends(MarketingChoice consent, CustomerRow row) {
-        var refusedAt = row.refusedAt();
-        if (refusedAt != null && !isGivenInShopAfter(consent, refusedAt)) {
+        var optedOutAt = row.optedOutAt();
+        if (optedOutAt != null && !isGivenInShopAfter(consent, optedOutAt)) {
             report.remark(Remark.CONSENT_ENDED, row);
             return true;
         }
@@ -82,15 +82,15 @@ record RowRules(Instant now, ImportReport report) {
             report.remark(Remark.CONSENT_ENDED_BY_UNKNOWN_ANSWER, row);
             return true;
         }
-        if (refusedAt != null) {
+        if (optedOutAt != null) {
             report.remark(Remark.AGREED_SINCE, row);
         }
         return false;
     }
 
-    private static boolean isGivenInShopAfter(MarketingChoice consent, Instant refusedAt) {
+    private static boolean isGivenInShopAfter(MarketingChoice consent, Instant optedOutAt) {
         return consent.source() != Source.IMPORT
-                && consent.decidedAt().isAfter(refusedAt.plus(DATE_MARGIN));
+                && consent.decidedAt().isAfter(optedOutAt.plus(DATE_MARGIN));
     }
 
     /// A file's consent counts only as a user's first decision, so the order of files does not
@@ -108,7 +108,7 @@ record RowRules(Instant now, ImportReport report) {
         }
         user.decide(new MarketingChoice(true, consentAt, Source.IMPORT));
         if (row.statement() != null) {
-            user.keepConsentStatement(row.statement());
+            user.recordConsentStatement(row.statement());
         }
         report.consents++;
         if (consentAt.atOffset(ZoneOffset.UTC).plusYears(RENEWAL_YEARS).toInstant().isBefore(now)) {

@@ -69,20 +69,20 @@ class LoadTestController {
     @RolesAllowed("ADMIN")
     @PostMapping("/local/users")
     @ResponseStatus(HttpStatus.CREATED)
-    List<Customer> create(@Valid @RequestBody Wanted wanted) {
+    List<Customer> create(@Valid @RequestBody NewUsers request) {
         var suffix = HexFormat.of().formatHex(KeyGenerators.secureRandom(5).generateKey());
         var password = RandomToken.next();
         var passwordHash = passwords.hash(password);
         var users =
-                IntStream.rangeClosed(1, wanted.count())
-                        .mapToObj(number -> user(wanted, number, suffix, passwordHash))
+                IntStream.rangeClosed(1, request.count())
+                        .mapToObj(number -> user(request, number, suffix, passwordHash))
                         .gather(Gatherers.windowFixed(USERS_PER_TRANSACTION))
-                        .flatMap(some -> registerUsers.handle(some).stream())
+                        .flatMap(batch -> registerUsers.handle(batch).stream())
                         .toList();
         var refreshTokens =
                 logIn(
                         users.stream()
-                                .limit(Objects.requireNonNullElse(wanted.logins(), 0))
+                                .limit(Objects.requireNonNullElse(request.logins(), 0))
                                 .toList());
         // The stream is parallel, because signing each access token takes a millisecond.
         return users.parallelStream()
@@ -99,13 +99,13 @@ class LoadTestController {
                                         it -> sessions.open(it.id(), null).refreshToken())));
     }
 
-    private static NewUser user(Wanted wanted, int number, String suffix, String passwordHash) {
+    private static NewUser user(NewUsers request, int number, String suffix, String passwordHash) {
         return new NewUser(
                 new EmailAddress("customer-%d-%s@example.test".formatted(number, suffix)),
-                Objects.requireNonNullElse(wanted.name(), "Customer " + number),
+                Objects.requireNonNullElse(request.name(), "Customer " + number),
                 passwordHash,
                 Objects.requireNonNullElse(
-                        wanted.locale(), Languages.all().get(number % Languages.all().size())),
+                        request.locale(), Languages.all().get(number % Languages.all().size())),
                 Role.CUSTOMER,
                 true);
     }
@@ -123,7 +123,7 @@ class LoadTestController {
     /// @param logins how many of them, from the first, also get a refresh token
     /// @param name the name for every account; numbered by default
     /// @param locale the language for every account; by default, the shop's languages in rotation
-    record Wanted(
+    record NewUsers(
             @NotNull @Min(1) @Max(10_000) Integer count,
             @Nullable @Min(0) Integer logins,
             @Nullable String name,

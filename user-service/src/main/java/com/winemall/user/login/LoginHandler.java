@@ -42,11 +42,11 @@ class LoginHandler {
     ///   `WRONG_TWO_FACTOR_CODE`
     TokenPair login(Credentials credentials, String client) {
         var verified = verifier.verify(credentials.email(), credentials.password(), client);
-        boolean hasShownCode =
+        boolean isCodeVerified =
                 credentials.code() != null && twoFactor.verify(verified.user(), credentials.code());
         return transaction.execute(_ -> {
             var user = verifier.lock(verified);
-            if (!hasShownCode) {
+            if (!isCodeVerified) {
                 // This check needs the lock, because two-factor authentication may just have been
                 // set up.
                 twoFactor.verify(user, null);
@@ -67,12 +67,12 @@ class LoginHandler {
         return tokens(user, open(AccountBlockedException.check(user), null, method));
     }
 
-    private Session open(User user, @Nullable String provider, String with) {
+    private Session open(User user, @Nullable String provider, String method) {
         var session = sessions.open(user.id(), provider);
         SecurityLog.about(user.id())
                 .addKeyValue("loginId", session.id())
                 .addKeyValue("role", user.role())
-                .addKeyValue("with", with)
+                .addKeyValue("with", method)
                 .log("user logged in");
         return session;
     }

@@ -39,7 +39,7 @@ import org.springframework.web.bind.annotation.RestController;
 class PasskeyController {
 
     private static final String LOGIN = SessionCookieService.PATH + "/passkey";
-    private static final String OWN = "/api/users/me/passkeys";
+    private static final String MY_PASSKEYS = "/api/users/me/passkeys";
 
     private final PasskeyHandler handler;
     private final PasskeyRepository passkeys;
@@ -101,7 +101,7 @@ class PasskeyController {
                     any two-factor authentication change that revokes sessions.
                     """)
     @RolesAllowed("CUSTOMER")
-    @GetMapping(OWN)
+    @GetMapping(MY_PASSKEYS)
     List<Passkey> list(Caller caller) {
         return passkeys.of(caller.id());
     }
@@ -129,7 +129,7 @@ class PasskeyController {
         "409 TOO_MANY_PASSKEYS",
         "429 LOGIN_LOCKED"
     })
-    @PostMapping(OWN + "/challenge")
+    @PostMapping(MY_PASSKEYS + "/challenge")
     PasskeyOptions beginAdding(
             Caller caller,
             @AuthenticationPrincipal Jwt token,
@@ -153,7 +153,7 @@ class PasskeyController {
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"401 PASSKEY_REFUSED", "403 ACCOUNT_BLOCKED", "409 TOO_MANY_PASSKEYS"})
-    @PostMapping(OWN)
+    @PostMapping(MY_PASSKEYS)
     @ResponseStatus(HttpStatus.CREATED)
     Passkey add(Caller caller, @Valid @RequestBody NewPasskey body) {
         return handler.add(caller.id(), body);
@@ -177,7 +177,7 @@ class PasskeyController {
         "404 NOT_FOUND",
         "429 LOGIN_LOCKED"
     })
-    @DeleteMapping(OWN + "/{id}")
+    @DeleteMapping(MY_PASSKEYS + "/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(
             Caller caller,

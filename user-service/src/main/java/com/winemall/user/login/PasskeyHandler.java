@@ -11,7 +11,7 @@ import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyChallengeService;
-import com.winemall.user.passkey.PasskeyRefusedException;
+import com.winemall.user.passkey.PasskeyRejectedException;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
@@ -72,16 +72,16 @@ class PasskeyHandler {
     }
 
     /// @throws ProblemException `PASSKEY_UNKNOWN`, `PASSKEY_REFUSED` or `ACCOUNT_BLOCKED`
-    TokenPair login(PasskeyAssertion answer) {
-        var credential = passkeys.find(answer.credentialId()).orElseThrow(PasskeyHandler::unknown);
-        long signCount = relyingParty.verifyLogin(credential, answer);
+    TokenPair login(PasskeyAssertion assertion) {
+        var credential = passkeys.find(assertion.credentialId()).orElseThrow(PasskeyHandler::unknown);
+        long signCount = relyingParty.verifyLogin(credential, assertion);
         return transaction.execute(_ -> {
             var user =
                     users.findLockedById(credential.owner().value())
                             .orElseThrow(PasskeyHandler::unknown);
-            challenges.spend(answer.challenge(), LOGIN_SCOPE);
+            challenges.spend(assertion.challenge(), LOGIN_SCOPE);
             if (!passkeys.use(credential, signCount)) {
-                throw new PasskeyRefusedException();
+                throw new PasskeyRejectedException();
             }
             return logins.loginWith("passkey", user);
         });
@@ -103,15 +103,15 @@ class PasskeyHandler {
     }
 
     /// @throws ProblemException `PASSKEY_REFUSED`, `TOO_MANY_PASSKEYS` or `ACCOUNT_BLOCKED`
-    Passkey add(CustomerId id, NewPasskey answer) {
-        var credential = relyingParty.verifyNew(id, answer);
+    Passkey add(CustomerId id, NewPasskey registration) {
+        var credential = relyingParty.verifyNew(id, registration);
         return transaction.execute(_ -> {
             var user = lock(id);
-            challenges.spend(answer.challenge(), scopeToAdd(user, twoFactor.isOn(id)));
+            challenges.spend(registration.challenge(), scopeToAdd(user, twoFactor.isOn(id)));
             requireRoom(user);
             var passkey =
-                    passkeys.add(credential, answer.name())
-                            .orElseThrow(PasskeyRefusedException::new);
+                    passkeys.add(credential, registration.name())
+                            .orElseThrow(PasskeyRejectedException::new);
             events.publishRequest(new PasskeyAdded(id, user.version(), passkey.createdAt()));
             SecurityLog.about(id).addKeyValue("passkeyId", passkey.id()).log("passkey added");
             return passkey;

@@ -31,7 +31,7 @@ class PendingLoginRepository implements RetentionPolicyProvider {
     }
 
     /// @return the token for the browser's cookie
-    Secret keep(Record step) {
+    Secret store(Record step) {
         var token = RandomToken.next();
         jdbc.sql(
                         """
@@ -47,7 +47,7 @@ class PendingLoginRepository implements RetentionPolicyProvider {
     }
 
     /// @return empty if the step is unknown, expired or already taken
-    <T extends Record> Optional<T> take(Secret token, Class<T> step) {
+    <T extends Record> Optional<T> consume(Secret token, Class<T> step) {
         return jdbc.sql(
                         """
                         delete from provider_login

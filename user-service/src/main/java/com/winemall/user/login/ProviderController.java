@@ -87,7 +87,7 @@ class ProviderController {
     ProviderPage beginAtProvider(
             @PathVariable String id, HttpServletRequest request, HttpServletResponse response) {
         var authorization = providers.client(id).begin();
-        SessionCookieService.setPending(request, response, pending.keep(authorization));
+        SessionCookieService.setPending(request, response, pending.store(authorization));
         return new ProviderPage(authorization.url().value());
     }
 
@@ -116,22 +116,22 @@ class ProviderController {
             @Valid @RequestBody ProviderCode body,
             HttpServletRequest request,
             HttpServletResponse response) {
-        var begun =
-                pending.take(pendingToken(request), Authorization.class)
+        var authorization =
+                pending.consume(pendingToken(request), Authorization.class)
                         .orElseThrow(LoginNotStartedException::new);
-        if (!begun.provider().equals(id)) {
+        if (!authorization.provider().equals(id)) {
             throw new LoginNotStartedException();
         }
         var identity =
                 providers
                         .client(id)
-                        .finish(begun, new Secret(body.state()), new Secret(body.code()));
+                        .finish(authorization, new Secret(body.state()), new Secret(body.code()));
         var tokens = handler.login(identity);
         if (tokens.isPresent()) {
             logIn(request, response, tokens.get());
             return ProviderLogin.LOGGED_IN;
         }
-        SessionCookieService.setPending(request, response, pending.keep(identity));
+        SessionCookieService.setPending(request, response, pending.store(identity));
         return new ProviderLogin(
                 handler.hasAccount(identity) ? Outcome.ADDRESS_KNOWN : Outcome.UNKNOWN,
                 identity.name(),

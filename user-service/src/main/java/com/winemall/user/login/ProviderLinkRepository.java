@@ -101,7 +101,7 @@ class ProviderLinkRepository implements AccountDeletionListener {
     }
 
     @Override
-    public void leaving(CustomerId user) {
+    public void beforeDeletion(CustomerId user) {
         delete(user, null);
     }
 

@@ -86,7 +86,7 @@ class ProviderLoginHandler {
     TokenPair signUp(
             Secret token, EmailAddress email, String name, Language language, boolean marketing) {
         var identity =
-                pending.take(token, Identity.class).orElseThrow(LoginNotStartedException::new);
+                pending.consume(token, Identity.class).orElseThrow(LoginNotStartedException::new);
         if (links.userOf(identity).isPresent()) {
             throw new LoginNotStartedException();
         }
@@ -97,7 +97,7 @@ class ProviderLoginHandler {
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED` or `PASSWORD_REQUIRED`
     TokenPair link(Secret token, VerifiedPassword verified) {
         var identity =
-                pending.take(token, Identity.class).orElseThrow(LoginNotStartedException::new);
+                pending.consume(token, Identity.class).orElseThrow(LoginNotStartedException::new);
         return link(verifier.lock(verified), identity);
     }
 

@@ -64,7 +64,7 @@ class SessionController {
             HttpServletResponse response) {
         var tokens = handler.login(body, cookies.client(request, body.email()));
         cookies.logIn(request, response, tokens);
-        cookies.remember(request, response, body.email());
+        cookies.rememberBrowser(request, response, body.email());
     }
 
     /// Two tabs may refresh at once, and a response may be lost: neither ends the login. The
@@ -94,9 +94,9 @@ class SessionController {
                     request,
                     response,
                     refreshes.refresh(new Secret(token), true, key.orElse(null)));
-        } catch (ProblemException refused) {
+        } catch (ProblemException rejection) {
             SessionCookieService.clear(request, response);
-            throw refused;
+            throw rejection;
         }
     }
 

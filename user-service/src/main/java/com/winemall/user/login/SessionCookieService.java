@@ -58,7 +58,7 @@ class SessionCookieService {
     }
 
     /// Sets a cookie with a random id and its signature, by which the browser is recognised later.
-    void remember(HttpServletRequest request, HttpServletResponse response, String email) {
+    void rememberBrowser(HttpServletRequest request, HttpServletResponse response, String email) {
         var id = RandomToken.next().value();
         var browser = id + "." + signature(id, email);
         add(response, hidden(request.isSecure(), "browser", browser, BROWSER_LIFETIME));

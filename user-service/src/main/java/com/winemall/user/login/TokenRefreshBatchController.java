@@ -59,7 +59,7 @@ class TokenRefreshBatchController {
             }
             log.error("login not refreshed", e);
             return List.of(
-                    refusal(CommonProblem.INTERNAL_ERROR, "The error was logged", List.of()));
+                    rejection(CommonProblem.INTERNAL_ERROR, "The error was logged", List.of()));
         }
     }
 
@@ -67,12 +67,12 @@ class TokenRefreshBatchController {
         return switch (outcome) {
             case Outcome.Issued(var tokens) ->
                     new RefreshReply(HttpStatus.NO_CONTENT.value(), cookies.of(tokens, https), "");
-            case Outcome.Refused(var problem, var detail) ->
-                    refusal(problem, detail, SessionCookieService.cleared(https));
+            case Outcome.Rejected(var problem, var detail) ->
+                    rejection(problem, detail, SessionCookieService.cleared(https));
         };
     }
 
-    private RefreshReply refusal(Problem problem, String detail, List<String> setCookies) {
+    private RefreshReply rejection(Problem problem, String detail, List<String> setCookies) {
         var document =
                 ProblemWriter.document(problem, detail, SessionCookieService.PATH + "/refresh");
         return new RefreshReply(problem.status(), setCookies, json.writeValueAsString(document));

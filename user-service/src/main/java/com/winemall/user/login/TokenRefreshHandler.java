@@ -26,12 +26,12 @@ class TokenRefreshHandler {
 
     /// The code is not `UNAUTHENTICATED`, because many clients respond to that with another refresh.
     private static final Outcome NOT_VALID =
-            new Outcome.Refused(
+            new Outcome.Rejected(
                     UserProblem.BAD_CREDENTIALS,
                     "The refresh token is unknown, expired or logged out; log in again");
 
     private static final Outcome REUSED =
-            new Outcome.Refused(UserProblem.REFRESH_REUSED, "This login has ended; log in again");
+            new Outcome.Rejected(UserProblem.REFRESH_REUSED, "This login has ended; log in again");
 
     private final SessionRepository sessions;
     private final UserRepository users;
@@ -51,14 +51,14 @@ class TokenRefreshHandler {
 
     /// Refreshes one login.
     ///
-    /// @param repeatable whether a retry is accepted; see [Use]
+    /// @param retryable whether a retry is accepted; see [Use]
     /// @param key the idempotency key; see [Use]
     /// @throws ProblemException `BAD_CREDENTIALS` or `REFRESH_REUSED`
-    TokenPair refresh(Secret refreshToken, boolean repeatable, @Nullable Secret key) {
-        return switch (refresh(List.of(new Use(refreshToken, repeatable, Duration.ZERO, key)))
+    TokenPair refresh(Secret refreshToken, boolean retryable, @Nullable Secret key) {
+        return switch (refresh(List.of(new Use(refreshToken, retryable, Duration.ZERO, key)))
                 .getFirst()) {
             case Outcome.Issued(var tokens) -> tokens;
-            case Outcome.Refused(var problem, var detail) ->
+            case Outcome.Rejected(var problem, var detail) ->
                     throw new ProblemException(problem, detail);
         };
     }
@@ -69,14 +69,14 @@ class TokenRefreshHandler {
         var batch =
                 transaction.execute(_ -> {
                     var refreshes = sessions.refresh(uses);
-                    return new Batch(refreshes, usersWhoGoOn(refreshes));
+                    return new Batch(refreshes, usersOfValidLogins(refreshes));
                 });
         return batch.refreshes().stream().map(it -> outcome(it, batch.usersByLogin())).toList();
     }
 
     /// Returns the user of each login that may get an access token, by the login's id. Logins that
     /// are too old are ended.
-    private Map<UUID, User> usersWhoGoOn(List<RefreshResult> refreshes) {
+    private Map<UUID, User> usersOfValidLogins(List<RefreshResult> refreshes) {
         var refreshed =
                 refreshes.stream()
                         .filter(RefreshResult.Refreshed.class::isInstance)
@@ -96,7 +96,7 @@ class TokenRefreshHandler {
             if (user == null || ended.contains(session.id())) {
                 continue;
             }
-            if (session.mayGoOn(user.role(), session.refreshedAt())) {
+            if (session.isRefreshable(user.role(), session.refreshedAt())) {
                 byLogin.put(session.id(), user);
             } else {
                 sessions.expire(user.id(), session);
@@ -122,6 +122,6 @@ class TokenRefreshHandler {
 
         record Issued(TokenPair tokens) implements Outcome {}
 
-        record Refused(Problem problem, String detail) implements Outcome {}
+        record Rejected(Problem problem, String detail) implements Outcome {}
     }
 }

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
 
     private static final Logger log = LoggerFactory.getLogger(UnlinkJob.class);
-    private static final int CALLS_MAX = 4;
+    private static final int REQUESTS_MAX = 4;
     private static final Duration LEASE = Duration.ofSeconds(30);
     private static final Duration RETRY_MAX = Duration.ofHours(6);
 
@@ -36,7 +36,7 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
     private final Clock clock;
 
     UnlinkJob(OidcProviderRegistry providers, JdbcClient jdbc, Clock clock) {
-        super("provider-unlinks", CALLS_MAX, LEASE, clock);
+        super("provider-unlinks", REQUESTS_MAX, LEASE, clock);
         this.providers = providers;
         this.jdbc = jdbc;
         this.clock = clock;
@@ -72,13 +72,13 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
 
     @Override
     protected void call(Unlink link) {
-        switch (ask(link)) {
+        switch (unlinkAtProvider(link)) {
             case Result.Ended _ -> {
-                forget(link);
+                delete(link);
                 log.atInfo().addKeyValue("provider", link.provider()).log("link ended at provider");
             }
             case Result.NotPossible(var reason) -> {
-                forget(link);
+                delete(link);
                 log.atWarn()
                         .addKeyValue("provider", link.provider())
                         .addKeyValue("reason", reason)
@@ -88,7 +88,7 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
         }
     }
 
-    private Result ask(Unlink link) {
+    private Result unlinkAtProvider(Unlink link) {
         if (providers.all().stream()
                 .noneMatch(it ->
                         it.id().equals(link.provider()) && it.issuer().equals(link.issuer()))) {
@@ -104,7 +104,7 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
         }
     }
 
-    private void forget(Unlink link) {
+    private void delete(Unlink link) {
         jdbc.sql("delete from provider_unlink where issuer = ? and subject = ?")
                 .params(link.issuer(), link.subject())
                 .update();

@@ -162,21 +162,21 @@ public final class OidcClient {
 
     /// @param state the OAuth state from the callback
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED`
-    public Identity finish(Authorization begun, Secret state, Secret code) {
+    public Identity finish(Authorization authorization, Secret state, Secret code) {
         var exchange =
                 new OAuth2AuthorizationExchange(
-                        request(begun.state(), begun.nonce(), begun.verifier()),
+                        request(authorization.state(), authorization.nonce(), authorization.verifier()),
                         OAuth2AuthorizationResponse.success(code.value())
                                 .state(state.value())
                                 .redirectUri(requireNonNull(registration.getRedirectUri()))
                                 .build());
         try {
             var login = new OAuth2LoginAuthenticationToken(registration, exchange);
-            var done =
+            var authenticated =
                     (OAuth2LoginAuthenticationToken)
                             requireNonNull(authentication.authenticate(login));
             return identityOf(
-                    (OidcUser) requireNonNull(done.getPrincipal()), done.getRefreshToken());
+                    (OidcUser) requireNonNull(authenticated.getPrincipal()), authenticated.getRefreshToken());
         } catch (OAuth2AuthenticationException e) {
             // The error's description is not logged, because it may contain the user's claims.
             log.atWarn()

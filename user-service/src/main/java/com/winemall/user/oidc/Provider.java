@@ -37,26 +37,26 @@ public record Provider(
             throw new InvalidSettingException(
                     prefix, "may have only small letters and digits", ACTION);
         }
-        var known = Known.of(id);
-        var issuer = settings.issuer() == null ? known.issuer() : settings.issuer();
+        var defaults = Defaults.of(id);
+        var issuer = settings.issuer() == null ? defaults.issuer() : settings.issuer();
         if (issuer == null || !ISSUER.matcher(issuer).matches()) {
             throw new InvalidSettingException(prefix + ".issuer", "is not an https URL", ACTION);
         }
-        var scopes = requireNonNullElse(settings.scopes(), known.scopes());
+        var scopes = requireNonNullElse(settings.scopes(), defaults.scopes());
         if (!scopes.contains("openid")) {
             throw new InvalidSettingException(prefix + ".scopes", "lacks openid", ACTION);
         }
         var secret = Secret.valueOf(settings.clientSecret());
         return new Provider(
                 id,
-                requireNonNullElse(settings.name(), known.name()),
-                requireNonNullElse(settings.name(), known.nameKo()),
+                requireNonNullElse(settings.name(), defaults.name()),
+                requireNonNullElse(settings.name(), defaults.nameKo()),
                 issuer,
                 InvalidSettingException.require(prefix + ".client-id", settings.clientId(), ACTION),
                 new Secret(
                         InvalidSettingException.require(prefix + ".client-secret", secret, ACTION)),
                 scopes,
-                requireNonNullElse(settings.trustEmail(), known.trustEmail()),
+                requireNonNullElse(settings.trustEmail(), defaults.trustEmail()),
                 settings.adminKey());
     }
 
@@ -71,26 +71,26 @@ public record Provider(
         return id.equals("kakao");
     }
 
-    private record Known(
+    private record Defaults(
             String name,
             String nameKo,
             @Nullable String issuer,
             List<String> scopes,
             boolean trustEmail) {
 
-        static Known of(String id) {
+        static Defaults of(String id) {
             return switch (id) {
                 case "kakao" ->
-                        new Known(
+                        new Defaults(
                                 "Kakao",
                                 "카카오",
                                 "https://kauth.kakao.com",
                                 List.of("openid", "profile_nickname", "account_email"),
                                 true);
                 case "naver" ->
-                        new Known(
+                        new Defaults(
                                 "Naver", "네이버", "https://nid.naver.com", List.of("openid"), false);
-                default -> new Known(id, id, null, List.of("openid", "profile", "email"), false);
+                default -> new Defaults(id, id, null, List.of("openid", "profile", "email"), false);
             };
         }
     }

@@ -84,14 +84,14 @@ public final class UnlinkClient {
         }
         // The endpoint is served by the same host as the user info.
         var api = requireNonNull(registration.getProviderDetails().getUserInfoEndpoint().getUri());
-        var answer =
+        var response =
                 post(
                         URI.create(api).resolve("/v1/user/unlink"),
                         Map.of("target_id_type", "user_id", "target_id", subject),
                         headers -> headers.set(HttpHeaders.AUTHORIZATION, "KakaoAK " + key));
-        return answer.isSuccess() || answer.field("code").asInt(0) == KAKAO_NOT_LINKED
+        return response.isSuccess() || response.field("code").asInt(0) == KAKAO_NOT_LINKED
                 ? new Result.Ended()
-                : answer.failure();
+                : response.failure();
     }
 
     /// Naver ends a link when a valid access token is deleted, so a new one is fetched first. Its
@@ -109,7 +109,7 @@ public final class UnlinkClient {
                 default -> fresh.failure();
             };
         }
-        var answer =
+        var response =
                 postAsClient(
                         uri,
                         Map.of(
@@ -119,9 +119,9 @@ public final class UnlinkClient {
                                 accessToken,
                                 "service_provider",
                                 "NAVER"));
-        return answer.field("result").asString("").equals("success")
+        return response.field("result").asString("").equals("success")
                 ? new Result.Ended()
-                : answer.failure();
+                : response.failure();
     }
 
     private Result revoke(String refreshToken) {
@@ -129,10 +129,10 @@ public final class UnlinkClient {
         if (uri == null) {
             return new Result.NotPossible("the provider revokes no tokens");
         }
-        var answer =
+        var response =
                 postAsClient(
                         uri, Map.of("token", refreshToken, "token_type_hint", "refresh_token"));
-        return answer.isSuccess() ? new Result.Ended() : answer.failure();
+        return response.isSuccess() ? new Result.Ended() : response.failure();
     }
 
     private @Nullable URI revocationUri() {
@@ -140,7 +140,7 @@ public final class UnlinkClient {
         return metadata.get("revocation_endpoint") instanceof String uri ? URI.create(uri) : null;
     }
 
-    private Answer postAsClient(URI uri, Map<String, String> form) {
+    private Response postAsClient(URI uri, Map<String, String> form) {
         var secret = provider.clientSecret().value();
         if (ClientAuthenticationMethod.CLIENT_SECRET_BASIC.equals(
                 registration.getClientAuthenticationMethod())) {
@@ -158,19 +158,19 @@ public final class UnlinkClient {
         return post(uri, withClient, _ -> {});
     }
 
-    private Answer post(URI uri, Map<String, String> form, Consumer<HttpHeaders> headers) {
+    private Response post(URI uri, Map<String, String> form, Consumer<HttpHeaders> headers) {
         return http.post()
                 .uri(uri)
                 .headers(headers)
                 .contentType(MediaType.APPLICATION_FORM_URLENCODED)
                 .body(MultiValueMap.fromSingleValue(form))
                 .exchangeForRequiredValue((_, response) ->
-                        new Answer(
+                        new Response(
                                 response.getStatusCode().value(),
                                 new String(response.getBody().readAllBytes(), UTF_8)));
     }
 
-    private record Answer(int status, String body) {
+    private record Response(int status, String body) {
 
         boolean isSuccess() {
             return status / 100 == 2;

@@ -25,7 +25,7 @@ public class PasskeyChallengeService implements RetentionPolicyProvider {
     private static final Duration VALID_FOR = Duration.ofMinutes(10);
 
     /// Much longer than a challenge is valid, because the clocks of instances may differ.
-    private static final Duration SPENT_KEPT_FOR = Duration.ofHours(1);
+    private static final Duration SPENT_RETENTION = Duration.ofHours(1);
 
     private final ServiceSecret secret;
     private final JdbcClient jdbc;
@@ -44,12 +44,12 @@ public class PasskeyChallengeService implements RetentionPolicyProvider {
         return signed(Long.toString(expiry), RandomToken.next().value(), scope);
     }
 
-    /// @throws PasskeyRefusedException if the challenge was not issued for this scope, has expired
+    /// @throws PasskeyRejectedException if the challenge was not issued for this scope, has expired
     ///   or has been spent
     @Transactional(propagation = Propagation.MANDATORY)
     public void spend(String challenge, String scope) {
         if (!isValid(challenge, scope)) {
-            throw new PasskeyRefusedException();
+            throw new PasskeyRejectedException();
         }
         int added =
                 jdbc.sql(
@@ -62,7 +62,7 @@ public class PasskeyChallengeService implements RetentionPolicyProvider {
                         .param("now", utc(clock.instant()))
                         .update();
         if (added == 0) {
-            throw new PasskeyRefusedException();
+            throw new PasskeyRejectedException();
         }
     }
 
@@ -70,7 +70,7 @@ public class PasskeyChallengeService implements RetentionPolicyProvider {
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
                 RetentionPolicy.forTable(
-                        "spent_passkey_challenge", "spent_at < :before", SPENT_KEPT_FOR));
+                        "spent_passkey_challenge", "spent_at < :before", SPENT_RETENTION));
     }
 
     private boolean isValid(String challenge, String scope) {

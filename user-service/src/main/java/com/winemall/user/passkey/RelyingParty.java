@@ -51,8 +51,8 @@ public class RelyingParty {
         return encode(user.toString().getBytes(UTF_8));
     }
 
-    /// @throws PasskeyRefusedException if a check fails
-    public Credential verifyNew(CustomerId user, NewPasskey answer) {
+    /// @throws PasskeyRejectedException if a check fails
+    public Credential verifyNew(CustomerId user, NewPasskey registration) {
         var algorithms =
                 ALGORITHMS.stream()
                         .map(COSEAlgorithmIdentifier::create)
@@ -62,7 +62,7 @@ public class RelyingParty {
                         .toList();
         var expected =
                 new RegistrationParameters(
-                        server(answer.challenge()),
+                        server(registration.challenge()),
                         algorithms,
                         /* userVerificationRequired= */ true);
         return checked(
@@ -70,8 +70,8 @@ public class RelyingParty {
                 () -> {
                     var request =
                             new RegistrationRequest(
-                                    decode(answer.attestationObject()),
-                                    decode(answer.clientDataJSON()));
+                                    decode(registration.attestationObject()),
+                                    decode(registration.clientDataJSON()));
                     var verified = Library.VERIFIER.verify(request, expected);
                     var device =
                             requireNonNull(verified.getAttestationObject()).getAuthenticatorData();
@@ -85,10 +85,10 @@ public class RelyingParty {
     }
 
     /// @return the device's new count of signatures
-    /// @throws PasskeyRefusedException if a check fails
-    public long verifyLogin(Credential credential, PasskeyAssertion answer) {
-        if (!answer.userHandle().equals(userHandle(credential.owner()))) {
-            throw refusal(credential.owner(), "OtherUserHandle");
+    /// @throws PasskeyRejectedException if a check fails
+    public long verifyLogin(Credential credential, PasskeyAssertion assertion) {
+        if (!assertion.userHandle().equals(userHandle(credential.owner()))) {
+            throw rejection(credential.owner(), "OtherUserHandle");
         }
         var key = Library.KEYS.convert(credential.publicKey());
         // The shop keeps no attestation, flags, extensions or transports, because no rule needs
@@ -107,7 +107,7 @@ public class RelyingParty {
                         null);
         var expected =
                 new AuthenticationParameters(
-                        server(answer.challenge()),
+                        server(assertion.challenge()),
                         stored,
                         /* allowCredentials= */ null,
                         /* userVerificationRequired= */ true);
@@ -117,9 +117,9 @@ public class RelyingParty {
                     var request =
                             new AuthenticationRequest(
                                     key.getCredentialId(),
-                                    decode(answer.authenticatorData()),
-                                    decode(answer.clientDataJSON()),
-                                    decode(answer.signature()));
+                                    decode(assertion.authenticatorData()),
+                                    decode(assertion.clientDataJSON()),
+                                    decode(assertion.signature()));
                     var verified = Library.VERIFIER.verify(request, expected);
                     return requireNonNull(verified.getAuthenticatorData()).getSignCount();
                 });
@@ -138,13 +138,13 @@ public class RelyingParty {
         try {
             return check.get();
         } catch (RuntimeException e) {
-            throw refusal(user, e.getClass().getSimpleName());
+            throw rejection(user, e.getClass().getSimpleName());
         }
     }
 
-    private static PasskeyRefusedException refusal(CustomerId user, String reason) {
+    private static PasskeyRejectedException rejection(CustomerId user, String reason) {
         SecurityLog.about(user).addKeyValue("reason", reason).log("passkey rejected");
-        return new PasskeyRefusedException();
+        return new PasskeyRejectedException();
     }
 
     private static String encode(byte[] bytes) {

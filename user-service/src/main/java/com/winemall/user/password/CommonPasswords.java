@@ -17,7 +17,7 @@ final class CommonPasswords {
 
     private CommonPasswords() {}
 
-    static boolean include(String password) {
+    static boolean contains(String password) {
         var beginning = password.substring(0, Math.min(password.length(), JUDGED_LENGTH));
         return ESTIMATOR.measure(beginning).getGuesses() < GUESSES_MIN;
     }

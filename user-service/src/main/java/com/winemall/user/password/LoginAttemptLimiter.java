@@ -35,7 +35,7 @@ public class LoginAttemptLimiter implements RetentionPolicyProvider {
     private static final int FAILURES_BEFORE_WAIT = 5;
     private static final Duration FIRST_WAIT = Duration.ofSeconds(30);
     private static final Duration WAIT_MAX = Duration.ofMinutes(15);
-    private static final Duration FORGOTTEN_AFTER = Duration.ofHours(24);
+    private static final Duration RETENTION = Duration.ofHours(24);
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -129,7 +129,7 @@ public class LoginAttemptLimiter implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.forTable("password_guess", "last_at < :before", FORGOTTEN_AFTER));
+                RetentionPolicy.forTable("password_guess", "last_at < :before", RETENTION));
     }
 
     private static RetryLaterException locked(Duration remaining) {

@@ -59,7 +59,7 @@ public class PasswordHasher implements AutoCloseable {
         var text = composed(password);
         Optional<String> hash =
                 limited(() ->
-                        CommonPasswords.include(text)
+                        CommonPasswords.contains(text)
                                 ? Optional.empty()
                                 : Optional.of(encoder.encode(text)));
         return hash.orElseThrow(PasswordTooCommonException::new);

@@ -78,7 +78,7 @@ public class LoginHistoryRepository {
                     endedAt == null
                             && refreshedAt != null
                             && now.isBefore(refreshedAt.plus(SessionRepository.TOKEN_LIFETIME))
-                            && Session.mayGoOn(at, provider, role, now);
+                            && Session.isRefreshable(at, provider, role, now);
             return new Login(
                     id,
                     at,

@@ -26,7 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class RevocationRepository implements RetentionPolicyProvider {
 
     /// A revocation is kept for longer than any access token lives, including those for load tests.
-    private static final Duration KEPT_FOR = Duration.ofMinutes(65);
+    private static final Duration RETENTION = Duration.ofMinutes(65);
 
     /// An ended login is listed for longer than its access tokens live.
     private static final Duration LOGINS_LISTED_FOR = Duration.ofMinutes(20);
@@ -64,7 +64,7 @@ public class RevocationRepository implements RetentionPolicyProvider {
     }
 
     List<Revocation> all() {
-        return ofLast(KEPT_FOR);
+        return ofLast(RETENTION);
     }
 
     /// Returns one revocation for each user whose tokens were revoked in this time.
@@ -119,6 +119,6 @@ public class RevocationRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.forTable("token_revocation", "revoked_at < :before", KEPT_FOR));
+                RetentionPolicy.forTable("token_revocation", "revoked_at < :before", RETENTION));
     }
 }

@@ -26,11 +26,11 @@ public record Session(
     /// password or a passkey.
     ///
     /// @param role the user's present one, which may have changed since the login began
-    public boolean mayGoOn(Role role, Instant now) {
-        return mayGoOn(beganAt, provider, role, now);
+    public boolean isRefreshable(Role role, Instant now) {
+        return isRefreshable(beganAt, provider, role, now);
     }
 
-    static boolean mayGoOn(Instant beganAt, @Nullable String provider, Role role, Instant now) {
+    static boolean isRefreshable(Instant beganAt, @Nullable String provider, Role role, Instant now) {
         return role == Role.CUSTOMER
                 ? now.isBefore(beganAt.plus(LIFETIME_OF_CUSTOMERS))
                 : provider == null && now.isBefore(beganAt.plus(LIFETIME_OF_STAFF));

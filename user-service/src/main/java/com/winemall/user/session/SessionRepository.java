@@ -46,7 +46,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 public class SessionRepository implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(SessionRepository.class);
-    private static final Duration REPEATABLE_FOR = Duration.ofSeconds(30);
+    private static final Duration RETRY_GRACE_PERIOD = Duration.ofSeconds(30);
     private static final int USER_AGENT_MAX = 256;
 
     /// How long each refresh token is valid.
@@ -131,15 +131,15 @@ public class SessionRepository implements RetentionPolicyProvider {
             if (found == null) {
                 refreshes.add(new RefreshResult.NotValid());
             } else if (found.spentAt() != null) {
-                boolean isRepeat = found.isRepeatedBy(use, successors.get(successor), now);
-                refreshes.add(isRepeat ? found.refreshedBy(successor, now) : reused(found));
+                boolean isRetry = found.isRetriedBy(use, successors.get(successor), now);
+                refreshes.add(isRetry ? found.refreshedBy(successor, now) : reused(found));
             } else if (found.endedBecause() != null || !found.expiresAt().isAfter(now)) {
-                refreshes.add(found.refusal());
+                refreshes.add(found.rejection());
             } else {
                 boolean isFirst =
                         exchanges.putIfAbsent(use.token(), new Exchange(use, successor)) == null;
                 refreshes.add(
-                        isFirst || use.repeatable()
+                        isFirst || use.retryable()
                                 ? found.refreshedBy(successor, now)
                                 : reused(found));
             }
@@ -148,7 +148,7 @@ public class SessionRepository implements RetentionPolicyProvider {
         return refreshes;
     }
 
-    private RefreshResult reused(Found found) {
+    private RefreshResult reused(StoredToken found) {
         if (found.endedBecause() == null && endInBatch(found.loginId(), Reason.REUSED)) {
             log.atWarn()
                     .addKeyValue("customerId", found.customerId())
@@ -157,7 +157,7 @@ public class SessionRepository implements RetentionPolicyProvider {
         return new RefreshResult.Reused();
     }
 
-    /// Ends a login that [may not be refreshed][Session#mayGoOn].
+    /// Ends a login that [may not be refreshed][Session#isRefreshable].
     @Transactional(propagation = Propagation.MANDATORY)
     public void expire(CustomerId customerId, Session session) {
         if (endInBatch(session.id(), Reason.LOGGED_OUT)) {
@@ -208,9 +208,9 @@ public class SessionRepository implements RetentionPolicyProvider {
 
     /// Ends the logins of a locked user.
     ///
-    /// @param kept the id of the login that stays active; null to end all
+    /// @param exceptLoginId the id of the login that stays active; null to end all
     @Transactional(propagation = Propagation.MANDATORY)
-    public void endAllBut(@Nullable String kept, CustomerId customerId) {
+    public void endAllBut(@Nullable String exceptLoginId, CustomerId customerId) {
         jdbc.sql(
                         """
                         update refresh_family
@@ -220,7 +220,7 @@ public class SessionRepository implements RetentionPolicyProvider {
                           and id is distinct from :kept::uuid
                         """)
                 .param("customer", customerId.value())
-                .param("kept", kept)
+                .param("kept", exceptLoginId)
                 .param("now", utc(clock.instant()))
                 .update();
     }
@@ -302,8 +302,8 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
     /// in the same order.
     ///
     /// @param lock the locking clause appended to the query
-    private Map<Secret, Found> find(List<Secret> tokens, String lock) {
-        Map<Secret, Found> found = new HashMap<>();
+    private Map<Secret, StoredToken> find(List<Secret> tokens, String lock) {
+        Map<Secret, StoredToken> found = new HashMap<>();
         if (tokens.isEmpty()) {
             return found;
         }
@@ -320,7 +320,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                                 + lock)
                 .param("hashes", SqlArrays.bytes(tokens, SessionRepository::hashOf))
                 .query(row -> {
-                    found.put(tokens.get(row.getInt("place") - 1), Found.in(row));
+                    found.put(tokens.get(row.getInt("place") - 1), StoredToken.in(row));
                 });
         return found;
     }
@@ -374,13 +374,13 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
 
     /// A request to refresh a login.
     ///
-    /// @param repeatable whether the login's last spent token still gets its successor for a while,
+    /// @param retryable whether the login's last spent token still gets its successor for a while,
     ///   for clients that did not receive the response
     /// @param waited how long the shop has kept the request waiting, which does not count towards
     ///   that while
     /// @param key the browser's idempotency key. A retry with the key that spent the token has no
     ///   time limit, because a thief who has copied the cookie does not know that key
-    public record Use(Secret token, boolean repeatable, Duration waited, @Nullable Secret key) {
+    public record Use(Secret token, boolean retryable, Duration waited, @Nullable Secret key) {
 
         private @Nullable String keyHash() {
             return key == null ? null : HexFormat.of().formatHex(hashOf(key));
@@ -407,7 +407,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         PASSWORD_CHANGED
     }
 
-    private record Found(
+    private record StoredToken(
             UUID loginId,
             CustomerId customerId,
             @Nullable Reason endedBecause,
@@ -417,10 +417,10 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
             @Nullable String spentWithKey,
             Instant expiresAt) {
 
-        static Found in(ResultSet row) throws SQLException {
+        static StoredToken in(ResultSet row) throws SQLException {
             var reason = row.getString("ended_because");
             var spentAt = row.getObject("spent_at", OffsetDateTime.class);
-            return new Found(
+            return new StoredToken(
                     row.getObject("id", UUID.class),
                     new CustomerId(row.getObject("customer_id", UUID.class)),
                     reason == null ? null : Reason.valueOf(reason),
@@ -432,18 +432,18 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         }
 
         /// Whether this use only retries the request that has spent the token.
-        boolean isRepeatedBy(Use use, @Nullable Found successor, Instant now) {
+        boolean isRetriedBy(Use use, @Nullable StoredToken successor, Instant now) {
             boolean hasSameKey = spentWithKey != null && spentWithKey.equals(use.keyHash());
-            return use.repeatable()
+            return use.retryable()
                     && endedBecause == null
                     && spentAt != null
-                    && (hasSameKey || spentAt.plus(REPEATABLE_FOR).isAfter(now.minus(use.waited())))
+                    && (hasSameKey || spentAt.plus(RETRY_GRACE_PERIOD).isAfter(now.minus(use.waited())))
                     && successor != null
                     && successor.spentAt() == null
                     && successor.expiresAt().isAfter(now);
         }
 
-        RefreshResult refusal() {
+        RefreshResult rejection() {
             return endedBecause == Reason.REUSED
                     ? new RefreshResult.Reused()
                     : new RefreshResult.NotValid();

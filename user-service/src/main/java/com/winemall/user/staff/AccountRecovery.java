@@ -39,7 +39,7 @@ public class AccountRecovery implements AccountDeletionListener {
     }
 
     @Override
-    public void leaving(CustomerId user) {
+    public void beforeDeletion(CustomerId user) {
         users.findOneById(user.value()).ifPresent(this::recover);
     }
 }

@@ -47,7 +47,7 @@ class StaffRoleService {
     private final SessionRepository sessions;
     private final RevocationRepository revocations;
     private final StaffInvitationRepository invitations;
-    private final RoleChangeEntryRepository history;
+    private final RoleChangeEntryRepository roleChangeEntryRepository;
     private final IdGenerator ids;
     private final Clock clock;
 
@@ -62,7 +62,7 @@ class StaffRoleService {
             SessionRepository sessions,
             RevocationRepository revocations,
             StaffInvitationRepository invitations,
-            RoleChangeEntryRepository history,
+            RoleChangeEntryRepository roleChangeEntryRepository,
             IdGenerator ids,
             Clock clock) {
         this.recovery = recovery;
@@ -75,7 +75,7 @@ class StaffRoleService {
         this.sessions = sessions;
         this.revocations = revocations;
         this.invitations = invitations;
-        this.history = history;
+        this.roleChangeEntryRepository = roleChangeEntryRepository;
         this.ids = ids;
         this.clock = clock;
     }
@@ -181,7 +181,7 @@ class StaffRoleService {
     ///   another role than `to`
     private void change(User user, Role to, CustomerId changedBy) {
         administrators.requireAnother(user);
-        history.saveAndFlush(new RoleChangeEntry(ids.next(), user, to, changedBy, clock.instant()));
+        roleChangeEntryRepository.saveAndFlush(new RoleChangeEntry(ids.next(), user, to, changedBy, clock.instant()));
         log.atInfo()
                 .addKeyValue("customerId", user.id())
                 .addKeyValue("from", user.role())

@@ -68,12 +68,12 @@ class SigningKeyStore extends LoadedAtStart {
 
     /// Signs a token with the newest key.
     Secret sign(JWTClaimsSet claims) {
-        return new Secret(held().signer().sign(claims));
+        return new Secret(currentSnapshot().signer().sign(claims));
     }
 
     /// The public keys of all pairs that are not retired.
     JWKSet published() {
-        return held().published();
+        return currentSnapshot().published();
     }
 
     @Scheduled(fixedDelayString = "15s", initialDelayString = "15s")
@@ -81,7 +81,7 @@ class SigningKeyStore extends LoadedAtStart {
         snapshot = readOrCreate();
     }
 
-    private Snapshot held() {
+    private Snapshot currentSnapshot() {
         return Objects.requireNonNull(snapshot, "signing keys are not loaded yet");
     }
 

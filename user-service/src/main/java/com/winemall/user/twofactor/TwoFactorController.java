@@ -40,7 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class TwoFactorController {
 
-    private static final String OWN = "/api/users/me/two-factor";
+    private static final String MY_TWO_FACTOR = "/api/users/me/two-factor";
 
     private final Clock clock;
     private final CurrentSettings settings;
@@ -69,7 +69,7 @@ class TwoFactorController {
                     while two-factor authentication is enabled.
                     """)
     @RolesAllowed("CUSTOMER")
-    @GetMapping(OWN)
+    @GetMapping(MY_TWO_FACTOR)
     State state(Caller caller) {
         var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return new State(factors.isOn(user.id()), factors.isRequiredFor(user) ? true : null);
@@ -89,7 +89,7 @@ class TwoFactorController {
         "409 TWO_FACTOR_ON",
         "429 LOGIN_LOCKED"
     })
-    @PostMapping(OWN)
+    @PostMapping(MY_TWO_FACTOR)
     @ResponseStatus(HttpStatus.CREATED)
     Enrolment enrol(Caller caller, @Valid @RequestBody Password body, HttpServletRequest request) {
         var user = passwords.verify(caller, body.password(), request).user();
@@ -107,7 +107,7 @@ class TwoFactorController {
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"401 WRONG_TWO_FACTOR_CODE", "409 TWO_FACTOR_ON", "429 LOGIN_LOCKED"})
-    @PostMapping(OWN + "/confirmation")
+    @PostMapping(MY_TWO_FACTOR + "/confirmation")
     RecoveryCodes confirm(
             Caller caller, @AuthenticationPrincipal Jwt token, @Valid @RequestBody Code body) {
         var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
@@ -131,7 +131,7 @@ class TwoFactorController {
         "401 WRONG_TWO_FACTOR_CODE",
         "429 LOGIN_LOCKED"
     })
-    @DeleteMapping(OWN)
+    @DeleteMapping(MY_TWO_FACTOR)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(
             Caller caller, @Valid @RequestBody PasswordAndCode body, HttpServletRequest request) {
@@ -160,7 +160,7 @@ class TwoFactorController {
             throw new ProblemException(
                     CommonProblem.FORBIDDEN,
                     "Remove your own two-factor authentication with your password and a code, at "
-                            + OWN);
+                            + MY_TWO_FACTOR);
         }
         StepUpRequiredException.check(clock.instant());
         if (!remove(new CustomerId(id), caller)) {

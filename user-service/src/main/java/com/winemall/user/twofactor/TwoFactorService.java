@@ -227,10 +227,10 @@ public class TwoFactorService {
                 == 1;
     }
 
-    private void use(User user, Factor factor, Secret typed) {
-        var code = typed.value().replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
+    private void use(User user, Factor factor, Secret input) {
+        var code = input.value().replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
         attempts.check(user.email(), ANY_CLIENT);
-        boolean isRight =
+        boolean isValid =
                 transaction.execute(status -> {
                     attempts.succeeded(user.email(), ANY_CLIENT);
                     boolean used = useCode(user, factor, code) || useRecoveryCode(user, code);
@@ -239,7 +239,7 @@ public class TwoFactorService {
                     }
                     return used;
                 });
-        if (!isRight) {
+        if (!isValid) {
             SecurityLog.about(user.id()).log("wrong two-factor code");
             attempts.failed(user.email(), ANY_CLIENT);
             throw wrongCode();

@@ -2,7 +2,7 @@ package com.winemall.user.users;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.Contact;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.session.RevocationRepository;
@@ -88,12 +88,12 @@ public class DeleteAccountHandler {
             mailboxes.add(new EmailAddress(user.email()));
         }
         revocations.revoke(user.id(), user.version());
-        listeners.forEach(listener -> listener.leaving(user.id()));
+        listeners.forEach(listener -> listener.beforeDeletion(user.id()));
         users.delete(user);
         eraser.erase(List.of(user.id()));
         var contact = new Contact(user.email(), user.name(), user.locale().code());
         events.publish(
-                new CustomerLeft(
+                new CustomerDeleted(
                         user.id(),
                         lastVersion,
                         clock.instant(),

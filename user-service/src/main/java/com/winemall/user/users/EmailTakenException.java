@@ -31,7 +31,7 @@ public final class EmailTakenException extends ProblemException {
     }
 
     /// Runs a write of users, and throws this exception if a constraint rejects an address.
-    public static void ifRefused(Runnable write) {
+    public static void translate(Runnable write) {
         try {
             write.run();
         } catch (DuplicateKeyException e) {

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 public class FormerMailboxRepository implements RetentionPolicyProvider {
 
     /// How long a mailbox is retained. It is longer than any sale or campaign.
-    private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
+    private static final Duration RETENTION = Duration.ofDays(365);
 
     private final JdbcClient jdbc;
     private final ServiceSecret secret;
@@ -45,7 +45,7 @@ public class FormerMailboxRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    public boolean include(EmailAddress email) {
+    public boolean contains(EmailAddress email) {
         return !among(List.of(email)).isEmpty();
     }
 
@@ -64,7 +64,7 @@ public class FormerMailboxRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.forTable("former_mailbox", "left_at <= :before", REMEMBERED_FOR));
+                RetentionPolicy.forTable("former_mailbox", "left_at <= :before", RETENTION));
     }
 
     private byte[] hash(EmailAddress email) {

@@ -34,27 +34,27 @@ public class RegisterUsersHandler {
     }
 
     /// @throws EmailTakenException if the address belongs to a user
-    public User handle(NewUser wanted) {
-        return handle(List.of(wanted)).getFirst();
+    public User handle(NewUser newUser) {
+        return handle(List.of(newUser)).getFirst();
     }
 
     /// @throws EmailTakenException if one of the addresses belongs to a user; then none is added
-    public List<User> handle(List<NewUser> wanted) {
+    public List<User> handle(List<NewUser> newUsers) {
         var now = clock.instant();
-        return add(wanted.stream().map(one -> new User(ids.next(), one, now)).toList());
+        return add(newUsers.stream().map(one -> new User(ids.next(), one, now)).toList());
     }
 
     /// @throws EmailTakenException if the address belongs to a user
-    public User addGuest(NewUser wanted) {
-        var user = new User(ids.next(), wanted, clock.instant());
+    public User addGuest(NewUser newUser) {
+        var user = new User(ids.next(), newUser, clock.instant());
         user.markGuest();
         return add(List.of(user)).getFirst();
     }
 
     /// Returns an account that its owner has yet to claim. It is not stored until it is
     /// [added][#add].
-    public User imported(NewUser wanted) {
-        var user = new User(ids.next(), wanted, clock.instant());
+    public User imported(NewUser newUser) {
+        var user = new User(ids.next(), newUser, clock.instant());
         user.markImported();
         return user;
     }
@@ -64,7 +64,7 @@ public class RegisterUsersHandler {
         if (!emailLocks.claimForSignUp(added)) {
             throw new EmailTakenException();
         }
-        EmailTakenException.ifRefused(() -> users.saveAllAndFlush(added));
+        EmailTakenException.translate(() -> users.saveAllAndFlush(added));
         events.publish(
                 added.stream()
                         .map(user ->

@@ -117,20 +117,20 @@ public final class User extends EntityWithAssignedId<UUID> {
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
     private User() {}
 
-    User(UUID id, NewUser wanted, Instant createdAt) {
+    User(UUID id, NewUser newUser, Instant createdAt) {
         this.id = id;
         this.createdAt = createdAt;
-        this.email = wanted.email().value();
-        this.name = wanted.name();
-        this.passwordHash = wanted.passwordHash();
-        this.locale = wanted.locale();
-        this.localeChosen = wanted.localeChosen();
+        this.email = newUser.email().value();
+        this.name = newUser.name();
+        this.passwordHash = newUser.passwordHash();
+        this.locale = newUser.locale();
+        this.localeChosen = newUser.localeChosen();
         this.grade = Grade.STANDARD;
-        this.role = wanted.role();
-        this.emailConfirmed = wanted.verified();
-        this.confirmedMailbox = wanted.verified() ? wanted.email().mailbox() : null;
-        this.confirmedAt = wanted.verified() ? createdAt : null;
-        this.adult = wanted.verified();
+        this.role = newUser.role();
+        this.emailConfirmed = newUser.verified();
+        this.confirmedMailbox = newUser.verified() ? newUser.email().mailbox() : null;
+        this.confirmedAt = newUser.verified() ? createdAt : null;
+        this.adult = newUser.verified();
         this.version = FIRST_VERSION;
     }
 
@@ -264,7 +264,7 @@ public final class User extends EntityWithAssignedId<UUID> {
                         Objects.requireNonNull(consentStatedAt));
     }
 
-    public void keepConsentStatement(ConsentStatement statement) {
+    public void recordConsentStatement(ConsentStatement statement) {
         consentGivenWhere = statement.givenWhere();
         consentGivenUntil = statement.givenUntil();
         consentStatedBy = statement.by();

@@ -22,7 +22,7 @@ public class UserChangeRepository {
     }
 
     /// Records that an event about each of these users is published now.
-    void note(Collection<CustomerId> users) {
+    void record(Collection<CustomerId> users) {
         jdbc.sql(
                         """
                         insert into user_change (id, changed_at)

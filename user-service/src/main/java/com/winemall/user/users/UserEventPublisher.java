@@ -21,19 +21,19 @@ import org.springframework.stereotype.Component;
 public class UserEventPublisher {
 
     private final Outbox outbox;
-    private final UserChangeRepository published;
+    private final UserChangeRepository userChangeRepository;
     private final LinkTokenCipher links;
     private final IdGenerator ids;
     private final Clock clock;
 
     UserEventPublisher(
             Outbox outbox,
-            UserChangeRepository published,
+            UserChangeRepository userChangeRepository,
             ServiceKeys keys,
             IdGenerator ids,
             Clock clock) {
         this.outbox = outbox;
-        this.published = published;
+        this.userChangeRepository = userChangeRepository;
         this.links = new LinkTokenCipher(keys);
         this.ids = ids;
         this.clock = clock;
@@ -41,7 +41,7 @@ public class UserEventPublisher {
 
     /// @param changes each made a new version of its user
     public void publish(UserEvent... changes) {
-        published.note(Stream.of(changes).map(UserEvent::customerId).toList());
+        userChangeRepository.record(Stream.of(changes).map(UserEvent::customerId).toList());
         outbox.add(Stream.of(changes).map(change -> outgoing(change)).toList());
     }
 

@@ -33,10 +33,10 @@ class OwnLoginsIT {
         var phone = api.login(user.email(), PASSWORD, "User-Agent", "Phone");
         var listed = logins(user.bearer()).getFirst();
 
-        var answer = end(listed, PROOF, user);
+        var response = end(listed, PROOF, user);
 
         assertThat(listed.get("userAgent").asString()).isEqualTo("Phone");
-        assertThat(answer.status()).isEqualTo(204);
+        assertThat(response.status()).isEqualTo(204);
         assertThat(api.isRevoked(phone.text("accessToken"))).isTrue();
         assertThat(api.refresh(phone.text("refreshToken")).status()).isEqualTo(401);
         assertThat(api.isRevoked(user.accessToken())).isFalse();
@@ -78,7 +78,7 @@ class OwnLoginsIT {
         return api.get(LOGINS, caller).json().valueStream().toList();
     }
 
-    private Api.Answer end(JsonNode login, Map<String, String> body, Account caller) {
+    private Api.Response end(JsonNode login, Map<String, String> body, Account caller) {
         return api.send(
                 "DELETE",
                 LOGINS + "/" + login.get("id").asString(),

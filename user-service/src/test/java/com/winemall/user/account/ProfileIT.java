@@ -10,7 +10,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.test.StoredText;
 import com.winemall.test.TestClock;
@@ -175,7 +175,7 @@ class ProfileIT {
     void concurrent_changes_are_applied_one_after_the_other() {
         var user = api.aUser();
 
-        var answers =
+        var responses =
                 AtOnce.run(
                         8,
                         number ->
@@ -184,7 +184,7 @@ class ProfileIT {
                                         Map.of("name", "Name " + number),
                                         user.bearer()));
 
-        assertThat(answers).extracting(Api.Answer::status).containsOnly(200);
+        assertThat(responses).extracting(Api.Response::status).containsOnly(200);
         assertThat(eventsOf(user))
                 .extracting(UserEvent::version)
                 .containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, 9).boxed().toList());
@@ -209,22 +209,22 @@ class ProfileIT {
                 "currentPassword | {`password`:`a new password`,`currentPassword`:``}",
                 "body | []"
             })
-    void an_invalid_change_is_refused_with_its_fields(String field, String body) {
+    void an_invalid_change_is_rejected_with_its_fields(String field, String body) {
         var user = api.aUser();
 
-        var answer = api.patch("/api/users/me", body.replace('`', '"'), user.bearer());
+        var response = api.patch("/api/users/me", body.replace('`', '"'), user.bearer());
 
-        assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
-        assertThat(answer.json().at("/errors/0/field").asString()).isEqualTo(field);
+        assertThat(response.outcome()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(response.json().at("/errors/0/field").asString()).isEqualTo(field);
     }
 
     @Test
     void an_empty_body_changes_nothing() {
         var user = api.aUser();
 
-        var answer = api.send("PATCH", "/api/users/me", BodyPublishers.noBody(), user.bearer());
+        var response = api.send("PATCH", "/api/users/me", BodyPublishers.noBody(), user.bearer());
 
-        assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(response.outcome()).isEqualTo("400 INVALID_REQUEST");
     }
 
     @Test
@@ -253,7 +253,7 @@ class ProfileIT {
     void a_wrong_current_password_changes_nothing_at_all() {
         var user = api.aUser();
 
-        var answer =
+        var response =
                 api.patch(
                         "/api/users/me",
                         Map.of(
@@ -265,7 +265,7 @@ class ProfileIT {
                                 "wrong"),
                         user.bearer());
 
-        assertThat(answer.outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(response.outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.get("/api/users/me", user.bearer()).text("name")).isEqualTo("Anna");
         assertThat(api.refresh(user.refreshToken()).status()).isEqualTo(200);
         assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
@@ -295,7 +295,7 @@ class ProfileIT {
     }
 
     @Test
-    void a_password_that_changed_during_the_comparison_is_refused() {
+    void a_password_that_changed_during_the_comparison_is_rejected() {
         var user = api.aUser();
         encoder.interrupt(() ->
                 assertThat(
@@ -321,13 +321,13 @@ class ProfileIT {
     }
 
     @Test
-    void a_user_who_leaves_is_deleted_and_the_event_is_published_once() {
+    void a_user_deletes_the_account_and_the_event_is_published_once() {
         var user = api.aUser();
 
-        var left = api.leave(user);
+        var deletion = api.deleteAccount(user);
 
-        assertThat(left.status()).isEqualTo(204);
-        assertThat(left.body()).isEmpty();
+        assertThat(deletion.status()).isEqualTo(204);
+        assertThat(deletion.body()).isEmpty();
         assertThat(api.get("/api/users/me", user.bearer()).outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
         assertThat(api.patch("/api/users/me", Map.of("name", "B"), user.bearer()).outcome())
@@ -343,28 +343,28 @@ class ProfileIT {
                                         user.bearer())
                                 .outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
-        assertThat(api.leave(user).outcome()).isEqualTo("401 UNAUTHENTICATED");
+        assertThat(api.deleteAccount(user).outcome()).isEqualTo("401 UNAUTHENTICATED");
         assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(eventsOf(user))
                 .filteredOn(event -> !(event instanceof CustomerRegistered))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        CustomerLeft.class,
+                        CustomerDeleted.class,
                         event -> {
                             assertThat(event)
                                     .usingRecursiveComparison()
                                     .ignoringFields("contact")
-                                    .isEqualTo(new CustomerLeft(idOf(user), 2, clock.instant()));
+                                    .isEqualTo(new CustomerDeleted(idOf(user), 2, clock.instant()));
                             assertThat(event.contact().email()).isEqualTo(user.email());
                         });
         assertThat(rowsOf(user)).isZero();
     }
 
     @Test
-    void the_address_of_a_user_who_left_is_free_for_another_account() {
+    void the_address_of_a_deleted_user_is_free_for_another_account() {
         var user = api.aUser();
-        api.leave(user);
+        api.deleteAccount(user);
 
         var next = api.post("/api/users", signUpOf(user.email()));
 
@@ -375,19 +375,19 @@ class ProfileIT {
     }
 
     @Test
-    void leaving_revokes_the_access_tokens_and_a_new_name_does_not() {
+    void account_deletion_revokes_the_access_tokens_and_a_new_name_does_not() {
         var user = api.aUser();
         api.patch("/api/users/me", Map.of("name", "Another"), user.bearer());
         var newer = api.login(user.email(), PASSWORD).text("accessToken");
         assertThat(api.isRevoked(user.accessToken())).isFalse();
 
-        assertThat(api.leave(user).status()).isEqualTo(204);
+        assertThat(api.deleteAccount(user).status()).isEqualTo(204);
 
         assertThat(List.of(user.accessToken(), newer)).allMatch(api::isRevoked);
     }
 
     @Test
-    void leaving_needs_the_password() {
+    void account_deletion_needs_the_password() {
         var user = api.aUser();
 
         var without = api.delete("/api/users/me", user.bearer());
@@ -405,15 +405,15 @@ class ProfileIT {
     }
 
     @Test
-    void concurrent_requests_to_leave_have_one_effect() {
+    void concurrent_account_deletions_have_one_effect() {
         var user = api.aUser();
 
-        var answers = AtOnce.run(6, _ -> api.leave(user));
+        var responses = AtOnce.run(6, _ -> api.deleteAccount(user));
 
-        assertThat(answers.stream().map(Api.Answer::outcome))
+        assertThat(responses.stream().map(Api.Response::outcome))
                 .containsOnlyOnce("204")
                 .isSubsetOf("204", "401 UNAUTHENTICATED", "401 BAD_CREDENTIALS");
-        assertThat(eventsOf(user)).filteredOn(CustomerLeft.class::isInstance).hasSize(1);
+        assertThat(eventsOf(user)).filteredOn(CustomerDeleted.class::isInstance).hasSize(1);
     }
 
     @Test
@@ -435,18 +435,18 @@ class ProfileIT {
     }
 
     @Test
-    void the_event_about_leaving_has_the_next_version() {
+    void the_deletion_event_has_the_next_version() {
         var user = api.aUser();
         api.patch("/api/users/me", Map.of("name", "Bora"), user.bearer());
         clock.advance(Duration.ofSeconds(1));
 
-        api.leave(user);
+        api.deleteAccount(user);
 
         assertThat(eventsOf(user)).extracting(UserEvent::version).containsExactly(1L, 2L, 3L);
     }
 
     @Test
-    void no_table_has_the_address_of_a_user_who_has_left() {
+    void no_table_has_the_address_of_a_deleted_user() {
         var email = Api.anAddress();
         String[] key = {"Idempotency-Key", UUID.randomUUID().toString()};
         var id = api.post("/api/users", Api.signUpOf(email), key).text("id");
@@ -463,7 +463,7 @@ class ProfileIT {
                 .update();
         assertThat(StoredText.tablesWith(email, jdbc)).contains("idempotency_key", "dead_letter");
 
-        assertThat(api.leave(new Api.Account(id, email, token, "")).status()).isEqualTo(204);
+        assertThat(api.deleteAccount(new Api.Account(id, email, token, "")).status()).isEqualTo(204);
 
         await().untilAsserted(() -> assertThat(StoredText.tablesWith(email, jdbc)).isEmpty());
         assertThat(api.post("/api/users", Api.signUpOf(email), key).outcome())

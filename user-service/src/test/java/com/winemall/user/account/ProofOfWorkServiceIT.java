@@ -57,7 +57,7 @@ class ProofOfWorkServiceIT {
         var solution = solve();
         signUp(email, solution);
         var token = api.login(email, Api.PASSWORD).text("accessToken");
-        api.leave(new Api.Account("", email, token, ""));
+        api.deleteAccount(new Api.Account("", email, token, ""));
 
         assertThat(signUp(email, solution)).isEqualTo("403 PROOF_REQUIRED");
         assertThat(signUp(email, solution.toPrettyString())).isEqualTo("403 PROOF_REQUIRED");
@@ -65,7 +65,7 @@ class ProofOfWorkServiceIT {
     }
 
     @Test
-    void a_repeated_sign_up_gets_its_answer_without_a_new_solution() throws Exception {
+    void a_retried_sign_up_gets_its_response_without_a_new_solution() throws Exception {
         var solution = solve();
 
         assertThat(signUp(email, solution, "Idempotency-Key", email)).isEqualTo("201");

@@ -141,7 +141,7 @@ class SignUpIT {
     }
 
     @Test
-    void an_address_with_an_account_is_refused_in_any_case_before_hashing() {
+    void an_address_with_an_account_is_rejected_in_any_case_before_hashing() {
         var email = anAddress();
         api.post("/api/users", signUpOf(email));
 
@@ -161,7 +161,7 @@ class SignUpIT {
     void concurrent_sign_ups_with_one_address_create_one_account() {
         var email = anAddress();
 
-        var answers =
+        var responses =
                 AtOnce.run(
                         16,
                         number ->
@@ -172,17 +172,17 @@ class SignUpIT {
                                                         ? email
                                                         : email.toLowerCase(Locale.ROOT))));
 
-        assertThat(answers.stream().map(Api.Answer::outcome))
+        assertThat(responses.stream().map(Api.Response::outcome))
                 .containsOnlyOnce("201")
                 .containsOnly("201", "409 EMAIL_TAKEN");
         var winner =
-                answers.stream().filter(answer -> answer.status() == 201).findFirst().orElseThrow();
+                responses.stream().filter(response -> response.status() == 201).findFirst().orElseThrow();
         assertThat(events.about(winner.text("id"))).hasSize(1);
     }
 
     @Test
     void a_user_and_the_event_are_committed_together_or_not_at_all() {
-        var wanted =
+        var newUser =
                 new NewUser(
                         new EmailAddress(anAddress()),
                         "Anna",
@@ -193,7 +193,7 @@ class SignUpIT {
 
         var id =
                 transaction.execute(status -> {
-                    var user = registerUsers.handle(List.of(wanted)).getFirst();
+                    var user = registerUsers.handle(List.of(newUser)).getFirst();
                     assertThat(events.waiting(user.id().toString())).isEqualTo(1);
                     status.setRollbackOnly();
                     return user.id();
@@ -240,10 +240,10 @@ class SignUpIT {
                 api.post("/api/users", Map.of("email", email, "password", PASSWORD, "name", name));
 
         var token = api.login(email, PASSWORD).text("accessToken");
-        var own = api.get("/api/users/me", bearer(token));
+        var profile = api.get("/api/users/me", bearer(token));
         assertThat(joined.text("name")).isEqualTo(name.strip());
-        assertThat(own.text("name")).isEqualTo(name.strip());
-        assertThat(own.header("Content-Type")).isEqualTo("application/json");
+        assertThat(profile.text("name")).isEqualTo(name.strip());
+        assertThat(profile.header("Content-Type")).isEqualTo("application/json");
         assertThat(events.about(joined.text("id")))
                 .singleElement()
                 .isInstanceOfSatisfying(
@@ -277,26 +277,26 @@ class SignUpIT {
                 "body | not JSON at all",
                 "body | {} {}"
             })
-    void an_invalid_request_is_refused_with_its_fields(String field, String body) {
-        var answer = api.post("/api/users", body.replace('`', '"'));
+    void an_invalid_request_is_rejected_with_its_fields(String field, String body) {
+        var response = api.post("/api/users", body.replace('`', '"'));
 
-        assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
-        assertThat(answer.json().at("/errors/0/field").asString()).isEqualTo(field);
-        assertThat(answer.body()).doesNotContain("long enough", "nine char", "1234567890");
+        assertThat(response.outcome()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(response.json().at("/errors/0/field").asString()).isEqualTo(field);
+        assertThat(response.body()).doesNotContain("long enough", "nine char", "1234567890");
     }
 
     @Test
     void all_invalid_fields_are_listed() {
-        var answer =
+        var response =
                 api.post("/api/users", Map.of("email", "anna", "password", "short", "name", ""));
 
-        assertThat(answer.json().get("errors"))
+        assertThat(response.json().get("errors"))
                 .extracting(error -> error.get("field").asString())
                 .containsExactlyInAnyOrder("email", "password", "name");
     }
 
     @Test
-    void bodies_that_are_empty_huge_or_of_another_kind_are_refused() {
+    void bodies_that_are_empty_huge_or_of_another_kind_are_rejected() {
         var none = api.send("POST", "/api/users", BodyPublishers.noBody());
         var huge =
                 api.post(
@@ -332,7 +332,7 @@ class SignUpIT {
     }
 
     @Test
-    void a_repeated_request_gets_the_stored_answer_and_creates_nothing() {
+    void a_retried_request_gets_the_stored_response_and_creates_nothing() {
         var body = signUpOf(anAddress());
         var key = UUID.randomUUID().toString();
 
@@ -347,7 +347,7 @@ class SignUpIT {
     }
 
     @Test
-    void a_key_with_another_password_is_refused() {
+    void a_key_with_another_password_is_rejected() {
         var body = new HashMap<>(signUpOf(anAddress()));
         var key = UUID.randomUUID().toString();
         api.post("/api/users", body, "Idempotency-Key", key);
@@ -365,15 +365,15 @@ class SignUpIT {
         var body = signUpOf(anAddress());
         var key = UUID.randomUUID().toString();
 
-        var answers = AtOnce.run(8, _ -> api.post("/api/users", body, "Idempotency-Key", key));
+        var responses = AtOnce.run(8, _ -> api.post("/api/users", body, "Idempotency-Key", key));
 
-        assertThat(answers.stream().map(Api.Answer::outcome))
+        assertThat(responses.stream().map(Api.Response::outcome))
                 .contains("201")
                 .containsOnly("201", "409 REQUEST_IN_PROGRESS");
         assertThat(
-                        answers.stream()
-                                .filter(answer -> answer.status() == 201)
-                                .map(answer -> answer.text("id"))
+                        responses.stream()
+                                .filter(response -> response.status() == 201)
+                                .map(response -> response.text("id"))
                                 .distinct())
                 .hasSize(1);
     }
@@ -416,8 +416,8 @@ class SignUpIT {
 
     @Test
     void an_expired_access_token_in_the_request_is_ignored() {
-        var answer = api.post("/api/users", signUpOf(anAddress()), bearer("worn.out.token"));
+        var response = api.post("/api/users", signUpOf(anAddress()), bearer("worn.out.token"));
 
-        assertThat(answer.status()).isEqualTo(201);
+        assertThat(response.status()).isEqualTo(201);
     }
 }

@@ -41,9 +41,9 @@ class FirstAdministratorInitializerIT {
 
     @Test
     void the_local_malls_administrator_can_log_in() {
-        var own = api.get("/api/users/me", bearer(api.administratorToken()));
+        var profile = api.get("/api/users/me", bearer(api.administratorToken()));
 
-        assertThat(own.text("email")).isEqualTo("admin@winemall.local");
+        assertThat(profile.text("email")).isEqualTo("admin@winemall.local");
     }
 
     @Test

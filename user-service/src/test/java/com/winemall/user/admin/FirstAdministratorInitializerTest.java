@@ -20,7 +20,7 @@ class FirstAdministratorInitializerTest {
     private final MockEnvironment anywhere = new MockEnvironment();
 
     @Test
-    void the_local_malls_password_is_refused_elsewhere() throws IOException {
+    void the_local_malls_password_is_rejected_elsewhere() throws IOException {
         var settings =
                 new AdminSettings("chief@example.test", new Secret(passwordOfTheLocalMall()));
         var local = new MockEnvironment();

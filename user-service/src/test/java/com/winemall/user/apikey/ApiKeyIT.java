@@ -114,18 +114,18 @@ class ApiKeyIT {
         assertThat(exchange(created.text("key")).body()).isEqualTo("{}");
     }
 
-    private Api.Answer createUntil(Instant end) {
+    private Api.Response createUntil(Instant end) {
         return api.post(
                 "/api/keys",
                 Map.of("name", "Books", "roles", List.of("ACCOUNTING"), "expiresAt", end),
                 admin);
     }
 
-    private Api.Answer create(String[] caller, String... roles) {
+    private Api.Response create(String[] caller, String... roles) {
         return api.post("/api/keys", Map.of("name", "Till 1", "roles", roles), caller);
     }
 
-    private Api.Answer exchange(String key) {
+    private Api.Response exchange(String key) {
         return api.post(
                 KeyExchange.PATH,
                 new KeyExchange.Request(key),

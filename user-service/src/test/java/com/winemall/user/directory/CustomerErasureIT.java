@@ -5,11 +5,11 @@ import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.user.Contact;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Account;
-import com.winemall.user.Api.Answer;
+import com.winemall.user.Api.Response;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import java.time.Duration;
@@ -53,9 +53,9 @@ class CustomerErasureIT {
 
         assertThat(exists(customer)).isFalse();
         assertThat(api.isRevoked(customer.accessToken())).isTrue();
-        var left = (CustomerLeft) events.about(customer.id()).getLast();
-        assertThat(left.sendConfirmation()).isTrue();
-        assertThat(left.contact()).isEqualTo(new Contact(customer.email(), "Anna", "ko"));
+        var deletion = (CustomerDeleted) events.about(customer.id()).getLast();
+        assertThat(deletion.sendConfirmation()).isTrue();
+        assertThat(deletion.contact()).isEqualTo(new Contact(customer.email(), "Anna", "ko"));
         assertThat(log.getOut().lines().filter(it -> it.contains("account deleted")))
                 .singleElement()
                 .asString()
@@ -65,10 +65,10 @@ class CustomerErasureIT {
 
     @Test
     void a_customer_who_deletes_their_own_account_gets_no_confirmation() {
-        api.leave(customer);
+        api.deleteAccount(customer);
 
-        var left = (CustomerLeft) events.about(customer.id()).getLast();
-        assertThat(left.sendConfirmation()).isNull();
+        var deletion = (CustomerDeleted) events.about(customer.id()).getLast();
+        assertThat(deletion.sendConfirmation()).isNull();
     }
 
     @Test
@@ -98,10 +98,10 @@ class CustomerErasureIT {
         var sale = UUID.randomUUID().toString();
         orders.setRunningSales(customer.id(), "[\"" + sale + "\"]");
 
-        var refusal = erase(customer, admin);
+        var rejection = erase(customer, admin);
 
-        assertThat(refusal.outcome()).isEqualTo("409 CUSTOMER_IN_SALE");
-        assertThat(refusal.text("detail")).contains(sale);
+        assertThat(rejection.outcome()).isEqualTo("409 CUSTOMER_IN_SALE");
+        assertThat(rejection.text("detail")).contains(sale);
         assertThat(exists(customer)).isTrue();
     }
 
@@ -121,7 +121,7 @@ class CustomerErasureIT {
         return clerk;
     }
 
-    private Answer erase(Account account, String[] caller) {
+    private Response erase(Account account, String[] caller) {
         return api.post("/api/users/" + account.id() + "/erasure", Map.of(), caller);
     }
 

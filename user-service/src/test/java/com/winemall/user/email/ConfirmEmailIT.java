@@ -95,7 +95,7 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void a_token_tells_when_the_address_was_confirmed_and_which_mailbox_it_probably_has()
+    void a_token_shows_when_the_address_was_confirmed_and_which_mailbox_it_probably_has()
             throws ParseException {
         var one = api.aUser();
         var dotted = api.aUser(one.email().replace("Anna", "An.na"));
@@ -118,7 +118,7 @@ class ConfirmEmailIT {
 
     /// PostgreSQL would write the address of a violated constraint into its log.
     @Test
-    void a_taken_mailbox_is_refused_without_an_error_of_the_database(
+    void a_taken_mailbox_is_rejected_without_an_error_of_the_database(
             @Autowired UserRepository users,
             @Autowired ConfirmEmailHandler confirming,
             @Autowired TransactionOperations transaction) {
@@ -139,7 +139,7 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void a_password_that_is_not_text_is_refused() {
+    void a_password_that_is_not_text_is_rejected() {
         var body =
                 "{\"email\":\"%s\",\"name\":\"Anna\",\"password\":\"long enough \\ud800\"}"
                         .formatted(Api.anAddress());
@@ -149,11 +149,11 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void who_leaves_and_joins_again_does_not_count_in_what_is_open() throws ParseException {
+    void who_deletes_the_account_and_signs_up_again_does_not_count_in_what_is_open() throws ParseException {
         var before = api.aUser();
         confirm(events.tokens(before.id()).getFirst());
         assertThat(countsFrom(before.email())).isNull();
-        assertThat(api.leave(before).status()).isEqualTo(204);
+        assertThat(api.deleteAccount(before).status()).isEqualTo(204);
 
         var again = api.aUser(before.email().replace("@", "+again@"));
         confirm(events.tokens(again.id()).getFirst());
@@ -281,16 +281,16 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void a_fifth_repetition_is_refused_with_the_time_to_wait() {
+    void a_fifth_repetition_is_rejected_with_the_time_to_wait() {
         var user = api.aUser();
         for (int i = 0; i < 4; i++) {
             assertThat(sendAgain(user).status()).isEqualTo(202);
         }
 
-        var refused = sendAgain(user);
+        var rejected = sendAgain(user);
 
-        assertThat(refused.outcome()).isEqualTo("429 TOO_MANY_REQUESTS");
-        assertThat(refused.header("Retry-After")).isEqualTo("86400");
+        assertThat(rejected.outcome()).isEqualTo("429 TOO_MANY_REQUESTS");
+        assertThat(rejected.header("Retry-After")).isEqualTo("86400");
     }
 
     @Test
@@ -305,7 +305,7 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void the_other_services_hear_that_an_address_is_confirmed() {
+    void the_other_services_are_notified_that_an_address_is_confirmed() {
         var user = api.aUser();
         assertThat(events.accountState(user.id()).unconfirmed()).isTrue();
 
@@ -318,15 +318,15 @@ class ConfirmEmailIT {
         return SignedJWT.parse(token).getJWTClaimsSet().getClaim("email_verified");
     }
 
-    private Api.Answer sendAgain(Api.Account user) {
+    private Api.Response sendAgain(Api.Account user) {
         return api.post("/api/users/me/confirmations", "", user.bearer());
     }
 
-    private Api.Answer confirm(String token) {
+    private Api.Response confirm(String token) {
         return api.post("/api/users/confirmations", Map.of("token", token));
     }
 
-    private Api.Answer changeEmail(Api.Account user, String email, String password) {
+    private Api.Response changeEmail(Api.Account user, String email, String password) {
         return api.post(
                 "/api/users/me/email", Map.of("email", email, "password", password), user.bearer());
     }

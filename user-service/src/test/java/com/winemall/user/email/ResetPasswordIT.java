@@ -70,7 +70,7 @@ class ResetPasswordIT {
     }
 
     @Test
-    void a_link_expires_after_an_hour_and_a_short_password_is_refused() {
+    void a_link_expires_after_an_hour_and_a_short_password_is_rejected() {
         var user = api.aUser();
         var token = requestLink(user);
 
@@ -85,9 +85,9 @@ class ResetPasswordIT {
     void of_many_uses_at_once_one_succeeds() {
         var token = requestLink(api.aUser());
 
-        var answers = AtOnce.run(6, number -> reset(token, NEW_PASSWORD + number));
+        var responses = AtOnce.run(6, number -> reset(token, NEW_PASSWORD + number));
 
-        assertThat(answers.stream().map(Api.Answer::outcome))
+        assertThat(responses.stream().map(Api.Response::outcome))
                 .containsOnlyOnce("204")
                 .containsOnly("204", "400 INVALID_LINK");
     }
@@ -135,7 +135,7 @@ class ResetPasswordIT {
         return events.tokens(user.id()).getLast();
     }
 
-    private Api.Answer reset(String token, String password) {
+    private Api.Response reset(String token, String password) {
         return api.send(
                 "PUT",
                 "/api/auth/password-resets",

@@ -189,8 +189,8 @@ class VipIT {
                 null);
     }
 
-    private static OrderEvent adjusted(OrderPaid order, int left) {
-        var line = new AdjustedLine(new ProductId(new UUID(0, 1)), left, 0);
+    private static OrderEvent adjusted(OrderPaid order, int remaining) {
+        var line = new AdjustedLine(new ProductId(new UUID(0, 1)), remaining, 0);
         return new OrderEvent.OrderAdjusted(
                 order.orderId(),
                 8,
@@ -241,13 +241,13 @@ class VipIT {
     }
 
     private static OrderEvent casesLeft(OrderPaid order, ProductId wine, int cases) {
-        var left = List.of(new AdjustedLine(wine, cases, 0, 6));
+        var remaining = List.of(new AdjustedLine(wine, cases, 0, 6));
         return new OrderEvent.OrderAdjusted(
                 order.orderId(),
                 8,
                 order.customerId(),
                 List.of(),
-                left,
+                remaining,
                 1_000,
                 Instant.now(),
                 null,
@@ -267,9 +267,9 @@ class VipIT {
     }
 
     @Test
-    void users_who_have_left_are_skipped() {
+    void deleted_users_are_skipped() {
         var gone = api.aUser();
-        assertThat(api.leave(gone).status()).isEqualTo(204);
+        assertThat(api.deleteAccount(gone).status()).isEqualTo(204);
 
         var order = paid(gone, 100);
         orders.send(order);
@@ -292,12 +292,12 @@ class VipIT {
         awaitHandled(small.getLast());
         long before = polls.count();
 
-        database.shut();
+        database.stopListening();
         try {
             users.forEach(user -> orders.send(paid(user, 100)));
             await("a second try").atMost(TIMEOUT).until(() -> polls.count() >= before + 2);
         } finally {
-            database.open();
+            database.resumeListening();
         }
 
         // The test shares the connections that the outage has broken.
@@ -313,19 +313,19 @@ class VipIT {
     }
 
     @Test
-    void a_request_for_a_user_during_a_database_outage_is_asked_to_come_again() {
+    void a_request_for_a_user_during_a_database_outage_gets_a_retryable_error() {
         var user = api.aUser();
 
-        database.shut();
-        Api.Answer answer;
+        database.stopListening();
+        Api.Response response;
         try {
-            answer = api.get("/api/users/me", user.bearer());
+            response = api.get("/api/users/me", user.bearer());
         } finally {
-            database.open();
+            database.resumeListening();
         }
 
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.header("Retry-After")).isEqualTo("2");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.header("Retry-After")).isEqualTo("2");
         await().atMost(TIMEOUT)
                 .until(() -> api.get("/api/users/me", user.bearer()).status() == 200);
     }

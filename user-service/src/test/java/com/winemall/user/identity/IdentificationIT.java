@@ -105,11 +105,11 @@ class IdentificationIT {
     }
 
     @Test
-    void a_person_who_left_and_joined_again_is_recognised() throws ParseException {
+    void a_person_who_deleted_the_account_and_signed_up_again_is_recognised() throws ParseException {
         var person = "tok_adult:" + UUID.randomUUID();
         var before = api.aUser();
         identify(before, person);
-        assertThat(api.leave(before).status()).isEqualTo(204);
+        assertThat(api.deleteAccount(before).status()).isEqualTo(204);
 
         var again = api.aUser();
         identify(again, person);
@@ -129,7 +129,7 @@ class IdentificationIT {
         return date == null ? null : date.toInstant();
     }
 
-    private Api.Answer identify(Api.Account user, String token) {
+    private Api.Response identify(Api.Account user, String token) {
         return api.post("/api/users/me/identification", Map.of("token", token), user.bearer());
     }
 

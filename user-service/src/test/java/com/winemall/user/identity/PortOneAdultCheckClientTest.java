@@ -8,9 +8,9 @@ import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.ProviderStatus;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
-import com.winemall.user.identity.AdultCheck.Answer.Identified;
-import com.winemall.user.identity.AdultCheck.Answer.NoAnswer;
-import com.winemall.user.identity.AdultCheck.Answer.UnknownToken;
+import com.winemall.user.identity.AdultCheck.Result.Identified;
+import com.winemall.user.identity.AdultCheck.Result.NoResponse;
+import com.winemall.user.identity.AdultCheck.Result.UnknownToken;
 import com.winemall.user.identity.PortOneAdultCheckClient.IdentificationSettings;
 import io.portone.sdk.server.identityverification.IdentityVerification;
 import java.time.Duration;
@@ -32,10 +32,10 @@ class PortOneAdultCheckClientTest {
     private static final String TOKEN = "00000000000000000000000000000001aB3dE6gH";
     private static final String VERIFICATION = "GET /identity-verifications/" + TOKEN;
 
-    private static final Duration PATIENT = Duration.ofSeconds(10);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
 
     private final ScriptedServer portOne = new ScriptedServer();
-    private final AdultCheck agency = agency("store-1", PATIENT);
+    private final AdultCheck agency = agency("store-1", LONG_TIMEOUT);
 
     @AfterEach
     void close() {
@@ -56,7 +56,7 @@ class PortOneAdultCheckClientTest {
 
     @Test
     void a_person_is_known_by_ci_and_year_of_birth() {
-        portOne.answer(VERIFICATION, 200, verified("\"ci\": \"the-ci\", \"di\": \"a-di\","));
+        portOne.respond(VERIFICATION, 200, verified("\"ci\": \"the-ci\", \"di\": \"a-di\","));
 
         assertThat(agency.identify(USER, TOKEN)).isEqualTo(new Identified("the-ci", 2007));
 
@@ -74,7 +74,7 @@ class PortOneAdultCheckClientTest {
 
     @Test
     void neither_is_one_that_was_not_finished() {
-        portOne.answer(
+        portOne.respond(
                 VERIFICATION,
                 200,
                 exact(
@@ -84,7 +84,7 @@ class PortOneAdultCheckClientTest {
                          "statusChangedAt": "2026-12-20T08:00:00Z", "version": "V2",
                          "requestedCustomer": {}}\
                         """));
-        portOne.answer(VERIFICATION, 404, "{\"type\": \"IDENTITY_VERIFICATION_NOT_FOUND\"}");
+        portOne.respond(VERIFICATION, 404, "{\"type\": \"IDENTITY_VERIFICATION_NOT_FOUND\"}");
 
         assertThat(agency.identify(USER, TOKEN)).isEqualTo(new UnknownToken());
         assertThat(agency.identify(USER, TOKEN)).isEqualTo(new UnknownToken());
@@ -92,39 +92,39 @@ class PortOneAdultCheckClientTest {
 
     @Test
     void without_a_ci_one_person_could_have_many_accounts() {
-        portOne.answer(VERIFICATION, 200, verified("\"di\": \"a-di\","));
+        portOne.respond(VERIFICATION, 200, verified("\"di\": \"a-di\","));
 
-        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new AdultCheck.Answer.Incomplete());
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new AdultCheck.Result.Incomplete());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {401, 500, 502})
-    void an_agency_that_fails_can_be_asked_again(int status) {
-        portOne.answer(VERIFICATION, status, "{}");
+    void an_agency_that_fails_can_be_retried(int status) {
+        portOne.respond(VERIFICATION, status, "{}");
 
-        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new NoAnswer());
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new NoResponse());
     }
 
     @Test
     void so_can_one_that_is_slow_or_down() {
-        portOne.keepSilent(VERIFICATION);
-        var impatient = agency("store-1", Duration.ofMillis(200));
-        assertThat(impatient.identify(USER, TOKEN)).isEqualTo(new NoAnswer());
+        portOne.neverRespond(VERIFICATION);
+        var withShortTimeout = agency("store-1", Duration.ofMillis(200));
+        assertThat(withShortTimeout.identify(USER, TOKEN)).isEqualTo(new NoResponse());
 
         portOne.close();
-        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new NoAnswer());
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new NoResponse());
     }
 
     @ParameterizedTest
     @CsvSource({"404, WORKS", "401, KEY_REFUSED", "403, KEY_REFUSED", "500, NO_ANSWER"})
-    void a_probe_tells_a_wrong_key_from_an_outage(int status, ProviderStatus.State state) {
-        portOne.answer("GET /identity-verifications/" + "0".repeat(32), status, "{}");
+    void a_probe_distinguishes_a_wrong_key_from_an_outage(int status, ProviderStatus.State state) {
+        portOne.respond("GET /identity-verifications/" + "0".repeat(32), status, "{}");
         var settings = new IdentificationSettings(new Secret("secret"), "store-1", "channel-1");
 
         var probed =
                 new PortOneAdultCheckClient(
                                 portOne.url(),
-                                PATIENT,
+                                LONG_TIMEOUT,
                                 settings,
                                 RestClient.builder(),
                                 () -> new UUID(0, 0))
@@ -135,7 +135,7 @@ class PortOneAdultCheckClientTest {
 
     @Test
     void without_its_settings_there_is_no_agency() {
-        assertThatThrownBy(() -> agency(null, PATIENT))
+        assertThatThrownBy(() -> agency(null, LONG_TIMEOUT))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.identification.portone.store-id is not set");
     }

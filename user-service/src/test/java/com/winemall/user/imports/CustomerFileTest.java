@@ -44,7 +44,7 @@ class CustomerFileTest {
                         CustomerRow::groups,
                         CustomerRow::note,
                         CustomerRow::consentAt,
-                        CustomerRow::refuses)
+                        CustomerRow::optsOut)
                 .containsExactly(
                         tuple(
                                 "Mina Example",
@@ -74,7 +74,7 @@ class CustomerFileTest {
     }
 
     @Test
-    void the_merchants_statement_dates_the_consents_of_shopify_and_leaves_its_refusals() {
+    void the_merchants_statement_dates_the_consents_of_shopify_and_keeps_its_opt_outs() {
         var file =
                 """
                 Customer ID,First Name,Last Name,Email,Accepts Email Marketing,Default Address Company,Default Address Address1,Default Address Address2,Default Address City,Default Address Province Code,Default Address Country Code,Default Address Zip,Default Address Phone,Phone,Accepts SMS Marketing,Total Spent,Total Orders,Note,Tax Exempt,Tags
@@ -106,7 +106,7 @@ class CustomerFileTest {
                         CustomerRow::name,
                         CustomerRow::groups,
                         CustomerRow::consentAt,
-                        CustomerRow::refuses)
+                        CustomerRow::optsOut)
                 .containsExactly(
                         tuple("김민아", List.of("단골"), MARCH, false),
                         tuple("이준", List.of("일반회원"), null, true),
@@ -114,7 +114,7 @@ class CustomerFileTest {
     }
 
     @Test
-    void rows_with_the_same_address_are_merged_and_a_refusal_wins() {
+    void rows_with_the_same_address_are_merged_and_an_opt_out_wins() {
         var rows =
                 read(
                         """
@@ -125,7 +125,7 @@ class CustomerFileTest {
                         UTF_8);
 
         assertThat(rows)
-                .extracting(CustomerRow::groups, CustomerRow::consentAt, CustomerRow::refuses)
+                .extracting(CustomerRow::groups, CustomerRow::consentAt, CustomerRow::optsOut)
                 .containsExactly(tuple(List.of("Club", "Trade"), null, true));
         assertThat(remarks()).containsExactly(Remark.REPEATED);
     }
@@ -142,14 +142,14 @@ class CustomerFileTest {
                 "UNSUB_TIME | 1/2/25",
                 "Unsubscribed | TRUE"
             })
-    void a_refusal_in_any_column_wins_over_the_date_of_a_consent(String titles, String cells) {
+    void an_opt_out_in_any_column_wins_over_the_date_of_a_consent(String titles, String cells) {
         var file = "Email,OPTIN_TIME,%s\nmina@example.com,2024-03-01,%s".formatted(titles, cells);
 
         assertThat(decisions(file)).containsExactly("refuses");
     }
 
     @Test
-    void mailchimps_lists_in_one_sheet_have_their_refusals_in_two_columns() {
+    void mailchimps_lists_in_one_sheet_have_their_opt_outs_in_two_columns() {
         var file =
                 """
                 Email Address,First Name,Last Name,MEMBER_RATING,OPTIN_TIME,OPTIN_IP,CONFIRM_TIME,UNSUB_TIME,UNSUB_CAMPAIGN_TITLE,UNSUB_REASON,CLEAN_TIME,LEID,EUID,NOTES,TAGS
@@ -214,7 +214,7 @@ class CustomerFileTest {
 
     @ParameterizedTest
     @CsvSource({"O, X", "o, x", "○, ×", "네, 아니요", "Oui, Non"})
-    void a_circle_agrees_and_a_cross_refuses_like_their_words(String yes, String no) {
+    void a_circle_agrees_and_a_cross_opts_out_like_their_words(String yes, String no) {
         var file = "Email,Newsletter\nmina@example.com,%s\njun@example.com,%s".formatted(yes, no);
 
         assertThat(decisions(file)).containsExactly("agrees", "refuses");
@@ -222,7 +222,7 @@ class CustomerFileTest {
     }
 
     @Test
-    void a_cross_among_the_unsubscribed_may_be_a_tick_and_so_refuses() {
+    void a_cross_among_the_unsubscribed_may_be_a_tick_and_so_opts_out() {
         var file = "Email,Newsletter,Unsubscribed\nmina@example.com,yes,X\njun@example.com,yes,no";
 
         assertThat(decisions(file)).containsExactly("refuses", "agrees");
@@ -285,7 +285,7 @@ class CustomerFileTest {
                         CustomerFile.LAYOUT, SpreadsheetReader.read(file.getBytes(UTF_8)), choice);
         var rows = new CustomerFile(SEOUL, NOW, statement, report).read(mapped);
         return rows.stream()
-                .map(it -> it.consentAt() != null ? "agrees" : it.refuses() ? "refuses" : "neither")
+                .map(it -> it.consentAt() != null ? "agrees" : it.optsOut() ? "refuses" : "neither")
                 .toList();
     }
 

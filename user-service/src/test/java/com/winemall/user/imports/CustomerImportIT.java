@@ -45,7 +45,7 @@ class CustomerImportIT {
     private final String group = "club-" + UUID.randomUUID();
 
     @Test
-    void an_import_creates_an_unclaimed_account_sends_nothing_and_can_be_repeated() {
+    void an_import_creates_an_unclaimed_account_sends_nothing_and_can_be_retried() {
         assertThat(importMina("&dryRun=true").text("added")).isEqualTo("1");
         assertThat(api.profileOf(email).isMissingNode()).isTrue();
         assertThat(api.get("/api/customer-groups", admin).body()).doesNotContain(group);
@@ -132,39 +132,39 @@ class CustomerImportIT {
 
     @Test
     void a_cross_in_a_later_file_ends_the_consent_of_a_circle() {
-        importAnswer("", "O");
+        importConsent("", "O");
         assertThat(consents()).isTrue();
 
-        assertThat(importAnswer("", "X")).contains("\"CONSENT_ENDED\"").doesNotContain("UNKNOWN");
+        assertThat(importConsent("", "X")).contains("\"CONSENT_ENDED\"").doesNotContain("UNKNOWN");
         assertThat(consents()).isFalse();
     }
 
     @Test
     void an_answer_that_is_not_understood_ends_a_consent_as_the_dry_run_has_said() {
-        importAnswer("", "yes");
+        importConsent("", "yes");
 
-        assertThat(importAnswer("dryRun=true", "paused"))
+        assertThat(importConsent("dryRun=true", "paused"))
                 .contains("CONSENT_ENDED_BY_UNKNOWN_ANSWER");
         assertThat(consents()).isTrue();
 
-        assertThat(importAnswer("", "paused")).contains("CONSENT_ENDED_BY_UNKNOWN_ANSWER");
+        assertThat(importConsent("", "paused")).contains("CONSENT_ENDED_BY_UNKNOWN_ANSWER");
         assertThat(consents()).isFalse();
     }
 
     @Test
     void an_answer_that_is_not_understood_can_be_corrected_if_it_has_ended_no_consent() {
-        assertThat(importAnswer("", "yse"))
+        assertThat(importConsent("", "yse"))
                 .contains("UNKNOWN_ANSWER")
                 .doesNotContain("CONSENT_ENDED");
         assertThat(events.accountState(id()).marketing()).isNull();
 
-        importAnswer("", "yes");
+        importConsent("", "yes");
 
         assertThat(consents()).isTrue();
     }
 
     @Test
-    void a_refusal_counts_although_there_was_no_consent_to_withdraw() {
+    void an_opt_out_counts_although_there_was_no_consent_to_withdraw() {
         api.importCustomers("", "Email\n" + email);
         api.delete("/api/users/" + id() + "/marketing-consent", admin);
 
@@ -271,7 +271,7 @@ class CustomerImportIT {
     }
 
     @Test
-    void a_refusal_in_a_file_ends_a_consent_from_the_shop_unless_that_is_later() {
+    void an_opt_out_in_a_file_ends_a_consent_from_the_shop_unless_that_is_later() {
         var user = api.aUser(email);
         api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
         var agreedAt =
@@ -288,7 +288,7 @@ class CustomerImportIT {
     }
 
     @Test
-    void a_refusal_counts_although_its_row_is_left_out() {
+    void an_opt_out_counts_although_its_row_is_left_out() {
         var user = api.aUser(email);
         api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer());
         var file = "Email,Status\n" + email + ",unsubscribed";
@@ -304,7 +304,7 @@ class CustomerImportIT {
     }
 
     @Test
-    void a_recorded_statement_lets_285_subscribers_from_shopify_be_emailed_and_undoes_no_refusal() {
+    void a_recorded_statement_lets_285_subscribers_from_shopify_be_emailed_and_undoes_no_opt_out() {
         var file =
                 IntStream.range(0, 300)
                         .mapToObj(i ->
@@ -369,7 +369,7 @@ class CustomerImportIT {
     }
 
     /// Returns the report.
-    private String importAnswer(String query, String answer) {
+    private String importConsent(String query, String answer) {
         var file = "Email,Newsletter,OPTIN_TIME\n%s,%s,2024-03-01".formatted(email, answer);
         return api.importCustomers(query, file).body();
     }
@@ -378,7 +378,7 @@ class CustomerImportIT {
         return Objects.requireNonNull(events.accountState(id()).marketing()).agreed();
     }
 
-    private Api.Answer importMina(String query) {
+    private Api.Response importMina(String query) {
         return api.importCustomers(
                 "group=" + group + query,
                 "Email,Name,Note,OPTIN_TIME\n%s,Mina,Likes Barolo,2024-03-01T00:00:00Z\n"

@@ -51,11 +51,11 @@ class LoadTestIT {
                         assertThat(last.get("email").asString())
                                 .matches("customer-41-[0-9a-f]{10}@example\\.test");
                         clock.advance(Duration.ofMinutes(60));
-                        var own =
+                        var profile =
                                 api.get(
                                         "/api/users/me",
                                         bearer(last.get("accessToken").asString()));
-                        assertThat(own.text("id")).isEqualTo(last.get("id").asString());
+                        assertThat(profile.text("id")).isEqualTo(last.get("id").asString());
                         clock.advance(Duration.ofSeconds(11));
                         assertThat(
                                         api.get(
@@ -109,9 +109,9 @@ class LoadTestIT {
                 "{\"count\":1.5}"
             })
     void one_call_creates_one_to_ten_thousand_users(String body) {
-        var answer = api.post("/local/users", body, bearer(api.administratorToken()));
+        var response = api.post("/local/users", body, bearer(api.administratorToken()));
 
-        assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
-        assertThat(answer.json().at("/errors/0/field").asString()).isEqualTo("count");
+        assertThat(response.outcome()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(response.json().at("/errors/0/field").asString()).isEqualTo("count");
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.user.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.user.Api;
-import com.winemall.user.Api.Answer;
+import com.winemall.user.Api.Response;
 import java.net.URLDecoder;
 import java.net.http.HttpHeaders;
 import java.util.HashMap;
@@ -27,31 +27,31 @@ final class Browser {
         return post("/providers/" + provider, Map.of()).text("url");
     }
 
-    Answer comeBack(String provider, Map<String, String> query) {
+    Response comeBack(String provider, Map<String, String> query) {
         return post("/providers/" + provider + "/code", query);
     }
 
-    Answer signUp(String email) {
+    Response signUp(String email) {
         return post("/sign-up", Map.of("email", email, "name", "Haneul", "locale", "ko"));
     }
 
-    Answer link(String email, String password) {
+    Response link(String email, String password) {
         return post("/link", Map.of("email", email, "password", password));
     }
 
-    Answer signUpAsGuest(String email) {
+    Response signUpAsGuest(String email) {
         return post("/guest", Map.of("email", email, "name", "Guest", "locale", "en"));
     }
 
-    Answer logInWithLink(String token) {
+    Response logInWithLink(String token) {
         return post("/login-link", Map.of("token", token));
     }
 
-    Answer refresh() {
+    Response refresh() {
         return post("/refresh", Map.of());
     }
 
-    Answer me() {
+    Response me() {
         return api.get("/api/users/me", bearer());
     }
 
@@ -63,10 +63,10 @@ final class Browser {
         return !cookies.getOrDefault("access", "").isEmpty();
     }
 
-    private Answer post(String path, Object body) {
-        var answer = api.post("/api/session" + path, body, "Cookie", cookieHeader());
-        keepCookies(answer.headers());
-        return answer;
+    private Response post(String path, Object body) {
+        var response = api.post("/api/session" + path, body, "Cookie", cookieHeader());
+        keepCookies(response.headers());
+        return response;
     }
 
     String cookieHeader() {

@@ -63,7 +63,7 @@ public final class FakeProviders implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -89,7 +89,7 @@ public final class FakeProviders implements AutoCloseable {
         return Map.of("code", code, "state", request.get("state"));
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath().split("/", 3);
         var body =
                 switch (path[2]) {

@@ -98,7 +98,7 @@ class GuestIT {
     }
 
     @Test
-    void a_link_request_does_not_tell_whether_the_account_exists() {
+    void a_link_request_does_not_reveal_whether_the_account_exists() {
         var unknown = api.post("/api/auth/login-links", Map.of("email", email));
         owner.signUpAsGuest(email);
         var known = api.post("/api/auth/login-links", Map.of("email", email));
@@ -161,7 +161,7 @@ class GuestIT {
                                         "/api/users/me/email",
                                         Map.of("email", Api.anAddress()),
                                         bearer)))
-                .map(Api.Answer::outcome)
+                .map(Api.Response::outcome)
                 .containsOnly("403 FRESH_LOGIN_REQUIRED");
         assertThat(
                         List.of(
@@ -174,7 +174,7 @@ class GuestIT {
                                         "/api/users/me",
                                         Map.of("password", PASSWORD, "currentPassword", PASSWORD),
                                         bearer)))
-                .map(Api.Answer::outcome)
+                .map(Api.Response::outcome)
                 .containsOnly("401 BAD_CREDENTIALS");
         assertThat(stranger.signUp(email).outcome()).isEqualTo("409 EMAIL_TAKEN");
     }
@@ -211,7 +211,7 @@ class GuestIT {
         clock.advance(Duration.ofDays(1));
 
         assertThat(responses)
-                .map(Api.Answer::outcome)
+                .map(Api.Response::outcome)
                 .containsExactlyInAnyOrder("204", INVALID, INVALID, INVALID);
         assertThat(owner.logInWithLink(late).outcome()).isEqualTo(INVALID);
     }

@@ -129,9 +129,9 @@ class KeycloakIT {
         var user = api.aUser("jun@town.test");
         var browser = new Browser(api);
 
-        var back = browser.comeBack("town", logIn(browser.begin("town"), "jun"));
+        var callback = browser.comeBack("town", logIn(browser.begin("town"), "jun"));
 
-        assertThat(back.text("outcome")).isEqualTo("ADDRESS_KNOWN");
+        assertThat(callback.text("outcome")).isEqualTo("ADDRESS_KNOWN");
         assertThat(browser.isLoggedIn()).isFalse();
         browser.link(user.email(), PASSWORD);
         assertThat(browser.me().text("id")).isEqualTo(user.id());
@@ -153,9 +153,9 @@ class KeycloakIT {
         var thief = new Browser(api);
         var state = Browser.query(thief.begin("town")).get("state");
 
-        var back = thief.comeBack("town", Map.of("code", code, "state", state));
+        var callback = thief.comeBack("town", Map.of("code", code, "state", state));
 
-        assertThat(back.outcome()).isEqualTo("401 PROVIDER_LOGIN_FAILED");
+        assertThat(callback.outcome()).isEqualTo("401 PROVIDER_LOGIN_FAILED");
     }
 
     /// Fills in Keycloak's form.
@@ -173,8 +173,8 @@ class KeycloakIT {
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(BodyPublishers.ofString("password=at-keycloak&username=" + user))
                         .build();
-        var back = HTTP.send(form, BodyHandlers.discarding()).headers().firstValue("Location");
-        assertThat(back.orElseThrow()).startsWith("http://localhost:8080/login/town?");
-        return Browser.query(back.orElseThrow());
+        var callback = HTTP.send(form, BodyHandlers.discarding()).headers().firstValue("Location");
+        assertThat(callback.orElseThrow()).startsWith("http://localhost:8080/login/town?");
+        return Browser.query(callback.orElseThrow());
     }
 }

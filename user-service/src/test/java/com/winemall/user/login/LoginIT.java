@@ -77,7 +77,7 @@ class LoginIT {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void logins_and_refusals_are_logged_without_what_was_typed(CapturedOutput output) {
+    void logins_and_rejections_are_logged_without_what_was_typed(CapturedOutput output) {
         var logging = LoggingSystem.get(getClass().getClassLoader());
         logging.setLogLevel(SecurityLog.class.getName(), LogLevel.INFO);
 
@@ -114,7 +114,7 @@ class LoginIT {
         assertThat(api.isRevoked(user.accessToken())).isTrue();
         assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
         assertThat(api.login(user.email(), "wrong").outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.leave(user).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
+        assertThat(api.deleteAccount(user).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
         assertThat(api.get(path + "/record", staff).json().at("/block/reason").asString())
                 .isEqualTo("Resells wine");
 
@@ -136,19 +136,19 @@ class LoginIT {
     }
 
     @Test
-    void an_unknown_address_and_a_wrong_password_get_the_same_answer_and_cost_one_hash() {
+    void an_unknown_address_and_a_wrong_password_get_the_same_response_and_cost_one_hash() {
         var user = api.aUser();
         var unknown = anAddress();
 
         int hashesForUser =
                 encoder.hashesOf(() -> {
-                    var answer = api.login(user.email(), "wrong password");
-                    assertThat(answer.outcome()).isEqualTo("401 BAD_CREDENTIALS");
+                    var response = api.login(user.email(), "wrong password");
+                    assertThat(response.outcome()).isEqualTo("401 BAD_CREDENTIALS");
                 });
         int hashesForUnknown =
                 encoder.hashesOf(() -> {
-                    var answer = api.login(unknown, "wrong password");
-                    assertThat(answer.outcome()).isEqualTo("401 BAD_CREDENTIALS");
+                    var response = api.login(unknown, "wrong password");
+                    assertThat(response.outcome()).isEqualTo("401 BAD_CREDENTIALS");
                 });
 
         assertThat(hashesForUnknown).isEqualTo(hashesForUser).isEqualTo(1);
@@ -187,9 +187,9 @@ class LoginIT {
 
         for (int wait : List.of(60, 120, 240, 480, 900, 900)) {
             assertThat(api.login(user.email(), "wrong").outcome()).isEqualTo("401 BAD_CREDENTIALS");
-            var refused = api.login(user.email(), PASSWORD);
-            assertThat(refused.outcome()).isEqualTo("429 LOGIN_LOCKED");
-            assertThat(refused.header("Retry-After")).isEqualTo("" + wait);
+            var rejected = api.login(user.email(), PASSWORD);
+            assertThat(rejected.outcome()).isEqualTo("429 LOGIN_LOCKED");
+            assertThat(rejected.header("Retry-After")).isEqualTo("" + wait);
             clock.advance(Duration.ofSeconds(wait));
         }
         assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
@@ -235,18 +235,18 @@ class LoginIT {
     }
 
     @Test
-    void concurrent_attempts_get_no_more_answers_than_sequential_ones() {
+    void concurrent_attempts_get_no_more_responses_than_sequential_ones() {
         var user = api.aUser();
 
-        var answers = AtOnce.run(24, number -> api.login(user.email(), "wrong " + number));
+        var responses = AtOnce.run(24, number -> api.login(user.email(), "wrong " + number));
 
-        var outcomes = answers.stream().map(Api.Answer::outcome).toList();
+        var outcomes = responses.stream().map(Api.Response::outcome).toList();
         assertThat(Collections.frequency(outcomes, "401 BAD_CREDENTIALS")).isEqualTo(ATTEMPTS);
         assertThat(Collections.frequency(outcomes, "429 LOGIN_LOCKED")).isEqualTo(24 - ATTEMPTS);
     }
 
     @Test
-    void an_attempt_under_way_when_the_wait_begins_is_refused() {
+    void an_attempt_in_flight_when_the_wait_begins_is_rejected() {
         var user = api.aUser();
         encoder.interrupt(() -> lock(user.email()));
 
@@ -261,15 +261,15 @@ class LoginIT {
     void one_user_may_log_in_from_many_places_at_once() {
         var user = api.aUser();
 
-        var answers = AtOnce.run(16, _ -> api.login(user.email(), PASSWORD));
+        var responses = AtOnce.run(16, _ -> api.login(user.email(), PASSWORD));
 
-        assertThat(answers).extracting(Api.Answer::status).containsOnly(200);
-        assertThat(answers.stream().map(answer -> answer.text("refreshToken")).distinct())
+        assertThat(responses).extracting(Api.Response::status).containsOnly(200);
+        assertThat(responses.stream().map(response -> response.text("refreshToken")).distinct())
                 .hasSize(16);
     }
 
     @Test
-    void a_password_changed_while_it_was_compared_is_refused() {
+    void a_password_changed_while_it_was_compared_is_rejected() {
         var user = api.aUser();
         encoder.interrupt(() ->
                 api.patch(
@@ -284,9 +284,9 @@ class LoginIT {
     }
 
     @Test
-    void a_user_who_left_while_the_password_was_compared_is_refused() {
+    void a_user_who_was_deleted_while_the_password_was_compared_is_rejected() {
         var user = api.aUser();
-        encoder.interrupt(() -> api.leave(user));
+        encoder.interrupt(() -> api.deleteAccount(user));
 
         var late = api.login(user.email(), PASSWORD);
 
@@ -317,11 +317,11 @@ class LoginIT {
                 "password | {`email`:`a@b.kr`,`password`:[]}",
                 "body | {"
             })
-    void invalid_login_requests_are_refused(String field, String body) {
-        var answer = api.post("/api/auth/login", body.replace('`', '"'));
+    void invalid_login_requests_are_rejected(String field, String body) {
+        var response = api.post("/api/auth/login", body.replace('`', '"'));
 
-        assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
-        assertThat(answer.json().at("/errors/0/field").asString()).isEqualTo(field);
+        assertThat(response.outcome()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(response.json().at("/errors/0/field").asString()).isEqualTo(field);
     }
 
     @Test
@@ -351,7 +351,7 @@ class LoginIT {
     void an_expired_access_token_in_the_request_is_ignored() {
         var user = api.aUser();
 
-        var answers =
+        var responses =
                 Stream.of("login", "refresh", "logout")
                         .map(call ->
                                 api.post(
@@ -365,7 +365,7 @@ class LoginIT {
                                                 user.refreshToken()),
                                         bearer("worn.out.token")));
 
-        assertThat(answers).extracting(Api.Answer::status).containsExactly(200, 200, 204);
+        assertThat(responses).extracting(Api.Response::status).containsExactly(200, 200, 204);
     }
 
     private static String[] from(String address) {

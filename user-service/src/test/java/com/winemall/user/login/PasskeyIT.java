@@ -8,7 +8,7 @@ import com.winemall.contracts.user.LinkRequest.PasskeyAdded;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Account;
-import com.winemall.user.Api.Answer;
+import com.winemall.user.Api.Response;
 import com.winemall.user.AtOnce;
 import com.winemall.user.Device;
 import com.winemall.user.UserEvents;
@@ -32,9 +32,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @UserServiceTest
 class PasskeyIT {
 
-    private static final String OWN = "/api/users/me/passkeys";
+    private static final String MY_PASSKEYS = "/api/users/me/passkeys";
     private static final String LOGIN = "/api/session/passkey";
-    private static final String REFUSED = "401 PASSKEY_REFUSED";
+    private static final String REJECTED = "401 PASSKEY_REFUSED";
     private static final String UNKNOWN = "401 PASSKEY_UNKNOWN";
     private static final String NEW_PASSWORD = "a new password altogether";
     private static final Map<String, String> PROOF = Map.of("password", PASSWORD);
@@ -54,7 +54,7 @@ class PasskeyIT {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void a_user_adds_a_passkey_is_told_so_and_logs_in_with_it(CapturedOutput log) {
+    void a_user_adds_a_passkey_is_notified_and_logs_in_with_it(CapturedOutput log) {
         try (var events = new UserEvents(jdbc)) {
             add();
             assertThat(events.requests(user.id()).getLast()).isInstanceOf(PasskeyAdded.class);
@@ -64,7 +64,7 @@ class PasskeyIT {
 
         assertThat(browser.refresh().outcome()).isEqualTo("204");
         assertThat(browser.me().text("id")).isEqualTo(user.id());
-        assertThat(api.get(OWN, user.bearer()).body()).contains("Phone", "lastUsedAt");
+        assertThat(api.get(MY_PASSKEYS, user.bearer()).body()).contains("Phone", "lastUsedAt");
         await().untilAsserted(() ->
                 assertThat(log.getOut())
                         .contains("passkey added")
@@ -99,9 +99,9 @@ class PasskeyIT {
     void a_challenge_adds_one_passkey_to_the_account_that_asked_for_it() {
         var options = options();
 
-        assertThat(finish(options, api.confirmed(api.aUser()))).isEqualTo(REFUSED);
+        assertThat(finish(options, api.confirmed(api.aUser()))).isEqualTo(REJECTED);
         assertThat(finish(options, user)).isEqualTo("201");
-        assertThat(finish(options, user)).isEqualTo(REFUSED);
+        assertThat(finish(options, user)).isEqualTo(REJECTED);
     }
 
     @Test
@@ -109,8 +109,8 @@ class PasskeyIT {
         add();
 
         assertThat(device.addTo(api, api.confirmed(api.aUser()).bearer(), PROOF).outcome())
-                .isEqualTo(REFUSED);
-        assertThat(api.get(OWN, user.bearer()).json()).hasSize(1);
+                .isEqualTo(REJECTED);
+        assertThat(api.get(MY_PASSKEYS, user.bearer()).json()).hasSize(1);
     }
 
     @Test
@@ -125,12 +125,12 @@ class PasskeyIT {
     }
 
     @Test
-    void an_answer_that_is_sent_many_times_logs_in_once() {
+    void an_assertion_that_is_sent_many_times_logs_in_once() {
         add();
-        var answer = device.sign(challenge());
+        var assertion = device.sign(challenge());
 
-        assertThat(AtOnce.run(4, _ -> api.post(LOGIN, answer).outcome()))
-                .containsExactlyInAnyOrder("204", REFUSED, REFUSED, REFUSED);
+        assertThat(AtOnce.run(4, _ -> api.post(LOGIN, assertion).outcome()))
+                .containsExactlyInAnyOrder("204", REJECTED, REJECTED, REJECTED);
     }
 
     @Test
@@ -141,7 +141,7 @@ class PasskeyIT {
 
         for (var challenge :
                 List.of(expired, "9" + expired, "invented", options().text("challenge"))) {
-            assertThat(api.post(LOGIN, device.sign(challenge)).outcome()).isEqualTo(REFUSED);
+            assertThat(api.post(LOGIN, device.sign(challenge)).outcome()).isEqualTo(REJECTED);
             assertThat(
                             jdbc.sql(
                                             "select spent_at from spent_passkey_challenge where challenge = ?")
@@ -168,19 +168,19 @@ class PasskeyIT {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void a_new_passkey_is_refused_with(Consumer<Device> fault) {
+    void a_new_passkey_is_rejected_with(Consumer<Device> fault) {
         fault.accept(device);
 
-        assertThat(device.addTo(api, user.bearer(), PROOF).outcome()).isEqualTo(REFUSED);
+        assertThat(device.addTo(api, user.bearer(), PROOF).outcome()).isEqualTo(REJECTED);
     }
 
     @ParameterizedTest
     @MethodSource({"faults", "impostors"})
-    void a_login_is_refused_with(Consumer<Device> fault) {
+    void a_login_is_rejected_with(Consumer<Device> fault) {
         add();
         fault.accept(device);
 
-        assertThat(device.logIn(api).outcome()).isEqualTo(REFUSED);
+        assertThat(device.logIn(api).outcome()).isEqualTo(REJECTED);
     }
 
     @Test
@@ -189,7 +189,7 @@ class PasskeyIT {
         device.signCount = 5;
         loggedIn();
 
-        assertThat(device.logIn(api).outcome()).isEqualTo(REFUSED);
+        assertThat(device.logIn(api).outcome()).isEqualTo(REJECTED);
         device.signCount++;
         assertThat(device.logIn(api).outcome()).isEqualTo("204");
     }
@@ -219,7 +219,7 @@ class PasskeyIT {
                 user.bearer());
 
         assertThat(device.logIn(api).outcome()).isEqualTo(UNKNOWN);
-        assertThat(finish(begun, user)).isEqualTo(REFUSED);
+        assertThat(finish(begun, user)).isEqualTo(REJECTED);
     }
 
     @Test
@@ -236,7 +236,7 @@ class PasskeyIT {
     }
 
     @Test
-    void a_passkey_is_refused_during_a_block_and_deleted_with_its_account() {
+    void a_passkey_is_rejected_during_a_block_and_deleted_with_its_account() {
         add();
         var staff = Api.bearer(api.administratorToken());
         var block = "/api/users/" + user.id() + "/block";
@@ -245,7 +245,7 @@ class PasskeyIT {
         assertThat(device.logIn(api).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
         api.delete(block, staff);
         assertThat(device.logIn(api).outcome()).isEqualTo("204");
-        api.leave(user);
+        api.deleteAccount(user);
         assertThat(device.logIn(api).outcome()).isEqualTo(UNKNOWN);
     }
 
@@ -265,18 +265,18 @@ class PasskeyIT {
         return device.addTo(api, user.bearer(), PROOF).text("id");
     }
 
-    private Answer options() {
-        return api.post(OWN + "/challenge", PROOF, user.bearer());
+    private Response options() {
+        return api.post(MY_PASSKEYS + "/challenge", PROOF, user.bearer());
     }
 
-    private String finish(Answer options, Account as) {
-        return api.post(OWN, new Device().create(options), as.bearer()).outcome();
+    private String finish(Response options, Account as) {
+        return api.post(MY_PASSKEYS, new Device().create(options), as.bearer()).outcome();
     }
 
     private String remove(String id, Account as, String password) {
         return api.send(
                         "DELETE",
-                        OWN + "/" + id,
+                        MY_PASSKEYS + "/" + id,
                         Api.json(Map.of("password", password)),
                         as.bearer())
                 .outcome();
@@ -287,10 +287,10 @@ class PasskeyIT {
     }
 
     private Browser loggedIn() {
-        var answer = device.logIn(api);
-        assertThat(answer.outcome()).isEqualTo("204");
+        var response = device.logIn(api);
+        assertThat(response.outcome()).isEqualTo("204");
         var browser = new Browser(api);
-        browser.keepCookies(answer.headers());
+        browser.keepCookies(response.headers());
         return browser;
     }
 }

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
-import com.winemall.user.Api.Answer;
+import com.winemall.user.Api.Response;
 import com.winemall.user.Device;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
@@ -127,16 +127,16 @@ class ProviderLoginIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"not verified", "not trusted", "another address", "two sources"})
-    void an_address_is_confirmed_only_if_a_trusted_provider_says_so_of_this_one(String why) {
-        if (why.equals("not verified")) {
+    void an_address_is_confirmed_only_if_a_trusted_provider_says_so_of_this_one(String reason) {
+        if (reason.equals("not verified")) {
             person.userInfo.put("email_verified", false);
-        } else if (why.equals("two sources")) {
+        } else if (reason.equals("two sources")) {
             person.userInfo.remove("email");
             person.idToken.put("email", email);
         }
-        arrive(browser, why.equals("not trusted") ? "other" : "kakao");
+        arrive(browser, reason.equals("not trusted") ? "other" : "kakao");
 
-        browser.signUp(why.equals("another address") ? anAddress() : email);
+        browser.signUp(reason.equals("another address") ? anAddress() : email);
 
         assertThat(browser.me().text("emailConfirmed")).isEqualTo("false");
     }
@@ -248,7 +248,7 @@ class ProviderLoginIT {
         arrive(browser, provider);
         assertThat(browser.link(email, PASSWORD).outcome()).isEqualTo("204");
 
-        api.leave(user);
+        api.deleteAccount(user);
 
         await().until(() -> providers.unlinked.contains(person.subject));
         await().until(() -> !subjectsIn("provider_unlink").contains(person.subject));
@@ -256,7 +256,7 @@ class ProviderLoginIT {
     }
 
     @Test
-    void a_provider_that_fails_to_end_a_link_is_asked_again() {
+    void a_provider_that_fails_to_end_a_link_is_retried() {
         linkedUser();
         providers.failing.add(person.subject);
 
@@ -287,23 +287,23 @@ class ProviderLoginIT {
 
     @Test
     void a_wrong_state_ends_the_login() {
-        var back = providers.logIn(browser.begin("kakao"), person);
-        var forged = Map.of("code", back.get("code"), "state", "another");
+        var callback = providers.logIn(browser.begin("kakao"), person);
+        var forged = Map.of("code", callback.get("code"), "state", "another");
 
         assertThat(browser.comeBack("kakao", forged).outcome()).isEqualTo(FAILED);
-        assertThat(browser.comeBack("kakao", back).outcome()).isEqualTo(FAILED);
+        assertThat(browser.comeBack("kakao", callback).outcome()).isEqualTo(FAILED);
     }
 
     @Test
     void a_code_is_not_shown_to_another_provider() {
-        var back = providers.logIn(browser.begin("kakao"), person);
+        var callback = providers.logIn(browser.begin("kakao"), person);
 
-        assertThat(browser.comeBack("other", back).outcome()).isEqualTo(FAILED);
+        assertThat(browser.comeBack("other", callback).outcome()).isEqualTo(FAILED);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"iss", "aud", "nonce", "exp", "sub", "signature"})
-    void an_id_token_with_one_fault_is_refused(String fault) {
+    void an_id_token_with_one_defect_is_rejected(String fault) {
         switch (fault) {
             case "signature" -> person.key = FakeProviders.newKey();
             case "exp" -> person.idToken.putAll(Map.of("iat", 1_000L, "exp", 2_000L));
@@ -340,11 +340,11 @@ class ProviderLoginIT {
     }
 
     @Test
-    void providers_that_cannot_be_used_get_a_clear_answer() {
+    void providers_that_cannot_be_used_get_a_clear_response() {
         assertThat(
                         List.of("down", "impostor", "unknown").stream()
                                 .map(id -> api.post("/api/session/providers/" + id, Map.of()))
-                                .map(Answer::outcome))
+                                .map(Response::outcome))
                 .containsExactly(
                         "503 PROVIDER_UNAVAILABLE", "503 PROVIDER_UNAVAILABLE", "404 NOT_FOUND");
     }
@@ -385,7 +385,7 @@ class ProviderLoginIT {
         assertThat(browser.refresh().outcome()).isEqualTo("401 BAD_CREDENTIALS");
     }
 
-    private Answer arrive(Browser in, String provider) {
+    private Response arrive(Browser in, String provider) {
         return in.comeBack(provider, providers.logIn(in.begin(provider), person));
     }
 

@@ -82,19 +82,19 @@ class RefreshIT {
     void concurrent_refreshes_with_one_token_end_the_login() {
         var user = api.aUser();
 
-        var answers = AtOnce.run(12, _ -> api.refresh(user.refreshToken()));
+        var responses = AtOnce.run(12, _ -> api.refresh(user.refreshToken()));
 
-        assertThat(answers.stream().map(Api.Answer::outcome))
+        assertThat(responses.stream().map(Api.Response::outcome))
                 .containsOnlyOnce("200")
                 .containsOnly("200", "401 REFRESH_REUSED");
         var winner =
-                answers.stream().filter(answer -> answer.status() == 200).findFirst().orElseThrow();
+                responses.stream().filter(response -> response.status() == 200).findFirst().orElseThrow();
         assertThat(api.refresh(winner.text("refreshToken")).outcome())
                 .isEqualTo("401 REFRESH_REUSED");
     }
 
     @Test
-    void an_unknown_refresh_token_is_refused() {
+    void an_unknown_refresh_token_is_rejected() {
         assertThat(api.refresh("never issued").outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.refresh("").outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.refresh("' or true --").outcome()).isEqualTo("401 BAD_CREDENTIALS");

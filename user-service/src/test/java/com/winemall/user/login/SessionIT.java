@@ -28,11 +28,11 @@ class SessionIT {
 
     @Test
     void a_login_sets_cookies_and_returns_no_token() {
-        var answer = login(api.aUser());
+        var response = login(api.aUser());
 
-        assertThat(answer.status()).isEqualTo(204);
-        assertThat(answer.body()).isEmpty();
-        var cookies = cookies(answer);
+        assertThat(response.status()).isEqualTo(204);
+        assertThat(response.body()).isEmpty();
+        var cookies = cookies(response);
         assertThat(attributes(cookies))
                 .isEqualTo(
                         Map.of(
@@ -46,9 +46,9 @@ class SessionIT {
                                 "browser",
                                 "Path=/api/session; Max-Age=34560000; HttpOnly;"
                                         + " SameSite=Strict"));
-        assertThat(value(answer, "session"))
+        assertThat(value(response, "session"))
                 .isEqualTo("" + clock.instant().plusSeconds(900).getEpochSecond());
-        assertThat(api.get("/api/users/me", bearer(value(answer, "access"))).status())
+        assertThat(api.get("/api/users/me", bearer(value(response, "access"))).status())
                 .isEqualTo(200);
     }
 
@@ -56,8 +56,8 @@ class SessionIT {
     void over_https_the_cookies_are_secure_and_have_a_prefix() {
         var user = api.aUser();
 
-        var answer = login(user, HTTPS);
-        var refreshed = refresh("__Secure-refresh=" + value(answer, "__Secure-refresh"), HTTPS);
+        var response = login(user, HTTPS);
+        var refreshed = refresh("__Secure-refresh=" + value(response, "__Secure-refresh"), HTTPS);
 
         assertThat(refreshed.status()).isEqualTo(204);
         assertThat(attributes(cookies(refreshed)))
@@ -73,13 +73,13 @@ class SessionIT {
     }
 
     @Test
-    void a_refused_login_is_the_same_problem_as_at_the_token_api_and_sets_nothing() {
+    void a_rejected_login_is_the_same_problem_as_at_the_token_api_and_sets_nothing() {
         var user = api.aUser();
 
-        var refused = api.post("/api/session", Map.of("email", user.email(), "password", "wrong"));
+        var rejected = api.post("/api/session", Map.of("email", user.email(), "password", "wrong"));
 
-        assertThat(refused.outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(cookies(refused)).isEmpty();
+        assertThat(rejected.outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(cookies(rejected)).isEmpty();
     }
 
     @Test
@@ -99,15 +99,15 @@ class SessionIT {
     }
 
     @Test
-    void a_refresh_repeated_within_thirty_seconds_gets_the_same_refresh_token() {
+    void a_refresh_retried_within_thirty_seconds_gets_the_same_refresh_token() {
         var first = value(login(api.aUser()), "refresh");
-        var answered = refresh("refresh=" + first);
+        var response = refresh("refresh=" + first);
         clock.advance(Duration.ofSeconds(29));
 
         var repeated = refresh("refresh=" + first);
 
         assertThat(repeated.status()).isEqualTo(204);
-        assertThat(value(repeated, "refresh")).isEqualTo(value(answered, "refresh"));
+        assertThat(value(repeated, "refresh")).isEqualTo(value(response, "refresh"));
         assertThat(refresh("refresh=" + value(repeated, "refresh")).status()).isEqualTo(204);
     }
 
@@ -115,10 +115,10 @@ class SessionIT {
     void two_tabs_that_refresh_at_once_stay_logged_in() {
         var token = value(login(api.aUser()), "refresh");
 
-        var answers = AtOnce.run(12, _ -> refresh("refresh=" + token));
+        var responses = AtOnce.run(12, _ -> refresh("refresh=" + token));
 
-        assertThat(answers).extracting(Api.Answer::status).containsOnly(204);
-        var successors = answers.stream().map(answer -> value(answer, "refresh")).distinct();
+        assertThat(responses).extracting(Api.Response::status).containsOnly(204);
+        var successors = responses.stream().map(response -> value(response, "refresh")).distinct();
         assertThat(successors).singleElement().isNotEqualTo(token);
     }
 
@@ -137,7 +137,7 @@ class SessionIT {
     }
 
     @Test
-    void the_token_api_refuses_every_used_refresh_token() {
+    void the_token_api_rejects_every_used_refresh_token() {
         var token = value(login(api.aUser()), "refresh");
         refresh("refresh=" + token);
 
@@ -145,13 +145,13 @@ class SessionIT {
     }
 
     @Test
-    void a_refused_refresh_clears_the_cookies() {
-        var refused = refresh("refresh=never-issued");
+    void a_rejected_refresh_clears_the_cookies() {
+        var rejected = refresh("refresh=never-issued");
         var without = api.post("/api/session/refresh", "");
 
-        assertThat(refused.outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(rejected.outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(without.outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(cookies(refused).values()).hasSize(3).allMatch(SessionIT::isCleared);
+        assertThat(cookies(rejected).values()).hasSize(3).allMatch(SessionIT::isCleared);
         assertThat(cookies(without).values()).hasSize(3).allMatch(SessionIT::isCleared);
     }
 
@@ -159,10 +159,10 @@ class SessionIT {
     void a_logout_ends_the_login_and_clears_the_cookies() {
         var token = value(login(api.aUser()), "refresh");
 
-        var answer = api.delete("/api/session", "Cookie", "refresh=" + token);
+        var response = api.delete("/api/session", "Cookie", "refresh=" + token);
 
-        assertThat(answer.status()).isEqualTo(204);
-        assertThat(cookies(answer).values()).hasSize(3).allMatch(SessionIT::isCleared);
+        assertThat(response.status()).isEqualTo(204);
+        assertThat(cookies(response).values()).hasSize(3).allMatch(SessionIT::isCleared);
         assertThat(refresh("refresh=" + token).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.delete("/api/session").status()).isEqualTo(204);
     }
@@ -179,28 +179,28 @@ class SessionIT {
         assertThat(api.isRevoked(user.accessToken())).isFalse();
     }
 
-    private Api.Answer login(Api.Account user, String... headers) {
+    private Api.Response login(Api.Account user, String... headers) {
         return api.post(
                 "/api/session", Map.of("email", user.email(), "password", PASSWORD), headers);
     }
 
-    private Api.Answer refresh(String cookie, String... headers) {
+    private Api.Response refresh(String cookie, String... headers) {
         return headers.length == 0
                 ? api.post("/api/session/refresh", "", "Cookie", cookie)
                 : api.post("/api/session/refresh", "", "Cookie", cookie, headers[0], headers[1]);
     }
 
-    private static Map<String, String> cookies(Api.Answer answer) {
+    private static Map<String, String> cookies(Api.Response response) {
         var cookies = new TreeMap<String, String>();
-        for (var cookie : answer.headers().allValues("Set-Cookie")) {
+        for (var cookie : response.headers().allValues("Set-Cookie")) {
             var parts = cookie.split("=", 2);
             cookies.put(parts[0], parts[1]);
         }
         return cookies;
     }
 
-    private static String value(Api.Answer answer, String name) {
-        return cookies(answer).get(name).split(";", 2)[0];
+    private static String value(Api.Response response, String name) {
+        return cookies(response).get(name).split(";", 2)[0];
     }
 
     /// Without `Expires`, which repeats `Max-Age`.

@@ -36,7 +36,7 @@ class TokenRefreshBatchIT {
     }
 
     @Test
-    void each_refresh_of_a_batch_gets_its_own_answer() {
+    void each_refresh_of_a_batch_gets_its_own_response() {
         var anna = api.aUser();
         var bert = api.aUser();
         var robbed = api.aUser();
@@ -65,7 +65,7 @@ class TokenRefreshBatchIT {
     }
 
     @Test
-    void the_wait_at_the_gateway_does_not_make_a_repeat_look_like_theft() {
+    void the_wait_at_the_gateway_does_not_make_a_retry_look_like_theft() {
         var token = List.of(api.aUser().refreshToken());
         refresh(0, token);
         clock.advance(Duration.ofSeconds(45));
@@ -130,7 +130,7 @@ class TokenRefreshBatchIT {
 
         assertThat(batches.stream().flatMap(List::stream))
                 .hasSize(8)
-                .hasOnlyElementsOfType(TokenRefreshHandler.Outcome.Refused.class);
+                .hasOnlyElementsOfType(TokenRefreshHandler.Outcome.Rejected.class);
     }
 
     @Test

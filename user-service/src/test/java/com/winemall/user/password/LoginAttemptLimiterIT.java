@@ -32,14 +32,14 @@ class LoginAttemptLimiterIT {
     }
 
     @Test
-    void failures_are_forgotten_after_a_day() {
+    void failures_expire_after_a_day() {
         for (int i = 0; i < 4; i++) {
             attempts.failed("old@example.test", CLIENT);
         }
         clock.advance(Duration.ofHours(24).plusSeconds(1));
         attempts.failed("recent@example.test", CLIENT);
 
-        housekeeping.tidy(attempts);
+        housekeeping.purge(attempts);
 
         assertThat(jdbc.sql("select count(*) from password_guess").query(Integer.class).single())
                 .isEqualTo(1);

@@ -55,7 +55,7 @@ class PasswordHasherTest {
                 "aaaaaaaaaaaa",
                 "abcdefghijklmnopqrstuvwxyz"
             })
-    void a_common_password_is_refused(String common) {
+    void a_common_password_is_rejected(String common) {
         assertThatThrownBy(() -> passwords.hash(new Secret(common)))
                 .isInstanceOf(PasswordTooCommonException.class);
     }
@@ -106,7 +106,7 @@ class PasswordHasherTest {
     }
 
     @Test
-    void without_a_free_permit_hashing_is_refused_after_a_short_wait() {
+    void without_a_free_permit_hashing_is_rejected_after_a_short_wait() {
         var password = new Secret("correct horse battery");
         var hash = passwords.hash(password);
 
@@ -116,8 +116,8 @@ class PasswordHasherTest {
                     assertThatThrownBy(() -> passwords.hash(password))
                             .isInstanceOfSatisfying(
                                     ProblemException.class,
-                                    refusal ->
-                                            assertThat(refusal.problem())
+                                    rejection ->
+                                            assertThat(rejection.problem())
                                                     .isEqualTo(CommonProblem.SERVICE_UNAVAILABLE)));
             assertThat(passwords.matches(password, hash)).isTrue();
         });

@@ -40,7 +40,7 @@ class ServiceSecretTest {
     }
 
     @Test
-    void the_local_malls_secret_is_refused_elsewhere() throws IOException {
+    void the_local_malls_secret_is_rejected_elsewhere() throws IOException {
         var settings = new SecretSettings(new Secret(secretOfTheLocalMall()));
         var local = new MockEnvironment();
         local.setActiveProfiles("local");

@@ -41,7 +41,7 @@ class SessionExpiryIT {
         var alive = api.refresh(api.login(user.email(), PASSWORD).text("refreshToken"));
         clock.advance(Duration.ofDays(10));
 
-        housekeeping.tidy(sessions);
+        housekeeping.purge(sessions);
 
         assertThat(count("refresh_family f where f.customer_id = :id", user)).isEqualTo(1);
         assertThat(

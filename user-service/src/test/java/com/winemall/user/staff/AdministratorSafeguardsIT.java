@@ -60,10 +60,10 @@ class AdministratorSafeguardsIT {
         clock.advance(Duration.ofSeconds(301));
         var refreshed = bearer(api.refresh(token.text("refreshToken")).text("accessToken"));
 
-        var refusal = createKey("Till", refreshed);
+        var rejection = createKey("Till", refreshed);
 
-        assertThat(refusal.outcome()).isEqualTo(STEP_UP);
-        assertThat(refusal.header("WWW-Authenticate"))
+        assertThat(rejection.outcome()).isEqualTo(STEP_UP);
+        assertThat(rejection.header("WWW-Authenticate"))
                 .isEqualTo("Bearer error=\"insufficient_user_authentication\", max_age=\"300\"");
         assertThat(invite(Api.anAddress(), "ADMIN", refreshed).outcome()).isEqualTo(STEP_UP);
         assertThat(api.delete(colleague, refreshed).outcome()).isEqualTo(STEP_UP);
@@ -75,7 +75,7 @@ class AdministratorSafeguardsIT {
     }
 
     @Test
-    void each_change_asks_for_a_notice_and_an_administrator_who_is_removed_gets_it_too() {
+    void each_change_requests_a_notice_and_an_administrator_who_is_removed_gets_it_too() {
         var invited = Api.anAddress();
         var clerk = aUserWith("CELLAR");
         var rival = aUserWith("ADMIN");
@@ -153,7 +153,7 @@ class AdministratorSafeguardsIT {
                 .doesNotContain("Backup");
     }
 
-    private Api.Answer recover(String method) {
+    private Api.Response recover(String method) {
         var newPassword = "another horse staple";
         var colleague = bearer(api.administratorToken());
         return switch (method) {
@@ -202,15 +202,15 @@ class AdministratorSafeguardsIT {
         return bearer(api.login(owner.email(), PASSWORD).text("accessToken"));
     }
 
-    private Api.Answer createKey(String name, String[] caller) {
+    private Api.Response createKey(String name, String[] caller) {
         return api.post("/api/keys", Map.of("name", name, "roles", List.of("CELLAR")), caller);
     }
 
-    private Api.Answer invite(String email, String role, String[] caller) {
+    private Api.Response invite(String email, String role, String[] caller) {
         return api.post("/api/staff", Map.of("email", email, "role", role), caller);
     }
 
-    private Api.Answer exchange(String key) {
+    private Api.Response exchange(String key) {
         return api.post(
                 KeyExchange.PATH,
                 new KeyExchange.Request(key),

@@ -137,9 +137,9 @@ class StaffIT {
         var stranger = api.aUser();
         invite(user.email(), "ADMIN");
 
-        var answer = accept(stranger, events.tokens(user.id()).getLast());
+        var response = accept(stranger, events.tokens(user.id()).getLast());
 
-        assertThat(answer.outcome()).isEqualTo("400 INVALID_LINK");
+        assertThat(response.outcome()).isEqualTo("400 INVALID_LINK");
         assertThat(api.get("/api/users/me", stranger.bearer()).text("role")).isEqualTo("CUSTOMER");
     }
 
@@ -170,19 +170,19 @@ class StaffIT {
         assertThat(remove(id).outcome()).isEqualTo("409 LAST_ADMINISTRATOR");
         assertThat(invite("admin@winemall.local", "CELLAR").outcome())
                 .isEqualTo("409 LAST_ADMINISTRATOR");
-        var leaving = Api.json(Map.of("password", "winemall-admin"));
-        assertThat(api.send("DELETE", "/api/users/me", leaving, admin).outcome())
+        var deleting = Api.json(Map.of("password", "winemall-admin"));
+        assertThat(api.send("DELETE", "/api/users/me", deleting, admin).outcome())
                 .isEqualTo("409 LAST_ADMINISTRATOR");
 
         assertThat(api.get("/api/users/me", admin).text("role")).isEqualTo("ADMIN");
     }
 
     @Test
-    void of_two_administrators_who_leave_at_the_same_time_one_stays() {
-        var leaving = List.of(anAdministrator(), anAdministrator());
+    void of_two_administrators_who_delete_their_accounts_at_the_same_time_one_stays() {
+        var deleting = List.of(anAdministrator(), anAdministrator());
         setRoleOfTheFirst("CUSTOMER");
         try {
-            var outcomes = AtOnce.run(2, number -> api.leave(leaving.get(number)).outcome());
+            var outcomes = AtOnce.run(2, number -> api.deleteAccount(deleting.get(number)).outcome());
 
             assertThat(outcomes).containsExactlyInAnyOrder("204", "409 LAST_ADMINISTRATOR");
         } finally {
@@ -249,7 +249,7 @@ class StaffIT {
                 "{\"email\":\"a@example.test\"}",
                 "{\"email\":\"a\",\"role\":\"CELLAR\"}"
             })
-    void an_invalid_invitation_is_refused(String body) {
+    void an_invalid_invitation_is_rejected(String body) {
         assertThat(api.post("/api/staff", body, admin).outcome()).isEqualTo("400 INVALID_REQUEST");
     }
 
@@ -274,19 +274,19 @@ class StaffIT {
                 user.id(), user.email(), tokens.text("accessToken"), tokens.text("refreshToken"));
     }
 
-    private Api.Answer invite(String email, String role) {
+    private Api.Response invite(String email, String role) {
         return api.post("/api/staff", Map.of("email", email, "role", role), admin);
     }
 
-    private Api.Answer accept(Api.Account user, String token) {
+    private Api.Response accept(Api.Account user, String token) {
         return api.post("/api/staff/acceptances", Map.of("token", token), user.bearer());
     }
 
-    private Api.Answer remove(String id) {
+    private Api.Response remove(String id) {
         return remove(id, admin);
     }
 
-    private Api.Answer remove(String id, String... caller) {
+    private Api.Response remove(String id, String... caller) {
         return api.delete("/api/staff/" + id, caller);
     }
 

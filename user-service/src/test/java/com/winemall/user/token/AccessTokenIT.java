@@ -88,16 +88,16 @@ class AccessTokenIT {
 
     @Test
     void the_published_keys_are_cacheable_and_public_only() throws ParseException {
-        var answer = api.get("/.well-known/jwks.json", bearer("worn.out.token"));
+        var response = api.get("/.well-known/jwks.json", bearer("worn.out.token"));
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.header("Cache-Control")).isEqualTo("max-age=300, public");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
+        assertThat(response.header("Cache-Control")).isEqualTo("max-age=300, public");
         assertThat(publishedKeys().getKeys()).isNotEmpty().noneMatch(key -> key.isPrivate());
-        assertThat(answer.json().at("/keys/0/kty").asString()).isEqualTo("EC");
-        assertThat(answer.json().at("/keys/0/use").asString()).isEqualTo("sig");
-        assertThat(answer.json().at("/keys/0/alg").asString()).isEqualTo("ES256");
-        assertThat(answer.json().at("/keys/0").propertyNames())
+        assertThat(response.json().at("/keys/0/kty").asString()).isEqualTo("EC");
+        assertThat(response.json().at("/keys/0/use").asString()).isEqualTo("sig");
+        assertThat(response.json().at("/keys/0/alg").asString()).isEqualTo("ES256");
+        assertThat(response.json().at("/keys/0").propertyNames())
                 .containsExactlyInAnyOrder("kty", "crv", "use", "kid", "alg", "x", "y");
     }
 
@@ -114,23 +114,23 @@ class AccessTokenIT {
     }
 
     @Test
-    void tokens_of_other_issuers_are_refused() throws JOSEException {
+    void tokens_of_other_issuers_are_rejected() throws JOSEException {
         var user = new CustomerId(UUID.fromString(api.aUser().id()));
-        var ours = keys.read().getFirst();
+        var signingKey = keys.read().getFirst();
         var now = clock.instant();
 
         var symmetric =
                 new SignedJWT(
-                        new JWSHeader.Builder(JWSAlgorithm.HS256).keyID(ours.kid()).build(),
+                        new JWSHeader.Builder(JWSAlgorithm.HS256).keyID(signingKey.kid()).build(),
                         claims("winemall", user, now));
-        symmetric.sign(new MACSigner(ours.publicKey().getEncoded()));
-        var otherIssuer = signed(ours, claims("another-issuer", user, now));
+        symmetric.sign(new MACSigner(signingKey.publicKey().getEncoded()));
+        var otherIssuer = signed(signingKey, claims("another-issuer", user, now));
         var otherAlgorithm =
                 new SignedJWT(
-                        new JWSHeader.Builder(JWSAlgorithm.ES512).keyID(ours.kid()).build(),
+                        new JWSHeader.Builder(JWSAlgorithm.ES512).keyID(signingKey.kid()).build(),
                         claims("winemall", user, now));
         otherAlgorithm.sign(new ECDSASigner(new ECKeyGenerator(Curve.P_521).generate()));
-        var whole = signed(ours, claims("winemall", user, now));
+        var whole = signed(signingKey, claims("winemall", user, now));
 
         var tampered = new StringBuilder(whole);
         int middle = whole.indexOf('.') + 20;
@@ -148,9 +148,9 @@ class AccessTokenIT {
                                 tampered.toString(),
                                 whole.substring(0, whole.lastIndexOf('.') + 1)))
                 .allSatisfy(token -> {
-                    var answer = api.get("/api/users/me", bearer(token));
-                    assertThat(answer.outcome()).isEqualTo("401 UNAUTHENTICATED");
-                    assertThat(answer.header("WWW-Authenticate")).isEqualTo("Bearer");
+                    var response = api.get("/api/users/me", bearer(token));
+                    assertThat(response.outcome()).isEqualTo("401 UNAUTHENTICATED");
+                    assertThat(response.header("WWW-Authenticate")).isEqualTo("Bearer");
                 });
         assertThat(api.get("/api/users/me", bearer(whole)).status()).isEqualTo(200);
     }
@@ -166,7 +166,7 @@ class AccessTokenIT {
                 "Basic YTpi",
                 "Bearer é"
             })
-    void invalid_tokens_are_refused(String header) {
+    void invalid_tokens_are_rejected(String header) {
         assertThat(api.get("/api/users/me", "Authorization", header).outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
     }

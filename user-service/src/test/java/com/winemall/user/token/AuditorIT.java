@@ -40,12 +40,12 @@ class AuditorIT {
 
     @Test
     void the_secret_gets_a_token_that_only_reads_audits_for_ten_minutes() throws ParseException {
-        var answer = api.post("/auditor/token", Map.of("secret", SECRET));
+        var response = api.post("/auditor/token", Map.of("secret", SECRET));
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.text("tokenType")).isEqualTo("Bearer");
-        assertThat(answer.json().get("expiresIn").asInt()).isEqualTo(600);
-        var token = answer.text("accessToken");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.text("tokenType")).isEqualTo("Bearer");
+        assertThat(response.json().get("expiresIn").asInt()).isEqualTo(600);
+        var token = response.text("accessToken");
         var claims = SignedJWT.parse(token).getJWTClaimsSet();
         assertThat(claims.getStringListClaim("roles")).containsExactly("AUDITOR");
         assertThat(claims.getExpirationTime())
@@ -82,7 +82,7 @@ class AuditorIT {
     }
 
     @Test
-    void a_well_known_or_short_secret_is_refused() {
+    void a_well_known_or_short_secret_is_rejected() {
         for (var secret : List.of(SECRET, "short", " ")) {
             assertThatThrownBy(() -> auditor(new Secret(secret)))
                     .isInstanceOf(InvalidSettingException.class)

@@ -10,7 +10,7 @@ import com.winemall.test.TestClock;
 import com.winemall.tokens.Role;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Account;
-import com.winemall.user.Api.Answer;
+import com.winemall.user.Api.Response;
 import com.winemall.user.Device;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
@@ -37,7 +37,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @UserServiceTest
 class TwoFactorIT {
 
-    private static final String OWN = "/api/users/me/two-factor";
+    private static final String MY_TWO_FACTOR = "/api/users/me/two-factor";
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     private final AccountRecovery recovery;
@@ -80,7 +80,7 @@ class TwoFactorIT {
     @Test
     void the_app_shows_the_shops_name() {
         var enrolment =
-                api.post(OWN, Map.of("password", PASSWORD), api.confirmed(api.aUser()).bearer());
+                api.post(MY_TWO_FACTOR, Map.of("password", PASSWORD), api.confirmed(api.aUser()).bearer());
 
         assertThat(enrolment.json().path("uri").asString()).endsWith("&issuer=Test%20Cellar");
     }
@@ -132,9 +132,9 @@ class TwoFactorIT {
         clock.advance(Duration.ofSeconds(30));
 
         assertThat(remove(user, "000000").outcome()).isEqualTo("401 WRONG_TWO_FACTOR_CODE");
-        assertThat(api.post(OWN, Map.of("password", PASSWORD), user.bearer()).outcome())
+        assertThat(api.post(MY_TWO_FACTOR, Map.of("password", PASSWORD), user.bearer()).outcome())
                 .isEqualTo("409 TWO_FACTOR_ON");
-        assertThat(api.get(OWN, user.bearer()).body()).isEqualTo("{\"on\":true}");
+        assertThat(api.get(MY_TWO_FACTOR, user.bearer()).body()).isEqualTo("{\"on\":true}");
         assertThat(remove(user, code(key)).status()).isEqualTo(204);
         assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
 
@@ -150,9 +150,9 @@ class TwoFactorIT {
 
     @Test
     void it_needs_a_confirmed_address() {
-        var answer = api.post(OWN, Map.of("password", PASSWORD), api.aUser().bearer());
+        var response = api.post(MY_TWO_FACTOR, Map.of("password", PASSWORD), api.aUser().bearer());
 
-        assertThat(answer.outcome()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
+        assertThat(response.outcome()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
     }
 
     @Test
@@ -173,20 +173,20 @@ class TwoFactorIT {
         var administrator = bearer(api.administratorToken());
         var id = api.get("/api/users/me", administrator).text("id");
 
-        var answer = api.delete("/api/staff/" + id + "/two-factor", administrator);
+        var response = api.delete("/api/staff/" + id + "/two-factor", administrator);
 
-        assertThat(answer.outcome()).isEqualTo("403 FORBIDDEN");
+        assertThat(response.outcome()).isEqualTo("403 FORBIDDEN");
     }
 
     @Test
     void the_first_administrator_can_set_it_up_without_an_email() {
-        var answer =
+        var response =
                 api.post(
-                        OWN,
+                        MY_TWO_FACTOR,
                         Map.of("password", "winemall-admin"),
                         bearer(api.administratorToken()));
 
-        assertThat(answer.status()).isEqualTo(201);
+        assertThat(response.status()).isEqualTo(201);
     }
 
     @Test
@@ -277,10 +277,10 @@ class TwoFactorIT {
 
     private byte[] enrol(Account user) {
         api.confirmed(user);
-        var answer = api.post(OWN, Map.of("password", PASSWORD), user.bearer());
-        assertThat(answer.status()).isEqualTo(201);
+        var response = api.post(MY_TWO_FACTOR, Map.of("password", PASSWORD), user.bearer());
+        assertThat(response.status()).isEqualTo(201);
         var digits =
-                answer.text("secret")
+                response.text("secret")
                         .chars()
                         .mapToObj(letter -> "" + Character.forDigit(BASE_32.indexOf(letter), 32))
                         .collect(Collectors.joining());
@@ -296,18 +296,18 @@ class TwoFactorIT {
         return key;
     }
 
-    private Answer confirm(Account user, byte[] key) {
-        var answer = api.post(OWN + "/confirmation", Map.of("code", code(key)), user.bearer());
-        assertThat(answer.status()).isEqualTo(200);
-        return answer;
+    private Response confirm(Account user, byte[] key) {
+        var response = api.post(MY_TWO_FACTOR + "/confirmation", Map.of("code", code(key)), user.bearer());
+        assertThat(response.status()).isEqualTo(200);
+        return response;
     }
 
-    private Answer remove(Account user, String code) {
+    private Response remove(Account user, String code) {
         var body = json(Map.of("password", PASSWORD, "code", code));
-        return api.send("DELETE", OWN, body, user.bearer());
+        return api.send("DELETE", MY_TWO_FACTOR, body, user.bearer());
     }
 
-    private Answer login(Account user, String code) {
+    private Response login(Account user, String code) {
         return api.post(
                 "/api/auth/login",
                 Map.of("email", user.email(), "password", PASSWORD, "code", code));

@@ -49,7 +49,7 @@ class PersonNameTest {
                 "a\ufeffb",
                 "a\ud800b"
             })
-    void invisible_characters_and_long_names_are_refused(String name) {
+    void invisible_characters_and_long_names_are_rejected(String name) {
         assertThat(rule.isValid(name, null)).isFalse();
     }
 }

@@ -101,7 +101,7 @@ class SharedTransactionsIT {
     }
 
     @Test
-    void a_refused_row_is_no_outage_and_its_exception_has_no_address() {
+    void a_rejected_row_is_no_outage_and_its_exception_has_no_address() {
         var batch = List.of(aUser("Anna"), aUser(""));
 
         var failure = catchThrowable(() -> users.saveAllAndFlush(batch));
@@ -114,11 +114,11 @@ class SharedTransactionsIT {
     }
 
     @Test
-    void the_constraint_refuses_an_address_that_was_not_claimed() {
+    void the_constraint_rejects_an_address_that_was_not_claimed() {
         var first = users.saveAndFlush(aUser("Anna"));
         var second = aUser("Bora", first.email());
 
-        assertThatThrownBy(() -> EmailTakenException.ifRefused(() -> users.saveAndFlush(second)))
+        assertThatThrownBy(() -> EmailTakenException.translate(() -> users.saveAndFlush(second)))
                 .isInstanceOf(EmailTakenException.class);
     }
 
@@ -127,7 +127,7 @@ class SharedTransactionsIT {
     }
 
     private static User aUser(String name, String email) {
-        var wanted =
+        var newUser =
                 new NewUser(
                         new EmailAddress(email),
                         name,
@@ -135,7 +135,7 @@ class SharedTransactionsIT {
                         Language.ENGLISH,
                         Role.CUSTOMER,
                         false);
-        return new User(UUID.randomUUID(), wanted, Instant.EPOCH);
+        return new User(UUID.randomUUID(), newUser, Instant.EPOCH);
     }
 
     private int endPeriodOf(UUID id) {

@@ -32,7 +32,7 @@ public interface OrderRepairApi {
     /// @param order the order; absent if order-service does not have it
     /// @param atProvider the amount that the provider has authorised, or captured and not refunded,
     ///   in minor units
-    record OrderAndMoney(@Nullable KnownOrder order, long atProvider) {}
+    record OrderAndMoney(@Nullable OrderSnapshot order, long atProvider) {}
 
     /// @param refunded the units that were returned to the stock, although the order still has them
     record KeepOrder(@NotNull List<OrderLine> refunded, boolean restocked) {}

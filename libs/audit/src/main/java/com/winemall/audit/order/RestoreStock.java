@@ -27,15 +27,15 @@ public record RestoreStock(
     /// Nothing may be stored unless [#isComplete].
     ///
     /// @param sold the units that have left the stock for the order now
-    /// @param takenBack the units that the stock still counted as the order's
+    /// @param reclaimed the units that the stock still counted as the order's
     /// @param missing the units that are not free
-    /// @param givenUp the units that were already returned to the stock, although the order has them
+    /// @param alreadyReturned the units that were already returned to the stock, although the order has them
     /// @param restocked whether those are for sale again
     public record Outcome(
             List<OrderLine> sold,
-            List<OrderLine> takenBack,
+            List<OrderLine> reclaimed,
             List<OrderLine> missing,
-            List<OrderLine> givenUp,
+            List<OrderLine> alreadyReturned,
             boolean restocked) {
 
         public boolean isComplete() {

@@ -384,14 +384,14 @@ public sealed interface OrderEvent extends Message {
 
     /// A withdrawal has ended without a refund.
     ///
-    /// @param refused true if staff have rejected it, and false if the customer keeps the wine
+    /// @param rejected true if staff have rejected it, and false if the customer keeps the wine
     /// @param message the reason that staff wrote for the customer
     record WithdrawalEnded(
             OrderId orderId,
             long version,
             CustomerId customerId,
             PricedLine line,
-            boolean refused,
+            boolean rejected,
             @Nullable String message,
             Instant endedAt)
             implements OrderEvent {}

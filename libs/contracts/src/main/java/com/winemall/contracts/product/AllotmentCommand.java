@@ -49,13 +49,13 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// Reduce the allotment of an open sale. The numbers are running totals, so the command is
     /// idempotent and safe to deliver late. Units that orders have drawn are never taken.
     ///
-    /// @param givenBack the units to return to the stock
+    /// @param returned the units to return to the stock
     /// @param writtenOff the units that leave the stock, without being for sale in between
     /// @param reason the reason for the latest write-off
     record ReduceAllotment(
             CommandId commandId,
             SaleId saleId,
-            int givenBack,
+            int returned,
             int writtenOff,
             @Nullable String reason)
             implements AllotmentCommand {}

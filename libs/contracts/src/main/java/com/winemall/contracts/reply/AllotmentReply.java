@@ -46,9 +46,9 @@ public sealed interface AllotmentReply extends OrderReply {
     /// Units that were set aside for the planned sale have been sold at the POS. This has the ID of
     /// the sale's `EarmarkStock`.
     ///
-    /// @param wanted the quantity that the plan is to have from now on
+    /// @param requested the quantity that the plan is to have from now on
     /// @param quantity the units that are still set aside
-    record EarmarkTaken(CommandId commandId, SaleId saleId, int wanted, int quantity)
+    record EarmarkTaken(CommandId commandId, SaleId saleId, int requested, int quantity)
             implements AllotmentReply {}
 
     /// Units of the allotment have been sold at the POS.

@@ -69,7 +69,7 @@ public sealed interface UserEvent extends Message {
     ///   money or wine; absent if a repair republishes the event after the account is gone
     /// @param sendConfirmation true if an administrator erased the account at the customer's
     ///   request, which must be confirmed by an email to the contact; otherwise absent
-    record CustomerLeft(
+    record CustomerDeleted(
             CustomerId customerId,
             long version,
             Instant at,
@@ -78,13 +78,13 @@ public sealed interface UserEvent extends Message {
             implements UserEvent {
 
         /// Creates an event that requests no confirmation email.
-        public CustomerLeft(
+        public CustomerDeleted(
                 CustomerId customerId, long version, Instant at, @Nullable Contact contact) {
             this(customerId, version, at, contact, null);
         }
 
         /// Creates an event without a contact.
-        public CustomerLeft(CustomerId customerId, long version, Instant at) {
+        public CustomerDeleted(CustomerId customerId, long version, Instant at) {
             this(customerId, version, at, null);
         }
     }

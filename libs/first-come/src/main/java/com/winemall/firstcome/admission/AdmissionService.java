@@ -159,8 +159,8 @@ public class AdmissionService {
     ///
     /// @param backlog the entries for which every wave of the pool has opened
     /// @return the indexes of the rejected entries
-    public BitSet refuseIfSoldOut(UUID poolId, List<BacklogEntry> backlog) {
-        return scripts.refuse(poolId, backlog);
+    public BitSet rejectIfSoldOut(UUID poolId, List<BacklogEntry> backlog) {
+        return scripts.reject(poolId, backlog);
     }
 
     private PoolScriptClient.Entered enter(UUID poolId, List<Arrival> arrivals) {
@@ -176,24 +176,24 @@ public class AdmissionService {
     private List<AdmissionAttempt> store(
             UUID poolId, List<Arrival> arrivals, PoolScriptClient.Entered entered) {
         var entries = entered.entries();
-        var refusals = writer.write(entries);
+        var rejections = writer.write(entries);
 
         List<AdmissionAttempt> attempts = new ArrayList<>();
-        List<Integer> repeated = new ArrayList<>();
+        List<Integer> toRetry = new ArrayList<>();
         for (int i = 0; i < arrivals.size(); i++) {
             var reply = entered.replies().get(i);
-            attempts.add(attempt(reply, arrivals.get(i).person(), refusals));
+            attempts.add(attempt(reply, arrivals.get(i).person(), rejections));
             // These arrivals can be retried at once. They had to wait for the lottery's draw or for
             // their own entry to be stored, and the write above has advanced both.
             if (reply.text(0).equals(BEHIND)
                     ? !entered.ofDraw().isEmpty()
                     : reply.text(0).equals(UNWRITTEN) && !entries.isEmpty()) {
-                repeated.add(i);
+                toRetry.add(i);
             }
         }
-        if (!repeated.isEmpty()) {
-            var again = repeat(poolId, repeated.stream().map(arrivals::get).toList()).iterator();
-            repeated.forEach(i -> attempts.set(i, again.next()));
+        if (!toRetry.isEmpty()) {
+            var retried = retry(poolId, toRetry.stream().map(arrivals::get).toList()).iterator();
+            toRetry.forEach(i -> attempts.set(i, retried.next()));
         }
         return attempts;
     }
@@ -201,44 +201,44 @@ public class AdmissionService {
     /// Retries the arrivals with new references. An earlier attempt may have become an admission
     /// that PostgreSQL rejected. Its row keeps the reference, so a second row with the same
     /// reference could never be stored.
-    private List<AdmissionAttempt> repeat(UUID poolId, List<Arrival> arrivals) {
+    private List<AdmissionAttempt> retry(UUID poolId, List<Arrival> arrivals) {
         return attempt(poolId, arrivals.stream().map(it -> it.withReference(ids.next())).toList());
     }
 
-    private AdmissionAttempt attempt(ScriptReply reply, UUID person, Map<String, String> refusals) {
+    private AdmissionAttempt attempt(ScriptReply reply, UUID person, Map<String, String> rejections) {
         return switch (reply.text(0)) {
-            case SOON -> new AdmissionAttempt.Again(Duration.ofMillis(reply.number(1)), Wait.TURN);
-            case IN_LOTTERY, DRAWN_SOON -> attemptWithLot(reply, refusals);
-            case UNWRITTEN -> new AdmissionAttempt.Again(ATTEMPT_DELAY, Wait.TURN);
-            case BEHIND -> new AdmissionAttempt.Again(DRAW_DELAY, Wait.DRAW);
+            case SOON -> new AdmissionAttempt.Retry(Duration.ofMillis(reply.number(1)), Wait.TURN);
+            case IN_LOTTERY, DRAWN_SOON -> attemptWithLot(reply, rejections);
+            case UNWRITTEN -> new AdmissionAttempt.Retry(ATTEMPT_DELAY, Wait.TURN);
+            case BEHIND -> new AdmissionAttempt.Retry(DRAW_DELAY, Wait.DRAW);
             case NOT_READY -> {
-                var absent = absentPools.get(reply.poolId(), this::unlessExpected);
+                var absent = absentPools.get(reply.poolId(), this::resultForAbsentPool);
                 if (absent.isPresent()) {
                     yield new AdmissionAttempt.Decided(absent.get());
                 }
                 dirtyPools.add(reply.poolId());
-                yield new AdmissionAttempt.Again(DELAY_MAX, Wait.TURN);
+                yield new AdmissionAttempt.Retry(DELAY_MAX, Wait.TURN);
             }
-            default -> new AdmissionAttempt.Decided(result(reply, person, refusals));
+            default -> new AdmissionAttempt.Decided(result(reply, person, rejections));
         };
     }
 
     /// A lot is not stored if its pool was rebuilt meanwhile. It is then taken again, with the same
     /// time of arrival.
     private static AdmissionAttempt attemptWithLot(
-            ScriptReply reply, Map<String, String> refusals) {
+            ScriptReply reply, Map<String, String> rejections) {
         var entry = (StreamEntry.OfLot) reply.entry(1);
-        if (refusals.containsKey(entry.id())) {
-            return new AdmissionAttempt.Again(DELAY_MAX, Wait.TURN);
+        if (rejections.containsKey(entry.id())) {
+            return new AdmissionAttempt.Retry(DELAY_MAX, Wait.TURN);
         }
         return reply.text(0).equals(IN_LOTTERY)
                 ? new AdmissionAttempt.Decided(new AdmissionResult.InLottery(entry.lot()))
-                : new AdmissionAttempt.Again(Duration.ofMillis(reply.number(2)), Wait.OPENING);
+                : new AdmissionAttempt.Retry(Duration.ofMillis(reply.number(2)), Wait.OPENING);
     }
 
     /// Returns the result for a pool that Redis does not have. Returns empty if the pool exists and
     /// is not settled, because it will then be in Redis soon.
-    private Optional<AdmissionResult> unlessExpected(UUID poolId) {
+    private Optional<AdmissionResult> resultForAbsentPool(UUID poolId) {
         var pool = pools.find(poolId);
         if (pool.isEmpty()) {
             return Optional.of(new AdmissionResult.NotReady());
@@ -251,8 +251,8 @@ public class AdmissionService {
     /// Runs the code that stores admissions, including the owner's, and rolls it back.
     ///
     /// @param terms the terms of a pool that is not open yet
-    public void dryRun(PoolTerms terms, List<Admission> invented) {
-        writer.dryRun(terms, invented);
+    public void dryRun(PoolTerms terms, List<Admission> samples) {
+        writer.dryRun(terms, samples);
     }
 
     /// The person's current status in the pool.
@@ -269,7 +269,7 @@ public class AdmissionService {
             case "WAITLISTED" -> new AdmissionResult.Waitlisted(reply.positions(1), true);
             case "QUEUED" -> queued(reply);
             case "SAME" -> admitted(reply, person, true);
-            case "PART" -> whole(reply.admission(2, person), reply.positions(1));
+            case "PART" -> allLinesOf(reply.admission(2, person), reply.positions(1));
             case IN_LOTTERY -> storedLot(poolId, person).orElseGet(AdmissionResult.NotReady::new);
             case "NOT_ENTERED" -> new AdmissionStatus.NotEntered();
             case UNWRITTEN -> stored(poolId, person, new AdmissionResult.NotReady());
@@ -294,7 +294,7 @@ public class AdmissionService {
         var delay = FIRST_DELAY;
         var result = tryToLeave(poolId, person, item);
         if (result == LeaveResult.NOT_READY) {
-            if (absentPools.get(poolId, this::unlessExpected).isPresent()) {
+            if (absentPools.get(poolId, this::resultForAbsentPool).isPresent()) {
                 return LeaveResult.NOT_WAITING;
             }
             dirtyPools.add(poolId);
@@ -328,9 +328,9 @@ public class AdmissionService {
         scripts.count(poolId, code);
     }
 
-    private AdmissionResult result(ScriptReply reply, UUID person, Map<String, String> refusals) {
+    private AdmissionResult result(ScriptReply reply, UUID person, Map<String, String> rejections) {
         return switch (reply.text(0)) {
-            case "ADMITTED", "JOINED" -> placed(reply, person, refusals);
+            case "ADMITTED", "JOINED" -> placed(reply, person, rejections);
             case "ADMITTED_EARLY" -> admitted(reply, person, false);
             case "JOINED_EARLY" -> new AdmissionResult.Waitlisted(reply.positions(1), false);
             case "WAITLISTED" -> new AdmissionResult.Waitlisted(reply.positions(1), true);
@@ -352,7 +352,7 @@ public class AdmissionService {
 
     /// Returns the result of an arrival to which Redis has just given units or positions on
     /// waitlists.
-    private AdmissionResult placed(ScriptReply reply, UUID person, Map<String, String> refusals) {
+    private AdmissionResult placed(ScriptReply reply, UUID person, Map<String, String> rejections) {
         var entry = reply.entry(1);
         List<Admission> lines = new ArrayList<>();
         Map<Integer, Long> positions = new HashMap<>(reply.positions(2));
@@ -360,20 +360,20 @@ public class AdmissionService {
             int item = change.admission().item();
             if (change.change() == StreamEntry.Change.ADMITTED) {
                 lines.add(change.admission());
-            } else if (refusals.containsKey(entry.id()) || refusals.containsKey(change.id())) {
+            } else if (rejections.containsKey(entry.id()) || rejections.containsKey(change.id())) {
                 leave(reply.poolId(), person, item);
             } else {
                 positions.put(item, change.position());
             }
         }
         // The admitted lines come first, and are rejected together.
-        var refusal =
-                refusals.get(
-                        refusals.containsKey(entry.id())
+        var rejection =
+                rejections.get(
+                        rejections.containsKey(entry.id())
                                 ? entry.id()
                                 : entry.changes().getFirst().id());
-        if (refusal != null) {
-            return new AdmissionResult.Refused(refusal);
+        if (rejection != null) {
+            return new AdmissionResult.Rejected(rejection);
         }
         return lines.isEmpty()
                 ? new AdmissionResult.Waitlisted(positions, false)
@@ -381,26 +381,26 @@ public class AdmissionService {
     }
 
     private static AdmissionResult.Admitted admitted(
-            ScriptReply reply, UUID person, boolean again) {
-        return new AdmissionResult.Admitted(reply.admissions(2, person), reply.positions(1), again);
+            ScriptReply reply, UUID person, boolean replayed) {
+        return new AdmissionResult.Admitted(reply.admissions(2, person), reply.positions(1), replayed);
     }
 
     /// Reads all lines that were admitted with this one. A restored database may lack them.
-    private AdmissionStatus whole(Admission line, Map<Integer, Long> positions) {
+    private AdmissionStatus allLinesOf(Admission line, Map<Integer, Long> positions) {
         var lines = admissions.ofReference(line.reference());
         return lines.isEmpty() || lines.getFirst().number() == null
                 ? new AdmissionResult.NotReady()
                 : new AdmissionResult.Admitted(lines, positions, true);
     }
 
-    private AdmissionStatus stored(UUID poolId, UUID person, AdmissionStatus otherwise) {
+    private AdmissionStatus stored(UUID poolId, UUID person, AdmissionStatus fallback) {
         return admissions
                 .ofPerson(poolId, person, null)
                 .<AdmissionStatus>map(row ->
                         row.state() == AdmissionState.WAITLISTED
                                 ? new AdmissionResult.NotReady()
-                                : whole(row.admission(), Map.of()))
-                .orElse(otherwise);
+                                : allLinesOf(row.admission(), Map.of()))
+                .orElse(fallback);
     }
 
     private Optional<AdmissionStatus> storedLot(UUID poolId, UUID person) {

@@ -53,15 +53,15 @@ public class AdmissionSettlementService {
     /// The admissions keep their receipts, and the released units still count towards each person's
     /// limit. Unknown references are ignored, and the method is idempotent.
     ///
-    /// @param kept the units that each admission keeps, by its reference and its item's ID
-    public void reduce(Map<UUID, Map<UUID, Integer>> kept) {
-        var poolIds = admissions.poolsOf(kept.keySet());
+    /// @param remaining the units that each admission keeps, by its reference and its item's ID
+    public void reduce(Map<UUID, Map<UUID, Integer>> remaining) {
+        var poolIds = admissions.poolsOf(remaining.keySet());
         if (poolIds.isEmpty()) {
             return;
         }
         pools.lock(poolIds);
         admissions
-                .reduce(kept)
+                .reduce(remaining)
                 .forEach((item, units) -> {
                     pools.take(item, -units);
                     AfterCommit.run(() -> dirtyPools.add(item.poolId()));
@@ -82,7 +82,7 @@ public class AdmissionSettlementService {
         for (var end : admissions.end(references, from, to, code, clock.instant())) {
             units.merge(
                     new ItemKey(end.poolId(), end.item()),
-                    (long) end.quantity() - end.givenBack(),
+                    (long) end.quantity() - end.releasedUnits(),
                     Long::sum);
         }
         units.forEach((item, ended) -> {

@@ -22,12 +22,12 @@ public class DirtyPoolQueue {
 
     /// Blocks until a pool is dirty or the timeout expires.
     public Set<UUID> take(Duration timeout) throws InterruptedException {
-        Set<UUID> taken = new LinkedHashSet<>();
+        Set<UUID> poolIds = new LinkedHashSet<>();
         var first = pools.poll(Math.max(0, timeout.toNanos()), TimeUnit.NANOSECONDS);
         if (first != null) {
-            taken.add(first);
-            pools.drainTo(taken);
+            poolIds.add(first);
+            pools.drainTo(poolIds);
         }
-        return taken;
+        return poolIds;
     }
 }

@@ -114,22 +114,22 @@ public class EntryWriter implements CommitOwner {
             if (entries.size() == 1 || isOutage(e)) {
                 throw e;
             }
-            Map<String, String> refusals = new HashMap<>();
-            entries.forEach(entry -> refusals.putAll(writeAlone(entry)));
-            return refusals;
+            Map<String, String> rejections = new HashMap<>();
+            entries.forEach(entry -> rejections.putAll(writeAlone(entry)));
+            return rejections;
         }
     }
 
     /// Stores admissions to a pool that is not open yet, and rolls the transaction back. Neither
     /// Redis nor Kafka learns of them, because both are updated only after a commit.
-    void dryRun(PoolTerms terms, List<Admission> invented) {
+    void dryRun(PoolTerms terms, List<Admission> samples) {
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
             pools.insert(terms);
             int epoch = pools.find(terms.poolId()).orElseThrow().epoch();
             writeBatch(
                     List.of(
-                            invented.stream()
+                            samples.stream()
                                     .<StreamEntry>map(it ->
                                             new StreamEntry.Changed(
                                                     it.poolId(),
@@ -170,8 +170,8 @@ public class EntryWriter implements CommitOwner {
         var batch = new Batch(entries);
         entries.forEach(batch::decide);
         batch.store();
-        AfterCommit.run(() -> acknowledge(entries, batch.refusals));
-        return requests.stream().map(batch::refusalsOf).toList();
+        AfterCommit.run(() -> acknowledge(entries, batch.rejections));
+        return requests.stream().map(batch::rejectionsOf).toList();
     }
 
     /// Removes the stored entries from their streams in Redis. If this fails, an instance claims
@@ -179,13 +179,13 @@ public class EntryWriter implements CommitOwner {
     ///
     /// Entries of an earlier epoch are omitted. A former primary that still responds would
     /// otherwise treat them as stored, and confirm them to a retried request.
-    private void acknowledge(List<StreamEntry> entries, Map<StreamEntry, String> refusals) {
+    private void acknowledge(List<StreamEntry> entries, Map<StreamEntry, String> rejections) {
         entries.stream()
-                .filter(entry -> !STALE.equals(refusals.get(entry)))
+                .filter(entry -> !STALE.equals(rejections.get(entry)))
                 .collect(Collectors.groupingBy(StreamEntry::poolId))
                 .forEach((poolId, ofPool) -> {
                     try {
-                        scripts.stored(poolId, ofPool, refusals.keySet());
+                        scripts.stored(poolId, ofPool, rejections.keySet());
                     } catch (DataAccessException e) {
                         log.atWarn()
                                 .addKeyValue("pool", poolId)
@@ -212,7 +212,7 @@ public class EntryWriter implements CommitOwner {
         private final List<StreamEntry.OfLot> changedLots = new ArrayList<>();
 
         /// The ID would not do as a key, because it is unique only within one pool and epoch.
-        private final Map<StreamEntry, String> refusals = new HashMap<>();
+        private final Map<StreamEntry, String> rejections = new HashMap<>();
 
         Batch(List<StreamEntry> entries) {
             poolRows = pools.lock(entries.stream().map(StreamEntry::poolId).distinct().toList());
@@ -222,17 +222,17 @@ public class EntryWriter implements CommitOwner {
             }
             for (var row : admissions.related(ofEntries)) {
                 stored.put(Ticket.of(row.admission()), row);
-                noteLive(row);
+                trackIfLive(row);
             }
         }
 
-        Map<String, String> refusalsOf(List<StreamEntry> entries) {
+        Map<String, String> rejectionsOf(List<StreamEntry> entries) {
             Map<String, String> byId = new HashMap<>();
             entries.stream()
                     .flatMap(entry ->
                             Stream.<StreamEntry>concat(Stream.of(entry), entry.changes().stream()))
                     .forEach(it ->
-                            Optional.ofNullable(refusals.get(it))
+                            Optional.ofNullable(rejections.get(it))
                                     .ifPresent(reason -> byId.put(it.id(), reason)));
             return byId;
         }
@@ -242,28 +242,28 @@ public class EntryWriter implements CommitOwner {
             if (pool == null || entry.epoch() != pool.epoch()) {
                 // The epoch is a fencing token: the pool was rebuilt in Redis after this entry was
                 // decided, and the rebuilt pool does not include it.
-                refusals.put(entry, STALE);
+                rejections.put(entry, STALE);
                 return;
             }
             if (entry instanceof StreamEntry.OfLot lot) {
                 changedLots.add(lot);
             }
             // The lines of one admission are rejected together.
-            var refusal =
+            var rejection =
                     entry.changes().stream()
                             .filter(it -> it.change() == StreamEntry.Change.ADMITTED)
-                            .flatMap(it -> whyNot(it.admission(), pool).stream())
+                            .flatMap(it -> rejectionReason(it.admission(), pool).stream())
                             .findFirst();
             for (var decision : entry.changes()) {
                 switch (decision.change()) {
-                    case ADMITTED -> admit(decision, refusal.orElse(null));
+                    case ADMITTED -> admit(decision, rejection.orElse(null));
                     case JOINED -> join(decision, pool);
                     case LEFT -> leave(decision);
                 }
             }
         }
 
-        private Optional<String> whyNot(Admission admission, PoolRow pool) {
+        private Optional<String> rejectionReason(Admission admission, PoolRow pool) {
             var other = live.get(Person.of(admission));
             if (other != null && !other.equals(Ticket.of(admission))) {
                 return Optional.of("ALREADY_IN");
@@ -272,18 +272,18 @@ public class EntryWriter implements CommitOwner {
             return units > pool.free(admission.item()) ? Optional.of(SOLD_OUT) : Optional.empty();
         }
 
-        /// @param refusal the rejection reason, if any; ignored for an admission that is already
+        /// @param rejection the rejection reason, if any; ignored for an admission that is already
         ///   stored
-        private void admit(StreamEntry.Changed entry, @Nullable String refusal) {
+        private void admit(StreamEntry.Changed entry, @Nullable String rejection) {
             var admission = entry.admission();
             var ticket = Ticket.of(admission);
             var row = row(ticket);
             if (row != null && row.state() != AdmissionState.WAITLISTED) {
                 if (row.state() == AdmissionState.REFUSED) {
-                    refusals.put(entry, String.valueOf(row.code()));
+                    rejections.put(entry, String.valueOf(row.code()));
                 }
-            } else if (refusal != null) {
-                refuse(entry, refusal);
+            } else if (rejection != null) {
+                reject(entry, rejection);
             } else {
                 takenUnits.merge(admission.itemKey(), (long) admission.quantity(), Long::sum);
                 admitted.put(ticket, entry);
@@ -303,7 +303,7 @@ public class EntryWriter implements CommitOwner {
                             .isPresent()) {
                 change(admission, AdmissionState.LEFT, UNSERVED);
             } else if (live.containsKey(Person.of(admission))) {
-                refusals.put(entry, "ALREADY_IN");
+                rejections.put(entry, "ALREADY_IN");
             } else {
                 positions.put(ticket, entry.position());
                 change(admission, AdmissionState.WAITLISTED, null);
@@ -317,8 +317,8 @@ public class EntryWriter implements CommitOwner {
             }
         }
 
-        private void refuse(StreamEntry.Changed entry, String reason) {
-            refusals.put(entry, reason);
+        private void reject(StreamEntry.Changed entry, String reason) {
+            rejections.put(entry, reason);
             change(entry.admission(), AdmissionState.REFUSED, reason);
         }
 
@@ -327,10 +327,10 @@ public class EntryWriter implements CommitOwner {
             var ticket = Ticket.of(admission);
             changed.put(ticket, row);
             live.remove(Person.of(admission), ticket);
-            noteLive(row);
+            trackIfLive(row);
         }
 
-        private void noteLive(AdmissionRow row) {
+        private void trackIfLive(AdmissionRow row) {
             if (row.state() == AdmissionState.WAITLISTED
                     || row.state() == AdmissionState.ADMITTED) {
                 live.put(Person.of(row.admission()), Ticket.of(row.admission()));
@@ -346,7 +346,7 @@ public class EntryWriter implements CommitOwner {
             if (!admitted.isEmpty()) {
                 owner.admitted(inState(AdmissionState.ADMITTED))
                         .forEach((admission, reason) -> {
-                            refuse(
+                            reject(
                                     Objects.requireNonNull(admitted.get(Ticket.of(admission))),
                                     reason);
                             takenUnits.merge(
@@ -384,10 +384,10 @@ public class EntryWriter implements CommitOwner {
             return inState(state, _ -> true);
         }
 
-        private List<Admission> inState(AdmissionState state, Predicate<AdmissionRow> which) {
+        private List<Admission> inState(AdmissionState state, Predicate<AdmissionRow> filter) {
             return changed.values().stream()
                     .filter(row -> row.state() == state)
-                    .filter(which)
+                    .filter(filter)
                     .map(AdmissionRow::admission)
                     .toList();
         }

@@ -28,10 +28,10 @@ import org.springframework.dao.DataAccessException;
 public class StatisticsRecorder implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(StatisticsRecorder.class);
-    private static final Duration KEPT_IN_REDIS = Duration.ofSeconds(5);
-    private static final Duration CACHED = KEPT_IN_REDIS.multipliedBy(2);
+    private static final Duration REDIS_RETENTION = Duration.ofSeconds(5);
+    private static final Duration CACHE_TTL = REDIS_RETENTION.multipliedBy(2);
 
-    private static final Duration KEPT_BY_SECOND = Duration.ofDays(90);
+    private static final Duration PER_SECOND_RETENTION = Duration.ofDays(90);
 
     /// Instances write rows in the same order, to avoid deadlocks.
     private static final Comparator<CountPerSecond> ORDER =
@@ -44,7 +44,7 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
 
     /// What this instance has saved last.
     private final Cache<UUID, Set<CountPerSecond>> saved =
-            Caffeine.newBuilder().maximumSize(POOLS_CACHED_MAX).expireAfterAccess(CACHED).build();
+            Caffeine.newBuilder().maximumSize(POOLS_CACHED_MAX).expireAfterAccess(CACHE_TTL).build();
 
     StatisticsRecorder(PoolScriptClient scripts, JdbcPoolRepository pools) {
         this.scripts = scripts;
@@ -86,7 +86,7 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
                 RetentionPolicy.removedBy(
-                                (_, before, max) -> pools.sumUpCounts(before, max), KEPT_BY_SECOND)
+                                (_, before, max) -> pools.sumUpCounts(before, max), PER_SECOND_RETENTION)
                         .rarely());
     }
 
@@ -103,12 +103,12 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
             pools.saveCounts(poolId, changed);
             saved.put(poolId, Set.copyOf(current.counts()));
         }
-        var over =
+        var expired =
                 current.counts().stream()
-                        .filter(count -> count.at().isBefore(current.now().minus(KEPT_IN_REDIS)))
+                        .filter(count -> count.at().isBefore(current.now().minus(REDIS_RETENTION)))
                         .toList();
-        if (!over.isEmpty()) {
-            scripts.deleteCounts(poolId, over);
+        if (!expired.isEmpty()) {
+            scripts.deleteCounts(poolId, expired);
         }
     }
 }

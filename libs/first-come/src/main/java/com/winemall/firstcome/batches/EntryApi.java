@@ -21,8 +21,8 @@ import org.springframework.http.ResponseEntity;
 /// @param <C> the service's command for an entry that has passed its checks
 public interface EntryApi<C> {
 
-    /// How long [#answerAlone] retries an entry that waits for its turn.
-    Duration PATIENCE = Duration.ofSeconds(3);
+    /// How long [#handleSingle] retries an entry that waits for its turn.
+    Duration RETRY_TIMEOUT = Duration.ofSeconds(3);
 
     /// The path of the request that enters this pool. It appears in problem details.
     String path(String poolId);
@@ -46,15 +46,15 @@ public interface EntryApi<C> {
 
     /// Whether this entry's pool will reject every new customer once it is sold out. The gateway
     /// then lists its backlog in the next batch.
-    default boolean refusesInBulk(C command) {
+    default boolean rejectsInBulk(C command) {
         return false;
     }
 
     /// Rejects the backlog behind entries that were decided as [Decision.SoldOut], if the pool is
-    /// still sold out. It is called only where [#refusesInBulk] holds.
+    /// still sold out. It is called only where [#rejectsInBulk] holds.
     ///
     /// @return the indexes of the rejected entries; the others will come in a later batch
-    default BitSet refuseBacklog(UUID poolId, List<BacklogEntry> backlog) {
+    default BitSet rejectBacklog(UUID poolId, List<BacklogEntry> backlog) {
         return new BitSet();
     }
 
@@ -62,16 +62,16 @@ public interface EntryApi<C> {
     /// gateway would.
     ///
     /// @throws ProblemException if the entry is rejected, or cannot be decided now
-    default ResponseEntity<?> answerAlone(UUID poolId, C command) {
+    default ResponseEntity<?> handleSingle(UUID poolId, C command) {
         var waited = Duration.ZERO;
-        while (waited.compareTo(PATIENCE) < 0) {
+        while (waited.compareTo(RETRY_TIMEOUT) < 0) {
             switch (Decision.await(decide(poolId, List.of(command)).getFirst())) {
-                case Decision.Answer(var response) -> {
+                case Decision.Response(var response) -> {
                     return response.get();
                 }
-                case Decision.Refusal(var problem) -> throw problem;
+                case Decision.Rejection(var problem) -> throw problem;
                 case Decision.SoldOut(var problem) -> throw problem;
-                case Decision.Again(var after, var waitsFor) -> {
+                case Decision.Retry(var after, var waitsFor) -> {
                     LockSupport.parkNanos(after.toNanos());
                     waited = waitsFor == AdmissionAttempt.Wait.TURN ? waited.plus(after) : waited;
                 }
@@ -85,13 +85,13 @@ public interface EntryApi<C> {
 
         /// @param response the response supplier, which is called for many entries in parallel,
         ///   because it may sign a receipt. It throws a `ProblemException` for a rejection.
-        record Answer(Supplier<ResponseEntity<?>> response) implements Decision {}
+        record Response(Supplier<ResponseEntity<?>> response) implements Decision {}
 
         /// The gateway retries the entry after this delay.
-        record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements Decision {}
+        record Retry(Duration after, AdmissionAttempt.Wait waitsFor) implements Decision {}
 
         /// The entry is rejected.
-        record Refusal(ProblemException problem) implements Decision {}
+        record Rejection(ProblemException problem) implements Decision {}
 
         /// The entry is valid, but nothing is left. The problem is the same for every customer.
         record SoldOut(ProblemException problem) implements Decision {}

@@ -8,7 +8,7 @@ import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.BacklogEntry;
 import com.winemall.firstcome.redis.WatermarkTracker;
-import com.winemall.starter.messaging.outbox.RushDetector;
+import com.winemall.starter.messaging.outbox.TrafficSpikeDetector;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
@@ -44,35 +44,35 @@ public class EntryBatchHandler {
 
     private static final Logger log = LoggerFactory.getLogger(EntryBatchHandler.class);
 
-    /// A [traffic spike][RushDetector] lasts this long after its last batch, which is
+    /// A [traffic spike][TrafficSpikeDetector] lasts this long after its last batch, which is
     /// enough for the winners' sagas to complete.
-    private static final Duration WINNERS_SAGAS = Duration.ofSeconds(5);
+    private static final Duration SPIKE_DURATION = Duration.ofSeconds(5);
 
     private final WatermarkTracker watermarks;
     private final JwtDecoder tokens;
     private final JsonMapper json;
-    private final RushDetector rush;
+    private final TrafficSpikeDetector spikeDetector;
 
     EntryBatchHandler(
-            WatermarkTracker watermarks, JwtDecoder tokens, JsonMapper json, RushDetector rush) {
+            WatermarkTracker watermarks, JwtDecoder tokens, JsonMapper json, TrafficSpikeDetector spikeDetector) {
         this.watermarks = watermarks;
         this.tokens = tokens;
         this.json = json;
-        this.rush = rush;
+        this.spikeDetector = spikeDetector;
     }
 
     /// Writes the [Replies] to a batch, and returns when all its admissions are committed. The
     /// first NDJSON line has the replies that wait for no commit, so that the gateway can send its
     /// next batch. A second line has the others, if there are any.
-    public <C> void answer(Batch batch, EntryApi<C> api, HttpServletResponse response)
+    public <C> void handle(Batch batch, EntryApi<C> api, HttpServletResponse response)
             throws IOException {
         if (batch.watermark() != null) {
             report(batch.watermark());
         }
-        rush.observe(batch.entries().size(), WINNERS_SAGAS);
+        spikeDetector.observe(batch.entries().size(), SPIKE_DURATION);
         var run = new Run<>(api);
         var slots = run.decide(batch);
-        var refusedBacklog = run.refuseBacklog(slots, batch.backlog());
+        var refusedBacklog = run.rejectBacklog(slots, batch.backlog());
         boolean isSoldOut = !slots.isEmpty() && slots.getLast().isSoldOut();
         response.setContentType(APPLICATION_NDJSON_VALUE);
         var first = run.replies(slots);
@@ -108,7 +108,7 @@ public class EntryBatchHandler {
         private final EntryApi<C> api;
 
         /// Most entries in a flash sale get the same rejection, which is encoded once.
-        private final Map<Refusal, Reply> refusals = new ConcurrentHashMap<>();
+        private final Map<RejectionKey, Reply> rejections = new ConcurrentHashMap<>();
 
         /// All entries of a commit fail with the same exception, which is logged once.
         private final Map<RuntimeException, ProblemException> failures = new ConcurrentHashMap<>();
@@ -138,7 +138,7 @@ public class EntryBatchHandler {
                 }
                 slot.command = api.check(idOf(entry.poolId()), caller, entry);
             } catch (RuntimeException e) {
-                slot.decision = refusal(problemOf(e, entry.poolId()));
+                slot.decision = rejection(problemOf(e, entry.poolId()));
             }
             return slot;
         }
@@ -147,7 +147,7 @@ public class EntryBatchHandler {
             if (slot.command != null && !api.isFirstCome(slot.command)) {
                 slot.decision =
                         completedFuture(
-                                new Decision.Again(
+                                new Decision.Retry(
                                         Duration.ZERO, AdmissionAttempt.Wait.SIDE_BATCH));
             }
         }
@@ -164,39 +164,39 @@ public class EntryBatchHandler {
                     // person who was admitted before the exception now gets that admission.
                     slots.forEach(slot -> decide(poolId, List.of(slot)));
                 } else {
-                    var refusal = refusal(problemOf(e, poolId.toString()));
-                    slots.forEach(slot -> slot.decision = refusal);
+                    var rejection = rejection(problemOf(e, poolId.toString()));
+                    slots.forEach(slot -> slot.decision = rejection);
                 }
             }
         }
 
         /// Returns [Replies#refusedBacklog].
-        byte @Nullable [] refuseBacklog(List<Slot<C>> slots, List<BacklogEntry> backlog) {
-            if (slots.stream().noneMatch(this::refusesInBulk)) {
+        byte @Nullable [] rejectBacklog(List<Slot<C>> slots, List<BacklogEntry> backlog) {
+            if (slots.stream().noneMatch(this::rejectsInBulk)) {
                 return null;
             }
-            var isSoldOut = slots.stream().map(it -> it.isSoldOut() && refusesInBulk(it)).toList();
-            var refused = new BitSet();
+            var isSoldOut = slots.stream().map(it -> it.isSoldOut() && rejectsInBulk(it)).toList();
+            var rejected = new BitSet();
             IntStream.range(0, backlog.size())
                     .filter(i -> isSoldOut.get(backlog.get(i).sameAs()))
                     .boxed()
                     .collect(Collectors.groupingBy(i -> slots.get(backlog.get(i).sameAs()).poolId))
                     .forEach((poolId, indexes) ->
-                            refuseInPool(poolId, indexes.stream().map(backlog::get).toList())
+                            rejectInPool(poolId, indexes.stream().map(backlog::get).toList())
                                     .stream()
                                     .map(indexes::get)
-                                    .forEach(refused::set));
-            return refused.toByteArray();
+                                    .forEach(rejected::set));
+            return rejected.toByteArray();
         }
 
-        boolean refusesInBulk(Slot<C> slot) {
-            return slot.command != null && api.refusesInBulk(slot.command);
+        boolean rejectsInBulk(Slot<C> slot) {
+            return slot.command != null && api.rejectsInBulk(slot.command);
         }
 
         /// A failure must not cost the winners of this batch their responses.
-        BitSet refuseInPool(String poolId, List<BacklogEntry> backlog) {
+        BitSet rejectInPool(String poolId, List<BacklogEntry> backlog) {
             try {
-                return api.refuseBacklog(idOf(poolId), backlog);
+                return api.rejectBacklog(idOf(poolId), backlog);
             } catch (DataAccessException e) {
                 log.atWarn()
                         .addKeyValue("pool", poolId)
@@ -220,21 +220,21 @@ public class EntryBatchHandler {
         Reply reply(Slot<C> slot) {
             try {
                 return switch (Decision.await(Objects.requireNonNull(slot.decision))) {
-                    case Decision.Again(var after, var waitsFor) ->
+                    case Decision.Retry(var after, var waitsFor) ->
                             new Reply(null, after.toMillis(), waitsFor);
-                    case Decision.Answer(var response) -> encoded(response.get());
-                    case Decision.Refusal(var problem) -> refuse(slot.poolId, problem);
-                    case Decision.SoldOut(var problem) -> refuse(slot.poolId, problem);
+                    case Decision.Response(var response) -> encoded(response.get());
+                    case Decision.Rejection(var problem) -> reject(slot.poolId, problem);
+                    case Decision.SoldOut(var problem) -> reject(slot.poolId, problem);
                 };
             } catch (RuntimeException e) {
-                return refuse(
+                return reject(
                         slot.poolId, failures.computeIfAbsent(e, _ -> problemOf(e, slot.poolId)));
             }
         }
 
-        Reply refuse(String poolId, ProblemException problem) {
-            return refusals.computeIfAbsent(
-                    new Refusal(
+        Reply reject(String poolId, ProblemException problem) {
+            return rejections.computeIfAbsent(
+                    new RejectionKey(
                             poolId,
                             problem.problem(),
                             problem.detail(),
@@ -256,8 +256,8 @@ public class EntryBatchHandler {
         }
     }
 
-    private static CompletableFuture<Decision> refusal(ProblemException problem) {
-        return completedFuture(new Decision.Refusal(problem));
+    private static CompletableFuture<Decision> rejection(ProblemException problem) {
+        return completedFuture(new Decision.Rejection(problem));
     }
 
     /// The body of a replayed idempotent response is the stored JSON string, which must not be
@@ -272,8 +272,8 @@ public class EntryBatchHandler {
     }
 
     private static ProblemException problemOf(RuntimeException failure, String poolId) {
-        if (failure instanceof ProblemException refusal) {
-            return refusal;
+        if (failure instanceof ProblemException rejection) {
+            return rejection;
         }
         if (failure instanceof BadJwtException) {
             return new ProblemException(
@@ -317,7 +317,7 @@ public class EntryBatchHandler {
         }
     }
 
-    private record Refusal(
+    private record RejectionKey(
             String poolId,
             Problem problem,
             String detail,

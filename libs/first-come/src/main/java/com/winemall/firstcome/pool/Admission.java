@@ -51,8 +51,8 @@ public record Admission(
     }
 
     /// Returns whether the person has requested these units.
-    public boolean answers(int asked, boolean acceptsFewer) {
-        return acceptsFewer ? upTo == asked : upTo == 0 && quantity == asked;
+    public boolean matchesRequest(int requested, boolean acceptsFewer) {
+        return acceptsFewer ? upTo == requested : upTo == 0 && quantity == requested;
     }
 
     /// Whether the person waited on the waitlist.

@@ -3,13 +3,13 @@ package com.winemall.firstcome.pool;
 import java.time.Duration;
 
 /// The result of one attempt to decide an arrival. An attempt waits only for the commit; for
-/// anything else it returns [Again].
+/// anything else it returns [Retry].
 public sealed interface AdmissionAttempt {
 
     record Decided(AdmissionResult result) implements AdmissionAttempt {}
 
     /// The arrival has to be retried after this time.
-    record Again(Duration after, Wait waitsFor) implements AdmissionAttempt {}
+    record Retry(Duration after, Wait waitsFor) implements AdmissionAttempt {}
 
     enum Wait {
         /// Its turn in the entry queue, or a write or a rebuild in progress. The arrival keeps its

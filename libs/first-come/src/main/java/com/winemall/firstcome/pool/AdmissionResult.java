@@ -13,12 +13,12 @@ public sealed interface AdmissionResult {
     ///
     /// @param lines one admission per item that the person got
     /// @param positions the waitlist positions for other items, by item
-    /// @param again whether the request was retried
-    record Admitted(List<Admission> lines, Map<Integer, Long> positions, boolean again)
+    /// @param replayed whether the request was retried
+    record Admitted(List<Admission> lines, Map<Integer, Long> positions, boolean replayed)
             implements AdmissionResult, AdmissionStatus {
 
-        public Admitted(Admission only, boolean again) {
-            this(List.of(only), Map.of(), again);
+        public Admitted(Admission only, boolean replayed) {
+            this(List.of(only), Map.of(), replayed);
         }
 
         /// Returns the first line, which has the reference, the number and the times of all.
@@ -30,7 +30,7 @@ public sealed interface AdmissionResult {
     /// The person is on the waitlist of at least one item.
     ///
     /// @param positions the 1-based waitlist positions, by item
-    record Waitlisted(Map<Integer, Long> positions, boolean again)
+    record Waitlisted(Map<Integer, Long> positions, boolean replayed)
             implements AdmissionResult, AdmissionStatus {
 
         /// Returns the best of the positions.
@@ -80,5 +80,5 @@ public sealed interface AdmissionResult {
     record NotReady() implements AdmissionResult, AdmissionStatus {}
 
     /// PostgreSQL or the pool's owner rejected the admission. The units are free again.
-    record Refused(String reason) implements AdmissionResult {}
+    record Rejected(String reason) implements AdmissionResult {}
 }

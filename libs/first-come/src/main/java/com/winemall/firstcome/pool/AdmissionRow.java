@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param code the reason why the admission was rejected, or the name under which the statistics
 ///   count its end
-/// @param givenBack the units released so far; see `AdmissionSettlementService.reduce`
+/// @param releasedUnits the units released so far; see `AdmissionSettlementService.reduce`
 public record AdmissionRow(
-        Admission admission, AdmissionState state, @Nullable String code, int givenBack) {
+        Admission admission, AdmissionState state, @Nullable String code, int releasedUnits) {
 
     public AdmissionRow(Admission admission, AdmissionState state, @Nullable String code) {
         this(admission, state, code, 0);

@@ -4,7 +4,7 @@ import java.util.UUID;
 
 /// An admission that has ended or released units in PostgreSQL, and not yet in Redis.
 ///
-/// @param givenBack all units that it has released so far
+/// @param releasedUnits all units that it has released so far
 /// @param state the admission state: ADMITTED, SOLD, RELEASED or REFUSED
 /// @param code the name under which the statistics count the end; empty if they do not count it
 /// @param epoch the pool's epoch when the admission ended
@@ -14,7 +14,7 @@ public record UnsyncedEnd(
         long ticket,
         UUID person,
         int quantity,
-        int givenBack,
+        int releasedUnits,
         AdmissionState state,
         String code,
         int epoch) {}

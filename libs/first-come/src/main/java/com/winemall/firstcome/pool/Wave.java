@@ -7,9 +7,9 @@ import java.util.List;
 ///
 /// @param perPerson the purchase limit in units, at most the pool's own limit
 /// @param opensAt the opening time for this person, by the Redis clock
-/// @param kept the units that are held back for later waves, in the order of their openings
-public record Wave(int perPerson, Instant opensAt, List<Kept> kept) {
+/// @param holdbacks the units that are held back for later waves, in the order of their openings
+public record Wave(int perPerson, Instant opensAt, List<Holdback> holdbacks) {
 
     /// @param until when the next wave opens
-    public record Kept(Instant until, long units) {}
+    public record Holdback(Instant until, long units) {}
 }

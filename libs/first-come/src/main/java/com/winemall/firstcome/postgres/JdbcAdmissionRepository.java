@@ -38,7 +38,7 @@ public class JdbcAdmissionRepository {
             """;
 
     /// The units of an unsynced row that are released in PostgreSQL and not yet in Redis.
-    private static final String UNTOLD_UNITS =
+    private static final String UNSYNCED_UNITS =
             "case when state in ('RELEASED', 'REFUSED') then quantity else given_back end - told_back";
 
     private final JdbcClient jdbc;
@@ -149,10 +149,10 @@ public class JdbcAdmissionRepository {
     /// removed, so that a rebuild does not count it again.
     ///
     /// @return the released units, by item
-    public Map<ItemKey, Long> reduce(Map<UUID, Map<UUID, Integer>> kept) {
+    public Map<ItemKey, Long> reduce(Map<UUID, Map<UUID, Integer>> remaining) {
         record Line(UUID reference, UUID itemId, int units) {}
         List<Line> lines = new ArrayList<>();
-        kept.forEach((reference, items) ->
+        remaining.forEach((reference, items) ->
                 items.forEach((itemId, left) -> lines.add(new Line(reference, itemId, left))));
         Map<ItemKey, Long> units = new HashMap<>();
         jdbc.sql(
@@ -329,7 +329,7 @@ public class JdbcAdmissionRepository {
                 .param("pools", texts(ends, UnsyncedEnd::poolId))
                 .param("tickets", longs(ends, UnsyncedEnd::ticket))
                 .param("states", texts(ends, UnsyncedEnd::state))
-                .param("givenBack", ints(ends, UnsyncedEnd::givenBack))
+                .param("givenBack", ints(ends, UnsyncedEnd::releasedUnits))
                 .update();
     }
 
@@ -353,7 +353,7 @@ public class JdbcAdmissionRepository {
                         from admission where pool_id = any(:ids::uuid[])
                         group by pool_id, item
                         """
-                                .formatted(UNTOLD_UNITS))
+                                .formatted(UNSYNCED_UNITS))
                 .param("ids", texts(poolIds, id -> id))
                 .query(row -> {
                     sums.put(readItem(row), RecordMapper.read(row, Sums.class));
@@ -368,7 +368,7 @@ public class JdbcAdmissionRepository {
                         select coalesce(sum(%s), 0) from admission
                         where pool_id = :id and item = :item and untold_epoch is not null
                         """
-                                .formatted(UNTOLD_UNITS))
+                                .formatted(UNSYNCED_UNITS))
                 .param("id", poolId)
                 .param("item", item)
                 .query(Long.class)

@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// The table `lot`.
 public class LotRepository {
 
-    private static final int READ_AT_ONCE = 500;
+    private static final int PAGE_SIZE = 500;
 
     private final JdbcClient jdbc;
 
@@ -125,7 +125,7 @@ public class LotRepository {
                 .param("id", poolId)
                 .param("drawAt", utc(after == null ? Instant.EPOCH : after.drawAt()))
                 .param("hash", after == null ? "" : after.hash())
-                .param("limit", READ_AT_ONCE)
+                .param("limit", PAGE_SIZE)
                 .query(LotRepository::read)
                 .list();
     }

@@ -17,7 +17,7 @@ public class LotteryRepository {
     private static final int CACHED_MAX = 10_000;
 
     private final JdbcClient jdbc;
-    private final Cache<UUID, Optional<Lottery>> known =
+    private final Cache<UUID, Optional<Lottery>> cache =
             Caffeine.newBuilder().maximumSize(CACHED_MAX).build();
 
     LotteryRepository(JdbcClient jdbc) {
@@ -32,13 +32,13 @@ public class LotteryRepository {
                 .param("id", poolId)
                 .param("secret", secret)
                 .update();
-        known.invalidate(poolId);
+        cache.invalidate(poolId);
         return new Lottery(secret);
     }
 
     /// Returns empty for a pool that has no lottery.
     public Optional<Lottery> of(UUID poolId) {
-        return known.get(poolId, this::read);
+        return cache.get(poolId, this::read);
     }
 
     /// Returns the hash of the pool's secret, which may be published before the pool has closed.

@@ -51,9 +51,9 @@ public class AdmissionRecoveryService {
     /// Returns what Redis has as stored and PostgreSQL lacks, in the order of the tickets. It reads
     /// the people of the pool only if Redis has issued more tickets or numbers than there are rows.
     List<Admission> find(PoolRow pool) {
-        var given = scripts.given(pool.poolId());
+        var issued = scripts.issued(pool.poolId());
         var rows = admissions.counts(pool.poolId());
-        if (given.ticket() <= rows.ticket() && given.number() <= rows.number()) {
+        if (issued.ticket() <= rows.ticket() && issued.number() <= rows.number()) {
             return List.of();
         }
         Map<Long, Admission> lost = new HashMap<>();
@@ -79,9 +79,9 @@ public class AdmissionRecoveryService {
     /// @return whether there were any
     boolean recover(PoolRow pool) {
         var lost = find(pool);
-        List<Admission> toTell = new ArrayList<>();
+        List<Admission> toNotify = new ArrayList<>();
         for (var lines : Admission.byReference(lost)) {
-            boolean isInAgain = lines.stream().anyMatch(this::isInAgain);
+            boolean hasReentered = lines.stream().anyMatch(this::hasReentered);
             var first = lines.getFirst();
             if (first.number() == null) {
                 boolean hasWaitlist =
@@ -90,11 +90,11 @@ public class AdmissionRecoveryService {
                                 .isPresent();
                 save(
                         first,
-                        hasWaitlist && !isInAgain
+                        hasWaitlist && !hasReentered
                                 ? AdmissionState.WAITLISTED
                                 : AdmissionState.LEFT);
             } else if (owner.admitsAgainAfterLoss()
-                    && !isInAgain
+                    && !hasReentered
                     && fit(lines)
                     && owner.admitted(lines).isEmpty()) {
                 for (var line : lines) {
@@ -103,23 +103,23 @@ public class AdmissionRecoveryService {
                 }
             } else {
                 lines.forEach(line -> save(line, AdmissionState.REFUSED));
-                toTell.addAll(lines);
+                toNotify.addAll(lines);
             }
         }
-        if (!toTell.isEmpty()) {
-            owner.lost(toTell);
+        if (!toNotify.isEmpty()) {
+            owner.lost(toNotify);
         }
         if (!lost.isEmpty()) {
             log.atError()
                     .addKeyValue("pool", pool.poolId())
                     .addKeyValue("lost", lost.size())
-                    .addKeyValue("notAdmittedAgain", toTell.size())
+                    .addKeyValue("notAdmittedAgain", toNotify.size())
                     .log("admissions recovered from Redis after database data loss");
         }
         return !lost.isEmpty();
     }
 
-    private boolean isInAgain(Admission lost) {
+    private boolean hasReentered(Admission lost) {
         return admissions
                 .ofPerson(lost.poolId(), lost.person(), lost.item())
                 .filter(it ->

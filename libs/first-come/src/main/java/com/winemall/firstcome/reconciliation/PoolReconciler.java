@@ -181,8 +181,8 @@ public class PoolReconciler {
             return Optional.empty();
         }
         // A lost admission that has ended since cannot be recovered. Its ticket and its number must not be issued again, so the rebuilt pool continues after those that Redis has issued.
-        boolean skipsGiven = lostAdmissions.recover(locked) || isForced;
-        var given = skipsGiven ? scripts.given(poolId) : new PoolSequences(0, 0);
+        boolean skipsIssued = lostAdmissions.recover(locked) || isForced;
+        var issued = skipsIssued ? scripts.issued(poolId) : new PoolSequences(0, 0);
         // After a data loss, the database lacks lots that it has confirmed.
         lots.addMissing(scripts.undrawnLots(poolId));
         pools.setEpoch(poolId, locked.epoch() + 1);
@@ -193,8 +193,8 @@ public class PoolReconciler {
         var last = admissions.last(poolId);
         scripts.rebuild(
                 pool,
-                Math.max(last.ticket(), given.ticket()),
-                Math.max(last.number(), given.number()),
+                Math.max(last.ticket(), issued.ticket()),
+                Math.max(last.number(), issued.number()),
                 admissions.lastArrival(poolId));
         var chunk = admissions.current(poolId, 0, PoolScriptClient.CHUNK);
         while (!chunk.isEmpty()) {
@@ -233,11 +233,11 @@ public class PoolReconciler {
     private boolean syncEnds(PoolRow pool, List<UnsyncedEnd> ends) {
         // If an item was cut or closed since it was read, these units must go to no other person.
         if (pools.find(pool.poolId()).orElseThrow().items().stream()
-                .anyMatch(now ->
-                        pool.item(now.position())
-                                .filter(was ->
-                                        was.quantity() <= now.quantity()
-                                                && was.isOver() == now.isOver())
+                .anyMatch(current ->
+                        pool.item(current.position())
+                                .filter(previous ->
+                                        previous.quantity() <= current.quantity()
+                                                && previous.isOver() == current.isOver())
                                 .isEmpty())) {
             update(pool.poolId());
         }

@@ -22,7 +22,7 @@ public class PoolReconciliationJob extends Worker {
     private static final Logger log = LoggerFactory.getLogger(PoolReconciliationJob.class);
 
     private final DirtyPoolQueue dirtyPools;
-    private final JdbcPoolRepository rows;
+    private final JdbcPoolRepository poolRepository;
     private final JdbcAdmissionRepository admissions;
     private final PoolScriptClient scripts;
     private final PoolReconciler reconciler;
@@ -33,7 +33,7 @@ public class PoolReconciliationJob extends Worker {
 
     public PoolReconciliationJob(
             DirtyPoolQueue dirtyPools,
-            JdbcPoolRepository rows,
+            JdbcPoolRepository poolRepository,
             JdbcAdmissionRepository admissions,
             PoolScriptClient scripts,
             PoolReconciler reconciler,
@@ -43,7 +43,7 @@ public class PoolReconciliationJob extends Worker {
             FirstComeLimits limits) {
         super("reconcile-pools");
         this.dirtyPools = dirtyPools;
-        this.rows = rows;
+        this.poolRepository = poolRepository;
         this.admissions = admissions;
         this.scripts = scripts;
         this.reconciler = reconciler;
@@ -82,7 +82,7 @@ public class PoolReconciliationJob extends Worker {
 
     private void reconcileAll() {
         Set<UUID> unsynced = new HashSet<>(admissions.poolsWithUnsynced());
-        var unsettled = rows.unsettled();
+        var unsettled = poolRepository.unsettled();
         unsettled.stream()
                 .filter(this::isToBeClosed)
                 .forEach(pool -> pools.closeIfOver(pool.poolId(), clock.instant()));

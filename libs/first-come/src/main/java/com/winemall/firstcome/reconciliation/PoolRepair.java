@@ -17,7 +17,7 @@ public class PoolRepair implements Repair {
 
     private static final Messages TEXTS = Messages.named("pool-repair");
 
-    private final JdbcPoolRepository rows;
+    private final JdbcPoolRepository poolRepository;
     private final PoolService pools;
     private final PoolAuditor audits;
     private final AdmissionRecoveryService lostAdmissions;
@@ -25,13 +25,13 @@ public class PoolRepair implements Repair {
     private final PoolOwner owner;
 
     PoolRepair(
-            JdbcPoolRepository rows,
+            JdbcPoolRepository poolRepository,
             PoolService pools,
             PoolAuditor audits,
             AdmissionRecoveryService lostAdmissions,
             PoolReconciler reconciler,
             PoolOwner owner) {
-        this.rows = rows;
+        this.poolRepository = poolRepository;
         this.pools = pools;
         this.audits = audits;
         this.lostAdmissions = lostAdmissions;
@@ -46,7 +46,7 @@ public class PoolRepair implements Repair {
 
     @Override
     public List<Plan> plans(Request request) {
-        return rows.find(request.subject()).filter(this::differs).map(this::plan).stream().toList();
+        return poolRepository.find(request.subject()).filter(this::differs).map(this::plan).stream().toList();
     }
 
     private boolean differs(PoolRow pool) {
@@ -79,7 +79,7 @@ public class PoolRepair implements Repair {
 
     private void rebuild(PoolRow pool) {
         reconciler.rebuild(pool.poolId(), true);
-        if (rows.find(pool.poolId()).filter(PoolRepair::isPausedForDrift).isPresent()) {
+        if (poolRepository.find(pool.poolId()).filter(PoolRepair::isPausedForDrift).isPresent()) {
             pools.resume(pool.poolId());
         }
     }

@@ -37,7 +37,7 @@ public class PoolService {
 
     private static final Logger log = LoggerFactory.getLogger(PoolService.class);
 
-    private final JdbcPoolRepository rows;
+    private final JdbcPoolRepository poolRepository;
     private final JdbcAdmissionRepository admissions;
     private final PoolScriptClient scripts;
     private final PoolReconciler reconciler;
@@ -45,13 +45,13 @@ public class PoolService {
     private final TransactionOperations transaction;
 
     PoolService(
-            JdbcPoolRepository rows,
+            JdbcPoolRepository poolRepository,
             JdbcAdmissionRepository admissions,
             PoolScriptClient scripts,
             PoolReconciler reconciler,
             DirtyPoolQueue dirtyPools,
             TransactionOperations transaction) {
-        this.rows = rows;
+        this.poolRepository = poolRepository;
         this.admissions = admissions;
         this.scripts = scripts;
         this.reconciler = reconciler;
@@ -61,31 +61,31 @@ public class PoolService {
 
     /// Creates and opens the pool, or adds the item to it. What exists already is not changed.
     public void open(PoolTerms terms) {
-        change(terms.poolId(), () -> rows.insert(terms));
+        change(terms.poolId(), () -> poolRepository.insert(terms));
     }
 
     /// Stops new admissions. The waitlist keeps its order.
     public void pause(UUID poolId, String reason) {
         change(
                 poolId,
-                () -> rows.changeState(poolId, List.of(PoolState.OPEN), PoolState.PAUSED, reason));
+                () -> poolRepository.changeState(poolId, List.of(PoolState.OPEN), PoolState.PAUSED, reason));
     }
 
     public void resume(UUID poolId) {
         change(
                 poolId,
-                () -> rows.changeState(poolId, List.of(PoolState.PAUSED), PoolState.OPEN, null));
+                () -> poolRepository.changeState(poolId, List.of(PoolState.PAUSED), PoolState.OPEN, null));
     }
 
     /// Adds units. People on the waitlist get them first.
     public void grow(UUID itemId, long units) {
-        rows.ofItem(itemId)
+        poolRepository.ofItem(itemId)
                 .ifPresent(pool ->
                         change(
                                 pool.poolId(),
                                 () -> {
                                     lock(pool);
-                                    rows.resize(itemId, units);
+                                    poolRepository.resize(itemId, units);
                                 }));
     }
 
@@ -94,7 +94,7 @@ public class PoolService {
     ///
     /// @return false if the item is closed or has too few free units; nothing has changed then
     public boolean shrink(UUID itemId, long units) {
-        return takeAway(itemId, units, item -> !item.isOver() && item.free() >= units);
+        return removeUnits(itemId, units, item -> !item.isOver() && item.free() >= units);
     }
 
     /// Removes units that no longer exist, even if admissions have them. The owner ends such
@@ -102,25 +102,25 @@ public class PoolService {
     ///
     /// @return false if the item is closed; nothing has changed then
     public boolean cut(UUID itemId, long units) {
-        return takeAway(itemId, units, item -> !item.isOver());
+        return removeUnits(itemId, units, item -> !item.isOver());
     }
 
-    private boolean takeAway(UUID itemId, long units, Predicate<ItemRow> isAllowed) {
+    private boolean removeUnits(UUID itemId, long units, Predicate<ItemRow> isAllowed) {
         var pool =
-                rows.ofItem(itemId)
+                poolRepository.ofItem(itemId)
                         .map(this::lock)
                         .filter(it -> isAllowed.test(it.item(itemId).orElseThrow()));
-        pool.ifPresent(it -> change(it.poolId(), () -> rows.resize(itemId, -units)));
+        pool.ifPresent(it -> change(it.poolId(), () -> poolRepository.resize(itemId, -units)));
         return pool.isPresent();
     }
 
     private PoolRow lock(PoolRow pool) {
-        return Objects.requireNonNull(rows.lock(List.of(pool.poolId())).get(pool.poolId()));
+        return Objects.requireNonNull(poolRepository.lock(List.of(pool.poolId())).get(pool.poolId()));
     }
 
     /// Returns the units of the stored admissions that are held or sold.
     public long taken(UUID itemId) {
-        return rows.ofItem(itemId)
+        return poolRepository.ofItem(itemId)
                 .flatMap(pool -> pool.item(itemId))
                 .map(ItemRow::taken)
                 .orElse(0L);
@@ -130,28 +130,28 @@ public class PoolService {
     ///
     /// @return false if the pool is closed already
     public boolean closeAt(UUID itemId, Instant closesAt) {
-        rows.ofItem(itemId).ifPresent(pool -> AfterCommit.run(() -> dirtyPools.add(pool.poolId())));
-        return rows.closeAt(itemId, closesAt);
+        poolRepository.ofItem(itemId).ifPresent(pool -> AfterCommit.run(() -> dirtyPools.add(pool.poolId())));
+        return poolRepository.closeAt(itemId, closesAt);
     }
 
     /// Closes the pool if its closing time has passed.
     void closeIfOver(UUID poolId, Instant now) {
-        change(poolId, () -> rows.closeIfOver(poolId, now));
+        change(poolId, () -> poolRepository.closeIfOver(poolId, now));
     }
 
     /// Stops new admissions to an item permanently, and closes the pool with its last open item.
     /// `PoolOwner.settled` is called when the item's earlier admissions are stored.
     public void close(UUID itemId) {
-        rows.ofItem(itemId)
+        poolRepository.ofItem(itemId)
                 .ifPresent(pool -> change(pool.poolId(), () -> close(lock(pool), itemId)));
     }
 
     private void close(PoolRow locked, UUID itemId) {
         var open = locked.items().stream().filter(it -> !it.isOver()).map(ItemRow::itemId).toList();
         if (open.equals(List.of(itemId))) {
-            rows.changeState(locked.poolId(), List.of(locked.state()), PoolState.CLOSED, null);
+            poolRepository.changeState(locked.poolId(), List.of(locked.state()), PoolState.CLOSED, null);
         } else if (open.contains(itemId)) {
-            rows.changeItemState(itemId, PoolState.CLOSED);
+            poolRepository.changeItemState(itemId, PoolState.CLOSED);
         }
     }
 
@@ -163,7 +163,7 @@ public class PoolService {
 
     /// Like [#find], for many items at once.
     public Map<UUID, PoolView> findAll(Collection<UUID> itemIds) {
-        var found = rows.ofItems(itemIds);
+        var found = poolRepository.ofItems(itemIds);
         var inRedis =
                 scripts.readAll(
                         found.stream()

@@ -52,11 +52,11 @@ final class ArrivalArguments {
         if (wave == null) {
             return units + "}";
         }
-        var kept =
-                wave.kept().stream()
+        var holdbacks =
+                wave.holdbacks().stream()
                         .map(it -> ScriptReply.micros(it.until()) + ":" + it.units())
                         .collect(Collectors.joining(" "));
-        return units + ",\"per_person\":" + wave.perPerson() + ",\"kept\":\"" + kept + "\"}";
+        return units + ",\"per_person\":" + wave.perPerson() + ",\"kept\":\"" + holdbacks + "\"}";
     }
 
     /// The part of an arrival that most arrivals of a batch have in common.

@@ -131,17 +131,17 @@ public class PoolScriptClient {
     /// Rejects and counts the entries whose people have no admission, if the pool is sold out.
     ///
     /// @return the indexes of the rejected entries
-    public BitSet refuse(UUID poolId, List<BacklogEntry> backlog) {
+    public BitSet reject(UUID poolId, List<BacklogEntry> backlog) {
         var lines = new StringBuilder();
         backlog.forEach(
                 it -> lines.append(it.person()).append('|').append(it.request()).append('\n'));
         var reply = run(Script.REFUSE, poolId, lines);
         var flags = reply.isEmpty() ? "" : reply.text(0);
-        var refused = new BitSet();
+        var rejected = new BitSet();
         for (int i = 0; i < flags.length(); i++) {
-            refused.set(i, flags.charAt(i) == '1');
+            rejected.set(i, flags.charAt(i) == '1');
         }
-        return refused;
+        return rejected;
     }
 
     /// Runs a lottery's draw that is due, if no arrival has started it or the last script did not
@@ -175,14 +175,14 @@ public class PoolScriptClient {
 
     /// Acknowledges in Redis the entries that PostgreSQL has stored.
     ///
-    /// @param refused the entries that PostgreSQL rejected. Redis treats a rejected admission as not
+    /// @param rejected the entries that PostgreSQL rejected. Redis treats a rejected admission as not
     ///   stored until it has ended there, too, so it is never confirmed to a retried request.
-    public void stored(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> refused) {
+    public void stored(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> rejected) {
         // An entry that was claimed from another instance can be in one commit twice.
-        chunks(new LinkedHashSet<>(entries)).forEach(chunk -> acknowledge(poolId, chunk, refused));
+        chunks(new LinkedHashSet<>(entries)).forEach(chunk -> acknowledge(poolId, chunk, rejected));
     }
 
-    private void acknowledge(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> refused) {
+    private void acknowledge(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> rejected) {
         List<Object> arguments = new ArrayList<>();
         for (var entry : entries) {
             if (entry.changes().isEmpty()) {
@@ -190,10 +190,10 @@ public class PoolScriptClient {
             }
             for (var changed : entry.changes()) {
                 var admission = changed.admission();
-                boolean isRefused = changed.units() > 0 && refused.contains(changed);
+                boolean isRejected = changed.units() > 0 && rejected.contains(changed);
                 arguments.addAll(
                         List.of(
-                                isRefused ? "" : admission.person(),
+                                isRejected ? "" : admission.person(),
                                 admission.item(),
                                 admission.ticket(),
                                 changed.units(),
@@ -211,7 +211,7 @@ public class PoolScriptClient {
                 end.person(),
                 end.ticket(),
                 end.quantity(),
-                end.givenBack(),
+                end.releasedUnits(),
                 switch (end.state()) {
                     case ADMITTED -> "HELD";
                     case SOLD -> "SOLD";
@@ -292,7 +292,7 @@ public class PoolScriptClient {
     }
 
     /// Returns the highest ticket and number that Redis has issued; 0 if it does not have the pool.
-    public PoolSequences given(UUID poolId) {
+    public PoolSequences issued(UUID poolId) {
         var key = PoolKeys.of(poolId.toString(), "pool");
         var values = redis.call(it -> it.hmget(key, "tickets", "numbers"));
         return new PoolSequences(
@@ -399,7 +399,7 @@ public class PoolScriptClient {
                 admission.reference(),
                 Objects.requireNonNullElse(admission.request(), ""),
                 admission.upTo(),
-                row.givenBack(),
+                row.releasedUnits(),
                 admission.item());
     }
 

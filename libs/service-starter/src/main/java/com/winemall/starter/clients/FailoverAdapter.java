@@ -42,12 +42,12 @@ record FailoverAdapter(Instances instances, Function<URI, HttpExchangeAdapter> a
 
     @Override
     public ResponseEntity<Void> exchangeForBodilessEntity(HttpRequestValues request) {
-        return instances.ask(at -> adapterAt.apply(at).exchangeForBodilessEntity(request));
+        return instances.send(at -> adapterAt.apply(at).exchangeForBodilessEntity(request));
     }
 
     @Override
     public <T> ResponseEntity<T> exchangeForEntity(
             HttpRequestValues request, ParameterizedTypeReference<T> type) {
-        return instances.ask(at -> adapterAt.apply(at).exchangeForEntity(request, type));
+        return instances.send(at -> adapterAt.apply(at).exchangeForEntity(request, type));
     }
 }

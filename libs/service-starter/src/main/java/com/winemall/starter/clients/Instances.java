@@ -35,12 +35,12 @@ public record Instances(List<URI> addresses) {
     ///
     /// @param request the request, which may be sent to several instances, so it must be idempotent
     /// @throws RestClientException the failure of the last instance tried
-    public <T extends @Nullable Object> T ask(Function<URI, T> request) {
+    public <T extends @Nullable Object> T send(Function<URI, T> request) {
         for (var address : addresses.subList(0, addresses.size() - 1)) {
             try {
                 return request.apply(address);
             } catch (RestClientException e) {
-                if (!mayAnotherHelp(e)) {
+                if (!shouldFailOver(e)) {
                     throw e;
                 }
             }
@@ -48,7 +48,7 @@ public record Instances(List<URI> addresses) {
         return request.apply(addresses.getLast());
     }
 
-    private static boolean mayAnotherHelp(RestClientException failure) {
+    private static boolean shouldFailOver(RestClientException failure) {
         return switch (failure) {
             case ServiceUnavailable _ -> true;
             case ResourceAccessException e ->

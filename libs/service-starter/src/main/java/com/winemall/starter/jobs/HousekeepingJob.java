@@ -37,12 +37,12 @@ public class HousekeepingJob implements SchedulingConfigurer {
     }
 
     /// Removes the old rows of one bean now.
-    public void tidy(RetentionPolicyProvider provider) {
+    public void purge(RetentionPolicyProvider provider) {
         provider.retentionPolicies().forEach(this::remove);
     }
 
     private void remove(RetentionPolicy policy) {
-        var before = clock.instant().minus(policy.keptFor());
+        var before = clock.instant().minus(policy.retention());
         int removed;
         do {
             removed = policy.removal().remove(jdbc, before, BATCH_MAX);

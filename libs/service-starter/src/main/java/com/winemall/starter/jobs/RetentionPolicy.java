@@ -9,18 +9,18 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// Declares the retention period of rows. They are removed some time later, so a query that must
 /// not see an expired row has to check its time.
 ///
-/// @param keptFor the retention period; zero if each row has its own expiry time
+/// @param retention the retention period; zero if each row has its own expiry time
 /// @param interval the pause between two removals
-public record RetentionPolicy(Duration keptFor, Removal removal, Duration interval) {
+public record RetentionPolicy(Duration retention, Removal removal, Duration interval) {
 
-    private static final Duration USUAL_INTERVAL = Duration.ofMinutes(10);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(10);
     private static final Duration LONG_INTERVAL = Duration.ofHours(6);
 
     /// Declares rows that are simply deleted. A row that another transaction has locked is left for
     /// the next time.
     ///
     /// @param condition the SQL predicate, in which `:before` is the current time minus `keptFor`
-    public static RetentionPolicy forTable(String table, String condition, Duration keptFor) {
+    public static RetentionPolicy forTable(String table, String condition, Duration retention) {
         var sql =
                 """
                 delete from %1$s
@@ -31,17 +31,17 @@ public record RetentionPolicy(Duration keptFor, Removal removal, Duration interv
         return removedBy(
                 (jdbc, before, max) ->
                         jdbc.sql(sql).param("before", utc(before)).param("max", max).update(),
-                keptFor);
+                retention);
     }
 
     /// Declares rows that leave something behind, such as a sum, or take other rows with them.
-    public static RetentionPolicy removedBy(Removal removal, Duration keptFor) {
-        return new RetentionPolicy(keptFor, removal, USUAL_INTERVAL);
+    public static RetentionPolicy removedBy(Removal removal, Duration retention) {
+        return new RetentionPolicy(retention, removal, DEFAULT_INTERVAL);
     }
 
     /// This is for a large table that has to be read in full to find its old rows.
     public RetentionPolicy rarely() {
-        return new RetentionPolicy(keptFor, removal, LONG_INTERVAL);
+        return new RetentionPolicy(retention, removal, LONG_INTERVAL);
     }
 
     /// Removes one batch. Several instances of a service may do so at the same time.

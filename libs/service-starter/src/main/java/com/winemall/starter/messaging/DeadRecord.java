@@ -94,8 +94,8 @@ public record DeadRecord(
     /// Empty if the record is not a dead letter of this format.
     public static Optional<DeadRecord> read(ConsumerRecord<String, byte[]> letter) {
         Map<String, String> all = texts(letter.headers());
-        Map<String, String> own = new LinkedHashMap<>(all);
-        own.keySet().removeIf(name -> name.startsWith(PREFIX));
+        Map<String, String> original = new LinkedHashMap<>(all);
+        original.keySet().removeIf(name -> name.startsWith(PREFIX));
         try {
             return Optional.of(
                     new DeadRecord(
@@ -106,7 +106,7 @@ public record DeadRecord(
                             Instant.parse(required(all, SENT_AT)),
                             letter.key(),
                             letter.value(),
-                            own,
+                            original,
                             simpleName(required(all, ERROR)) + ": " + required(all, REASON),
                             Integer.parseInt(required(all, ATTEMPTS)),
                             Instant.parse(required(all, AT))));

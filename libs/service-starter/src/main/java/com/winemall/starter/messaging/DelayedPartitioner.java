@@ -48,14 +48,14 @@ public final class DelayedPartitioner implements Partitioner {
 
     int usable(String topic, int existing) {
         long now = nanoTime.getAsLong();
-        var known = topics.get(topic);
-        if (known == null || known.existing() != existing) {
+        var cached = topics.get(topic);
+        if (cached == null || cached.existing() != existing) {
             // A topic that was created again can have fewer partitions.
-            int earlier = known == null ? existing : Math.min(existing, known.usableAt(now));
-            known = new Partitions(earlier, existing, now);
-            topics.put(topic, known);
+            int earlier = cached == null ? existing : Math.min(existing, cached.usableAt(now));
+            cached = new Partitions(earlier, existing, now);
+            topics.put(topic, cached);
         }
-        return known.usableAt(now);
+        return cached.usableAt(now);
     }
 
     @Override

@@ -23,7 +23,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 /// The table `handled_offsets`. It is written once a second, so that a poll costs no further
 /// statement. Offsets that never reach it do no harm: their records can be handled again, as after
 /// a crash.
-class HandledOffsetRepository implements ReplayFilter.Memory {
+class HandledOffsetRepository implements ReplayFilter.OffsetStore {
 
     private static final Logger log = LoggerFactory.getLogger(HandledOffsetRepository.class);
 
@@ -61,7 +61,7 @@ class HandledOffsetRepository implements ReplayFilter.Memory {
     }
 
     @Override
-    public void forgetFrom(String consumer, TopicPartition partition, long offset) {
+    public void deleteFrom(String consumer, TopicPartition partition, long offset) {
         store();
         jdbc.sql(
                         """

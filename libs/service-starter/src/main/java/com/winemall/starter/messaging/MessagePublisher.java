@@ -25,7 +25,7 @@ public final class MessagePublisher {
     /// Counts the replaced producers, so that senders which fail together replace only one.
     private final AtomicInteger generation = new AtomicInteger();
 
-    private volatile boolean wasAnyConfirmed;
+    private volatile boolean wasAnyAcknowledged;
 
     public MessagePublisher(
             KafkaOperations<String, byte[]> kafka,
@@ -65,24 +65,24 @@ public final class MessagePublisher {
             return List.of();
         }
         int usedGeneration = generation.get();
-        List<CompletableFuture<?>> confirmations = new ArrayList<>(records.size());
+        List<CompletableFuture<?>> acks = new ArrayList<>(records.size());
         List<Span> spans = new ArrayList<>(records.size());
         Map<String, Throwable> unreachable = new HashMap<>();
         for (var record : records) {
             spans.add(tracing.sending(record));
-            var known = unreachable.get(record.topic());
-            confirmations.add(
-                    known == null
+            var earlierFailure = unreachable.get(record.topic());
+            acks.add(
+                    earlierFailure == null
                             ? send(record, unreachable)
-                            : CompletableFuture.failedFuture(known));
+                            : CompletableFuture.failedFuture(earlierFailure));
         }
-        var failures = confirmed(confirmations);
+        var failures = awaitAcks(acks);
         for (int i = 0; i < spans.size(); i++) {
             var span = spans.get(i);
             failures.get(i).ifPresent(span::error);
             span.end();
         }
-        if (!wasAnyConfirmed) {
+        if (!wasAnyAcknowledged) {
             keepOrReplaceProducer(usedGeneration, failures);
         }
         return failures;
@@ -93,20 +93,20 @@ public final class MessagePublisher {
     /// record is acknowledged.
     private void keepOrReplaceProducer(int usedGeneration, List<Optional<Throwable>> failures) {
         if (failures.stream().anyMatch(Optional::isEmpty)) {
-            wasAnyConfirmed = true;
+            wasAnyAcknowledged = true;
         } else if (generation.compareAndSet(usedGeneration, usedGeneration + 1)) {
             kafka.getProducerFactory().reset();
         }
     }
 
-    private List<Optional<Throwable>> confirmed(List<CompletableFuture<?>> confirmations) {
+    private List<Optional<Throwable>> awaitAcks(List<CompletableFuture<?>> acks) {
         try {
             // Without a flush, the producer would wait for `linger.ms`.
             kafka.flush();
         } catch (KafkaException | org.springframework.kafka.KafkaException e) {
-            return confirmations.stream().map(_ -> Optional.<Throwable>of(e)).toList();
+            return acks.stream().map(_ -> Optional.<Throwable>of(e)).toList();
         }
-        return confirmations.stream()
+        return acks.stream()
                 .map(it -> it.handle((_, failure) -> Optional.ofNullable(failure)).join())
                 .toList();
     }

@@ -90,8 +90,8 @@ public final class MessageTracing {
                         .name("send " + outgoing.topic())
                         .tag("messaging.kafka.message.key", outgoing.key())
                         .start();
-        var own = Objects.requireNonNullElse(traceparentOf(span), parent);
-        outgoing.headers().remove(TRACEPARENT).add(TRACEPARENT, own.getBytes(UTF_8));
+        var traceparent = Objects.requireNonNullElse(traceparentOf(span), parent);
+        outgoing.headers().remove(TRACEPARENT).add(TRACEPARENT, traceparent.getBytes(UTF_8));
         return span;
     }
 

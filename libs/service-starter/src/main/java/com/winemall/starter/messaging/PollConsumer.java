@@ -63,7 +63,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
                                 .maxRetries(RETRIES_MAX)
                                 .delay(RETRY_DELAY)
                                 .multiplier(2)
-                                .predicate(PollConsumer::isWorthRetrying)
+                                .predicate(PollConsumer::isRetryable)
                                 .build());
         this.pollSizes =
                 DistributionSummary.builder("winemall.poll.records")
@@ -206,7 +206,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
                 .log("record sent to dead-letter topic");
     }
 
-    private static boolean isWorthRetrying(Throwable failure) {
+    private static boolean isRetryable(Throwable failure) {
         return !(failure instanceof IllegalStateException) && !Outage.isCauseOf(failure);
     }
 

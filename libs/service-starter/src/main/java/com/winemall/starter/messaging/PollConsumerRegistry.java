@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionOperations;
 public final class PollConsumerRegistry implements SmartLifecycle {
 
     private static final Duration OFFSET_COMMIT_INTERVAL = Duration.ofMillis(250);
-    private static final Duration REFUSAL_RETRY_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration AUTH_RETRY_INTERVAL = Duration.ofSeconds(3);
 
     /// A record or a shutdown ends a poll at once. Empty polls should be rare, because Spring wakes
     /// the thread many times during the pause that follows each of them.
@@ -41,7 +41,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
             new ArrayList<>();
     private final ConsumerGroupLeaver groups;
     private final HandledOffsetRepository handled;
-    private final AuthenticationFailureDetector refusedLogins;
+    private final AuthenticationFailureDetector authenticationFailures;
 
     /// @throws IllegalStateException if two consumers have the same name, and so the same group
     PollConsumerRegistry(
@@ -89,7 +89,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
         }
         this.groups = new ConsumerGroupLeaver(admin);
         this.handled = handled;
-        this.refusedLogins = new AuthenticationFailureDetector(containers, clock);
+        this.authenticationFailures = new AuthenticationFailureDetector(containers, clock);
     }
 
     /// Redelivers a dead letter to the consumer that could not handle it, in the caller's
@@ -140,7 +140,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
     }
 
     Health health() {
-        return refusedLogins.haveLastedTooLong()
+        return authenticationFailures.haveLastedTooLong()
                 ? Health.down().withDetail("authentication", "failed").build()
                 : health(containers);
     }
@@ -171,7 +171,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
         settings.setMessageListener(committer);
         settings.setConsumerRebalanceListener(committer);
         // Otherwise the consumer stops if its user or its ACLs do not exist yet.
-        settings.setAuthExceptionRetryInterval(REFUSAL_RETRY_INTERVAL);
+        settings.setAuthExceptionRetryInterval(AUTH_RETRY_INTERVAL);
         settings.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(member + "."));
         settings.getKafkaConsumerProperties()
                 .setProperty(

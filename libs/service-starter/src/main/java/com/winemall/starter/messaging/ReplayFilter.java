@@ -22,7 +22,7 @@ final class ReplayFilter implements RecordListener {
     private static final Logger log = LoggerFactory.getLogger(ReplayFilter.class);
 
     private final RecordListener listener;
-    private final Memory memory;
+    private final OffsetStore offsets;
 
     /// The offset after the last poll. The offset store is queried only if a poll begins somewhere
     /// else.
@@ -30,9 +30,9 @@ final class ReplayFilter implements RecordListener {
 
     private final Map<TopicPartition, List<HandledRange>> handledBefore = new HashMap<>();
 
-    ReplayFilter(RecordListener listener, Memory memory) {
+    ReplayFilter(RecordListener listener, OffsetStore offsets) {
         this.listener = listener;
-        this.memory = memory;
+        this.offsets = offsets;
     }
 
     @Override
@@ -55,7 +55,7 @@ final class ReplayFilter implements RecordListener {
         var byPartition = poll.stream().collect(groupingBy(ReplayFilter::partitionOf));
         byPartition.forEach((partition, records) -> {
             if (expected.getOrDefault(partition, -1L) != records.getFirst().offset()) {
-                handledBefore.put(partition, memory.of(name(), partition));
+                handledBefore.put(partition, offsets.of(name(), partition));
             }
         });
 
@@ -77,7 +77,7 @@ final class ReplayFilter implements RecordListener {
 
         byPartition.forEach((partition, records) -> {
             var range = rangeOf(records);
-            memory.add(name(), partition, range);
+            offsets.add(name(), partition, range);
             expected.put(partition, range.next());
         });
     }
@@ -99,7 +99,7 @@ final class ReplayFilter implements RecordListener {
                 .addKeyValue("offset", record.offset())
                 .log(
                         "a new record has an offset that was used before; Kafka may have lost records");
-        memory.forgetFrom(name(), partition, record.offset());
+        offsets.deleteFrom(name(), partition, record.offset());
         handledBefore.remove(partition);
         return false;
     }
@@ -120,13 +120,13 @@ final class ReplayFilter implements RecordListener {
     }
 
     /// The store of handled offsets, shared by all instances of a service.
-    interface Memory {
+    interface OffsetStore {
 
         List<HandledRange> of(String consumer, TopicPartition partition);
 
         void add(String consumer, TopicPartition partition, HandledRange range);
 
         /// Deletes this offset and all later ones.
-        void forgetFrom(String consumer, TopicPartition partition, long offset);
+        void deleteFrom(String consumer, TopicPartition partition, long offset);
     }
 }

@@ -19,7 +19,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 class ClockSkewMonitor {
 
     /// The alert `ClocksDiffer` has the same limit.
-    private static final Duration TOLERATED = Duration.ofSeconds(2);
+    private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     private static final Logger log = LoggerFactory.getLogger(ClockSkewMonitor.class);
 
@@ -74,13 +74,13 @@ class ClockSkewMonitor {
     /// Returns the smallest offset consistent with the response, so that latency is never mistaken
     /// for clock skew.
     private Duration measure(ServerClock server) {
-        var asked = clock.instant();
-        var theirs = server.now().get();
-        var answered = clock.instant();
-        if (theirs.isBefore(asked)) {
-            return Duration.between(asked, theirs);
+        var sentAt = clock.instant();
+        var serverTime = server.now().get();
+        var receivedAt = clock.instant();
+        if (serverTime.isBefore(sentAt)) {
+            return Duration.between(sentAt, serverTime);
         }
-        return theirs.isAfter(answered) ? Duration.between(answered, theirs) : Duration.ZERO;
+        return serverTime.isAfter(receivedAt) ? Duration.between(receivedAt, serverTime) : Duration.ZERO;
     }
 
     private Duration offsetOf(ServerClock server) {
@@ -88,6 +88,6 @@ class ClockSkewMonitor {
     }
 
     private static boolean isTooLarge(Duration offset) {
-        return offset.abs().compareTo(TOLERATED) > 0;
+        return offset.abs().compareTo(TOLERANCE) > 0;
     }
 }

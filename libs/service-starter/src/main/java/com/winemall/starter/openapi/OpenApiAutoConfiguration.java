@@ -87,7 +87,7 @@ public class OpenApiAutoConfiguration {
             Errors are RFC 9457 problem details. Besides its own problem codes, every operation \
             can return %s.\
             """
-                    .formatted(OperationDescriptionCustomizer.inWords(DeclaredProblems.COMMON));
+                    .formatted(OperationDescriptionCustomizer.toMarkdown(DeclaredProblems.COMMON));
 
     static {
         // These come from the access token, and are no parameters of the API.
@@ -207,22 +207,22 @@ public class OpenApiAutoConfiguration {
                 operations(document)
                         .flatMap(
                                 operation -> Stream.ofNullable(operation.getResponses().get("200")))
-                        .filter(answer ->
-                                answer.getContent() != null
-                                        && answer.getContent().size() > 1
-                                        && answer.getContent().containsKey(APPLICATION_JSON_VALUE))
+                        .filter(response ->
+                                response.getContent() != null
+                                        && response.getContent().size() > 1
+                                        && response.getContent().containsKey(APPLICATION_JSON_VALUE))
                         .forEach(OpenApiAutoConfiguration::describeFilesInWords);
     }
 
-    private static void describeFilesInWords(ApiResponse answer) {
-        var types = answer.getContent().keySet();
+    private static void describeFilesInWords(ApiResponse response) {
+        var types = response.getContent().keySet();
         var files =
                 types.stream()
                         .filter(type -> !type.equals(APPLICATION_JSON_VALUE))
                         .sorted()
                         .toList();
         files.forEach(types::remove);
-        answer.setDescription(
+        response.setDescription(
                 "The response is a file instead if `Accept` is "
                         + String.join(" or ", files)
                         + ".");

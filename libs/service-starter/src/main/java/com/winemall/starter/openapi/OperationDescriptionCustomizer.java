@@ -88,7 +88,7 @@ final class OperationDescriptionCustomizer implements OpenApiCustomizer {
         }
         if (!problems.isEmpty()) {
             operation.addExtension("x-problem-codes", problems);
-            paragraphs.add("**Problem codes:** " + inWords(problems) + ".");
+            paragraphs.add("**Problem codes:** " + toMarkdown(problems) + ".");
         }
         operation.setDescription(String.join("\n\n", paragraphs));
         addExamples(operation, methods.getFirst().getBeanType().getClassLoader());
@@ -119,7 +119,7 @@ final class OperationDescriptionCustomizer implements OpenApiCustomizer {
     }
 
     /// Returns Markdown that names each status once, followed by its codes.
-    static String inWords(Collection<String> problems) {
+    static String toMarkdown(Collection<String> problems) {
         Map<String, String> codesByStatus =
                 problems.stream()
                         .map(problem -> problem.split(" ", 2))

@@ -33,15 +33,15 @@ final class UndeclaredProblemLog implements HandlerExceptionResolver, Ordered {
             Exception failure) {
         if (log.isDebugEnabled()
                 && NestedExceptionUtils.getMostSpecificCause(failure)
-                        instanceof ProblemException refusal
+                        instanceof ProblemException rejection
                 && handler instanceof HandlerMethod method
                 && request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)
                         instanceof String path
                 && path.startsWith("/api/")) {
-            var problem = refusal.problem();
-            var answer = problem.status() + " " + problem.code();
-            if (!DeclaredProblems.COMMON.contains(answer)
-                    && !DeclaredProblems.of(method, path).contains(answer)) {
+            var problem = rejection.problem();
+            var statusAndCode = problem.status() + " " + problem.code();
+            if (!DeclaredProblems.COMMON.contains(statusAndCode)
+                    && !DeclaredProblems.of(method, path).contains(statusAndCode)) {
                 log.debug(
                         "undeclared problem code: {} {} {} ({})",
                         request.getMethod(),

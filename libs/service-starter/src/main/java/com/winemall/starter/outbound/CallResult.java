@@ -5,9 +5,9 @@ public sealed interface CallResult {
 
     /// @param body the response body, truncated at the request's limit
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Answered(int status, byte[] body) implements CallResult {}
+    record Responded(int status, byte[] body) implements CallResult {}
 
-    enum Unanswered implements CallResult {
+    enum NoResponse implements CallResult {
         ADDRESS_NOT_ALLOWED,
         TIMED_OUT,
         UNREACHABLE

@@ -1,7 +1,7 @@
 package com.winemall.starter.outbound;
 
-import com.winemall.starter.outbound.CallResult.Answered;
-import com.winemall.starter.outbound.CallResult.Unanswered;
+import com.winemall.starter.outbound.CallResult.Responded;
+import com.winemall.starter.outbound.CallResult.NoResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -136,7 +136,7 @@ public final class GuardedClient implements AutoCloseable {
             }
             target = hop.next();
         }
-        return Unanswered.ADDRESS_NOT_ALLOWED;
+        return NoResponse.ADDRESS_NOT_ALLOWED;
     }
 
     private Hop await(HttpUriRequestBase request, Limits limits, long endNanos) {
@@ -144,7 +144,7 @@ public final class GuardedClient implements AutoCloseable {
             return threads.submit(() -> exchange(request, limits))
                     .get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
-            return new Hop(Unanswered.TIMED_OUT, null);
+            return new Hop(NoResponse.TIMED_OUT, null);
         } catch (ExecutionException e) {
             var cause = Objects.requireNonNullElse(e.getCause(), e);
             // The exception's message may have the URL, in which some hosts keep a token.
@@ -154,12 +154,12 @@ public final class GuardedClient implements AutoCloseable {
                     .log("outbound request failed");
             return new Hop(
                     cause instanceof AddressNotAllowedException
-                            ? Unanswered.ADDRESS_NOT_ALLOWED
-                            : Unanswered.UNREACHABLE,
+                            ? NoResponse.ADDRESS_NOT_ALLOWED
+                            : NoResponse.UNREACHABLE,
                     null);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Hop(Unanswered.TIMED_OUT, null);
+            return new Hop(NoResponse.TIMED_OUT, null);
         } finally {
             // This closes the connection, unless the response was read to its end. Closing the
             // response would read all of it.
@@ -176,7 +176,7 @@ public final class GuardedClient implements AutoCloseable {
                         : response.getEntity().getContent().readNBytes(limits.bodyBytesMax());
         var location = response.getFirstHeader("Location");
         return new Hop(
-                new Answered(response.getCode(), body),
+                new Responded(response.getCode(), body),
                 limits.redirects().contains(response.getCode()) && location != null
                         ? request.getUri().resolve(location.getValue())
                         : null);

@@ -14,7 +14,7 @@ public record SecretSetting(String property, String localValue) {
 
     /// @return the secret's bytes
     /// @throws InvalidSettingException if it is missing, too short or the local mall's
-    public byte[] require(@Nullable Secret given, Environment environment) {
-        return SecretRules.require(property, Secret.valueOf(given), localValue, environment);
+    public byte[] require(@Nullable Secret configured, Environment environment) {
+        return SecretRules.require(property, Secret.valueOf(configured), localValue, environment);
     }
 }

@@ -90,7 +90,7 @@ public final class WebhookSigner {
         }
         var expected = signature(key, id, timestamp, body).getBytes(UTF_8);
         return Arrays.stream(signatures.split(" ", -1))
-                .anyMatch(given -> MessageDigest.isEqual(given.getBytes(UTF_8), expected));
+                .anyMatch(candidate -> MessageDigest.isEqual(candidate.getBytes(UTF_8), expected));
     }
 
     private boolean isRecent(String timestamp) {

@@ -71,8 +71,8 @@ public class SecurityAutoConfiguration {
             BearerTokenResolver tokens,
             ServiceKeys keys,
             AccessRules rules,
-            ProblemWriter answers) {
-        var refusal = unauthenticated(answers);
+            ProblemWriter problemWriter) {
+        var entryPoint = unauthenticated(problemWriter);
         var services = new ServiceKeyAuthorizer(keys);
         return http.csrf(AbstractHttpConfigurer::disable)
                 // The gateway adds the other security headers.
@@ -94,12 +94,12 @@ public class SecurityAutoConfiguration {
                 .oauth2ResourceServer(server ->
                         server.bearerTokenResolver(tokens)
                                 .jwt(jwt -> jwt.jwtAuthenticationConverter(rolesConverter()))
-                                .authenticationEntryPoint(refusal)
-                                .withObjectPostProcessor(answeringFailuresWith(refusal)))
+                                .authenticationEntryPoint(entryPoint)
+                                .withObjectPostProcessor(handlingFailuresWith(entryPoint)))
                 .exceptionHandling(handling ->
-                        handling.authenticationEntryPoint(refusal)
+                        handling.authenticationEntryPoint(entryPoint)
                                 .accessDeniedHandler((request, response, _) ->
-                                        answers.write(
+                                        problemWriter.write(
                                                 request,
                                                 response,
                                                 CommonProblem.FORBIDDEN,
@@ -140,9 +140,9 @@ public class SecurityAutoConfiguration {
 
     /// By default the filter rethrows an [AuthenticationServiceException], and the response would
     /// be 500 instead of 503.
-    private static ObjectPostProcessor<BearerTokenAuthenticationFilter> answeringFailuresWith(
-            AuthenticationEntryPoint refusal) {
-        var handler = new AuthenticationEntryPointFailureHandler(refusal);
+    private static ObjectPostProcessor<BearerTokenAuthenticationFilter> handlingFailuresWith(
+            AuthenticationEntryPoint entryPoint) {
+        var handler = new AuthenticationEntryPointFailureHandler(entryPoint);
         handler.setRethrowAuthenticationServiceException(false);
         return new ObjectPostProcessor<>() {
             @Override
@@ -153,17 +153,17 @@ public class SecurityAutoConfiguration {
         };
     }
 
-    private static AuthenticationEntryPoint unauthenticated(ProblemWriter answers) {
+    private static AuthenticationEntryPoint unauthenticated(ProblemWriter problemWriter) {
         return (request, response, failure) -> {
             if (failure instanceof AuthenticationServiceException) {
-                answers.write(
+                problemWriter.write(
                         request,
                         response,
                         CommonProblem.SERVICE_UNAVAILABLE,
                         "Access tokens cannot be validated at the moment; try again");
             } else {
                 response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
-                answers.write(
+                problemWriter.write(
                         request,
                         response,
                         CommonProblem.UNAUTHENTICATED,

@@ -24,12 +24,12 @@ final class ServiceKeyAuthorizer implements AuthorizationManager<RequestAuthoriz
 
     @Override
     public AuthorizationResult authorize(
-            Supplier<? extends @Nullable Authentication> caller, RequestAuthorizationContext call) {
-        var key = call.getRequest().getHeader(ServiceKeys.HEADER);
+            Supplier<? extends @Nullable Authentication> caller, RequestAuthorizationContext context) {
+        var key = context.getRequest().getHeader(ServiceKeys.HEADER);
         boolean isService = key != null && keys.accepts(key);
         if (!isService) {
             log.atWarn()
-                    .addKeyValue("path", call.getRequest().getRequestURI())
+                    .addKeyValue("path", context.getRequest().getRequestURI())
                     .addKeyValue("key", key == null ? "missing" : "unknown")
                     .log("request rejected: missing or invalid service key");
         }

@@ -23,17 +23,17 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
 
     private final JdbcClient jdbc;
     private final ShopSettings initial;
-    private final AtomicReference<Known> known;
+    private final AtomicReference<Snapshot> current;
 
     SettingsReadModel(JdbcClient jdbc, Environment environment) {
         this.jdbc = jdbc;
         this.initial = InitialSettings.of(environment);
-        this.known = new AtomicReference<>(new Known(initial, null));
+        this.current = new AtomicReference<>(new Snapshot(initial, null));
     }
 
     @Override
     public ShopSettings get() {
-        return known.get().settings();
+        return current.get().settings();
     }
 
     /// Returns the settings that a published document puts in force.
@@ -77,15 +77,15 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
     }
 
     private void apply(String document) {
-        var next = new Known(read(document), document);
-        known.updateAndGet(it -> it.settings().version() < next.settings().version() ? next : it);
+        var next = new Snapshot(read(document), document);
+        current.updateAndGet(it -> it.settings().version() < next.settings().version() ? next : it);
         log.atInfo().addKeyValue("version", next.settings().version()).log("shop settings applied");
     }
 
     /// Returns the document in force if it is newer than this version.
     Optional<String> documentAfter(long version) {
-        var now = known.get();
-        return Optional.ofNullable(now.document()).filter(_ -> now.settings().version() > version);
+        var snapshot = current.get();
+        return Optional.ofNullable(snapshot.document()).filter(_ -> snapshot.settings().version() > version);
     }
 
     @Override
@@ -101,5 +101,5 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
     }
 
     /// @param document the settings JSON; null while the defaults apply
-    private record Known(ShopSettings settings, @Nullable String document) {}
+    private record Snapshot(ShopSettings settings, @Nullable String document) {}
 }

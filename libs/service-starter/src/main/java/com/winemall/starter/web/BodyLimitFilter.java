@@ -26,10 +26,10 @@ public final class BodyLimitFilter extends OncePerRequestFilter {
     private static final int BYTES_MAX = 256 * 1024;
     private static final Set<String> FILE_TYPES = Set.of("application/octet-stream", "text/csv");
 
-    private final ProblemWriter answers;
+    private final ProblemWriter problemWriter;
 
-    BodyLimitFilter(ProblemWriter answers) {
-        this.answers = answers;
+    BodyLimitFilter(ProblemWriter problemWriter) {
+        this.problemWriter = problemWriter;
     }
 
     @Override
@@ -40,9 +40,9 @@ public final class BodyLimitFilter extends OncePerRequestFilter {
         var type = typeOf(request);
         int limit = limitOf(request, type);
         if (length > limit) {
-            answers.write(request, response, CommonProblem.PAYLOAD_TOO_LARGE, detail(limit));
+            problemWriter.write(request, response, CommonProblem.PAYLOAD_TOO_LARGE, detail(limit));
         } else if (type.contains("*")) {
-            answers.write(
+            problemWriter.write(
                     request,
                     response,
                     CommonProblem.UNSUPPORTED_MEDIA_TYPE,

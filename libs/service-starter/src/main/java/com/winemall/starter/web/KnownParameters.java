@@ -10,8 +10,8 @@ public final class KnownParameters {
     private KnownParameters() {}
 
     /// @throws ProblemException `INVALID_REQUEST` if the request has another parameter
-    public static void require(HttpServletRequest request, String... known) {
-        var names = List.of(known);
+    public static void require(HttpServletRequest request, String... allowed) {
+        var names = List.of(allowed);
         for (var name : request.getParameterMap().keySet()) {
             if (!names.contains(name)) {
                 throw ProblemException.invalid(

@@ -57,7 +57,7 @@ public record Paging(
     }
 
     /// Rejects the parameter `after`, for lists that support only `page`.
-    public void refuseAfter() {
+    public void rejectAfter() {
         if (after != null) {
             throw ProblemException.invalid("after", "is not known to this list: use page");
         }

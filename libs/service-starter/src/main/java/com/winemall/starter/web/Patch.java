@@ -39,7 +39,7 @@ public interface Patch {
                         .addModule(
                                 new SimpleModule("patch")
                                         .setDeserializers(new AbsentAsNull.Factory())
-                                        .setDeserializerModifier(new RefusedNulls.Modifier()))
+                                        .setDeserializerModifier(new NullRejectingDeserializer.Modifier()))
                         .build();
         converter.registerMappersForType(
                 Patch.class,
@@ -52,15 +52,15 @@ public interface Patch {
 
     /// Rejects fields that are `null`. Jackson's own setting (`Nulls.FAIL`) cannot be used, because
     /// it also rejects absent components of records.
-    final class RefusedNulls extends DelegatingDeserializer {
+    final class NullRejectingDeserializer extends DelegatingDeserializer {
 
-        private RefusedNulls(ValueDeserializer<?> record) {
+        private NullRejectingDeserializer(ValueDeserializer<?> record) {
             super(record);
         }
 
         @Override
         protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> record) {
-            return new RefusedNulls(record);
+            return new NullRejectingDeserializer(record);
         }
 
         @Override
@@ -97,7 +97,7 @@ public interface Patch {
                     BeanDescription.Supplier type,
                     ValueDeserializer<?> deserializer) {
                 return Patch.class.isAssignableFrom(type.getBeanClass())
-                        ? new RefusedNulls(deserializer)
+                        ? new NullRejectingDeserializer(deserializer)
                         : deserializer;
             }
         }

@@ -54,12 +54,12 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     private static final String WRONG_TYPE = "has the wrong type";
 
     @ExceptionHandler
-    ResponseEntity<Object> refused(ProblemException refused, HttpServletRequest request) {
-        SecurityLog.answered(request, refused.problem());
-        var document = refused.document(request.getRequestURI());
+    ResponseEntity<Object> rejected(ProblemException rejection, HttpServletRequest request) {
+        SecurityLog.logRejection(request, rejection.problem());
+        var document = rejection.document(request.getRequestURI());
         var headers = new HttpHeaders();
-        headers.setAll(refused.headers());
-        return answer(document, headers);
+        headers.setAll(rejection.headers());
+        return respond(document, headers);
     }
 
     @ExceptionHandler
@@ -92,7 +92,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                 cause instanceof BackOfficeBulkhead.FullException
                         ? Objects.requireNonNull(cause.getMessage())
                         : "Try again in a moment";
-        return answer(CommonProblem.SERVICE_UNAVAILABLE, detail, request);
+        return respond(CommonProblem.SERVICE_UNAVAILABLE, detail, request);
     }
 
     @ExceptionHandler
@@ -102,21 +102,21 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     @ExceptionHandler
     @Nullable ResponseEntity<Object> unexpected(Exception e, HttpServletRequest request) {
-        if (hasClientLeft(e)) {
-            return noAnswer(e);
+        if (hasClientDisconnected(e)) {
+            return noResponse(e);
         }
         // Some outages have no exception type of their own, such as a database that is read-only
         // after a failover.
         if (Outage.isCauseOf(e)) {
             return unavailable(e, request);
         }
-        if (NestedExceptionUtils.getMostSpecificCause(e) instanceof SQLException refusal
-                && INVALID_CHARACTER.equals(refusal.getSQLState())) {
+        if (NestedExceptionUtils.getMostSpecificCause(e) instanceof SQLException sqlException
+                && INVALID_CHARACTER.equals(sqlException.getSQLState())) {
             return invalid(
                     List.of(new InvalidField("request", "contains the character U+0000")), request);
         }
         log.error("request failed", e);
-        return answer(
+        return respond(
                 CommonProblem.INTERNAL_ERROR, "The error was logged; try again later", request);
     }
 
@@ -128,8 +128,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             HttpHeaders headers,
             HttpStatusCode status,
             WebRequest webRequest) {
-        if (hasClientLeft(e)) {
-            return noAnswer(e);
+        if (hasClientDisconnected(e)) {
+            return noResponse(e);
         }
         var request = ((ServletWebRequest) webRequest).getRequest();
         return switch (e) {
@@ -146,8 +146,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                                     .toList(),
                             request);
             case HttpMessageNotReadableException unreadable
-                    when unreadable.getRootCause() instanceof ProblemException refused ->
-                    refused(refused, request);
+                    when unreadable.getRootCause() instanceof ProblemException rejection ->
+                    rejected(rejection, request);
             case HttpMessageNotReadableException unreadable ->
                     invalid(List.of(unreadable(unreadable.getCause())), request);
             case TypeMismatchException mismatch when status.is4xxClientError() -> {
@@ -159,7 +159,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                     log.error("request failed", e);
                 }
                 var problem = problemFor(status);
-                yield answer(document(problem, problem.title(), request), headers);
+                yield respond(document(problem, problem.title(), request), headers);
             }
         };
     }
@@ -167,12 +167,12 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     /// Returns whether the response could not be written because the client has closed the
     /// connection, for example by navigating away. Jackson 3 wraps that exception in one of its
     /// own, so Spring reports it as a response that cannot be converted.
-    private static boolean hasClientLeft(Exception e) {
+    private static boolean hasClientDisconnected(Exception e) {
         return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
                 .anyMatch(AsyncRequestNotUsableException.class::isInstance);
     }
 
-    private static @Nullable ResponseEntity<Object> noAnswer(Exception e) {
+    private static @Nullable ResponseEntity<Object> noResponse(Exception e) {
         log.debug("client disconnected before the response was written", e);
         return null;
     }
@@ -183,10 +183,10 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                 .map(error -> invalidField(error, Objects.requireNonNullElse(name, "parameter")));
     }
 
-    /// @param otherwise the name to report if the error is not about a field
-    private static InvalidField invalidField(MessageSourceResolvable error, String otherwise) {
+    /// @param fallback the name to report if the error is not about a field
+    private static InvalidField invalidField(MessageSourceResolvable error, String fallback) {
         return new InvalidField(
-                error instanceof FieldError field ? field.getField() : otherwise, message(error));
+                error instanceof FieldError field ? field.getField() : fallback, message(error));
     }
 
     static InvalidField unreadable(@Nullable Throwable cause) {
@@ -221,7 +221,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     }
 
     private ResponseEntity<Object> invalid(List<InvalidField> fields, HttpServletRequest request) {
-        return refused(ProblemException.invalid(fields), request);
+        return rejected(ProblemException.invalid(fields), request);
     }
 
     private static ProblemDetail document(
@@ -229,18 +229,18 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         return ProblemWriter.document(problem, detail, request.getRequestURI());
     }
 
-    private static ResponseEntity<Object> answer(
+    private static ResponseEntity<Object> respond(
             Problem problem, String detail, HttpServletRequest request) {
-        return answer(document(problem, detail, request), HttpHeaders.EMPTY);
+        return respond(document(problem, detail, request), HttpHeaders.EMPTY);
     }
 
-    private static ResponseEntity<Object> answer(ProblemDetail document, HttpHeaders headers) {
-        var answer = ResponseEntity.status(document.getStatus());
+    private static ResponseEntity<Object> respond(ProblemDetail document, HttpHeaders headers) {
+        var response = ResponseEntity.status(document.getStatus());
         if (document.getStatus() == HttpStatus.SERVICE_UNAVAILABLE.value()) {
-            answer.header(
+            response.header(
                     HttpHeaders.RETRY_AFTER, Long.toString(ProblemWriter.RETRY_AFTER.toSeconds()));
         }
-        return answer.headers(headers)
+        return response.headers(headers)
                 .contentType(MediaType.APPLICATION_PROBLEM_JSON)
                 .body(document);
     }

@@ -48,7 +48,7 @@ public final class ProblemWriter {
             Problem problem,
             String detail)
             throws IOException {
-        SecurityLog.answered(request, problem);
+        SecurityLog.logRejection(request, problem);
         response.setStatus(problem.status());
         response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
         if (problem.status() == HttpStatus.SERVICE_UNAVAILABLE.value()) {

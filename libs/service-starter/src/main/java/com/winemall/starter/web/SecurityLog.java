@@ -18,7 +18,7 @@ public final class SecurityLog {
 
     private static final Logger log = LoggerFactory.getLogger(SecurityLog.class);
 
-    private static final Set<Integer> REFUSALS = Set.of(401, 403, 429);
+    private static final Set<Integer> LOGGED_STATUSES = Set.of(401, 403, 429);
     private static final Pattern AREA = Pattern.compile("(/api)?/[a-z-]{1,30}(?=/|$)");
 
     private SecurityLog() {}
@@ -34,8 +34,8 @@ public final class SecurityLog {
 
     /// Logs the response if it is an authentication failure, an authorisation failure or a rate
     /// limit.
-    static void answered(HttpServletRequest request, Problem problem) {
-        if (!REFUSALS.contains(problem.status())) {
+    static void logRejection(HttpServletRequest request, Problem problem) {
+        if (!LOGGED_STATUSES.contains(problem.status())) {
             return;
         }
         var caller = request.getUserPrincipal();

@@ -20,14 +20,14 @@ final class StrictStringCustomizer implements JsonMapperBuilderCustomizer {
 
     @Override
     public void customize(JsonMapper.Builder mapper) {
-        mapper.withCoercionConfig(LogicalType.Textual, StrictStringCustomizer::refuseOthers)
-                .withCoercionConfig(LogicalType.Enum, StrictStringCustomizer::refuseOthers)
+        mapper.withCoercionConfig(LogicalType.Textual, StrictStringCustomizer::rejectCoercion)
+                .withCoercionConfig(LogicalType.Enum, StrictStringCustomizer::rejectCoercion)
                 .addModule(
                         new SimpleModule("strings")
                                 .addDeserializer(String.class, new StorableStrings()));
     }
 
-    private static void refuseOthers(MutableCoercionConfig coercions) {
+    private static void rejectCoercion(MutableCoercionConfig coercions) {
         coercions
                 .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
                 .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)

@@ -22,7 +22,7 @@ class InstancesTest {
 
     private static final Instances THREE = Instances.valueOf("http://one, http://two,http://three");
 
-    private final List<URI> asked = new ArrayList<>();
+    private final List<URI> requested = new ArrayList<>();
 
     @Test
     void a_setting_has_one_or_several_addresses() {
@@ -33,54 +33,54 @@ class InstancesTest {
 
     @Test
     void the_first_reachable_instance_is_used() {
-        assertThat(THREE.ask(this::answer)).isEqualTo("http://one");
+        assertThat(THREE.send(this::respond)).isEqualTo("http://one");
 
-        assertThat(asked).hasSize(1);
+        assertThat(requested).hasSize(1);
     }
 
     @Test
     void unreachable_instances_and_503_are_skipped() {
-        var answer =
-                THREE.ask(address ->
+        var response =
+                THREE.send(address ->
                         switch (address.getHost()) {
                             case "one" -> fail(address, () -> unreachable(new ConnectException()));
                             case "two" -> fail(address, InstancesTest::unavailable);
-                            default -> answer(address);
+                            default -> respond(address);
                         });
 
-        assertThat(answer).isEqualTo("http://three");
-        assertThat(asked).hasSize(3);
+        assertThat(response).isEqualTo("http://three");
+        assertThat(requested).hasSize(3);
     }
 
     @Test
     void other_errors_are_not_retried() {
-        assertThatThrownBy(() -> THREE.ask(address -> fail(address, InstancesTest::forbidden)))
+        assertThatThrownBy(() -> THREE.send(address -> fail(address, InstancesTest::forbidden)))
                 .isInstanceOf(HttpClientErrorException.class);
         assertThatThrownBy(() ->
-                        THREE.ask(address ->
+                        THREE.send(address ->
                                 fail(address, () -> unreachable(new HttpTimeoutException("slow")))))
                 .isInstanceOf(ResourceAccessException.class);
 
-        assertThat(asked).hasSize(2);
+        assertThat(requested).hasSize(2);
     }
 
     @Test
     void fails_if_no_instance_is_reachable() {
         assertThatThrownBy(() ->
-                        THREE.ask(address ->
+                        THREE.send(address ->
                                 fail(address, () -> unreachable(new ConnectException()))))
                 .isInstanceOf(ResourceAccessException.class);
 
-        assertThat(asked).hasSize(3);
+        assertThat(requested).hasSize(3);
     }
 
-    private String answer(URI address) {
-        asked.add(address);
+    private String respond(URI address) {
+        requested.add(address);
         return address.toString();
     }
 
     private String fail(URI address, Supplier<RestClientException> failure) {
-        asked.add(address);
+        requested.add(address);
         throw failure.get();
     }
 

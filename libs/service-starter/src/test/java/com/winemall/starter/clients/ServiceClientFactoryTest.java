@@ -31,7 +31,7 @@ class ServiceClientFactoryTest {
 
     @Test
     void a_call_carries_only_the_credential_of_its_client() {
-        first.answer("GET /racks", 200, "[]");
+        first.respond("GET /racks", 200, "[]");
 
         clients.withToken(CellarApi.class, ShopService.PRODUCTS, "Bearer x").find(new Rack("a", 1));
         cellar.find(new Rack("a", 1));
@@ -46,7 +46,7 @@ class ServiceClientFactoryTest {
 
     @Test
     void a_record_that_is_not_the_body_is_the_query() {
-        first.answer("GET /racks", 200, "[]");
+        first.respond("GET /racks", 200, "[]");
 
         cellar.find(new Rack("Côte d'Or", 2));
         cellar.find(new Rack("a", null));
@@ -58,8 +58,8 @@ class ServiceClientFactoryTest {
 
     @Test
     void the_next_instance_gets_the_same_request_if_one_is_stopping() {
-        first.answer("POST /racks", 503, "{}");
-        second.answer("POST /racks", 200, "");
+        first.respond("POST /racks", 503, "{}");
+        second.respond("POST /racks", 200, "");
 
         cellar.add(new Rack("a", 1));
 
@@ -70,8 +70,8 @@ class ServiceClientFactoryTest {
     }
 
     @Test
-    void an_answer_without_its_body_is_a_failure() {
-        first.answer("GET /racks", 200, "");
+    void a_response_without_its_body_is_a_failure() {
+        first.respond("GET /racks", 200, "");
 
         assertThatThrownBy(() -> cellar.find(new Rack("a", 1)))
                 .isInstanceOf(RestClientException.class)
@@ -81,11 +81,11 @@ class ServiceClientFactoryTest {
     @Test
     @Tag("slow")
     @Timeout(ReadTimeout.DEFAULT_SECONDS)
-    void a_call_ends_at_the_timeout_of_its_interface_and_is_not_repeated() {
-        first.keepSilent("GET /racks");
-        var impatient = clients.withServiceKey(ImpatientApi.class, ShopService.PRODUCTS);
+    void a_call_ends_at_the_timeout_of_its_interface_and_is_not_retried() {
+        first.neverRespond("GET /racks");
+        var shortTimeout = clients.withServiceKey(ShortTimeoutApi.class, ShopService.PRODUCTS);
 
-        assertThatThrownBy(() -> impatient.find(new Rack("a", 1)))
+        assertThatThrownBy(() -> shortTimeout.find(new Rack("a", 1)))
                 .isInstanceOf(ResourceAccessException.class);
 
         assertThat(second.requests()).isEmpty();
@@ -117,7 +117,7 @@ class ServiceClientFactoryTest {
     }
 
     @ReadTimeout(seconds = 1)
-    interface ImpatientApi extends CellarApi {}
+    interface ShortTimeoutApi extends CellarApi {}
 
     record Rack(String name, @Nullable Integer floor) {}
 }

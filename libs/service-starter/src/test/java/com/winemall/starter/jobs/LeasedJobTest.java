@@ -37,7 +37,7 @@ class LeasedJobTest {
 
     @AfterEach
     void stop() {
-        calls.answers.release(100);
+        calls.responses.release(100);
         if (calls.isRunning()) {
             calls.stop();
         }
@@ -50,7 +50,7 @@ class LeasedJobTest {
         assertThat(handleDue()).isEqualTo(CALLS_MAX);
         assertThat(handleDue()).isZero();
 
-        calls.answers.release(1);
+        calls.responses.release(1);
         await().untilAsserted(() -> assertThat(handleDue()).isEqualTo(1));
     }
 
@@ -58,7 +58,7 @@ class LeasedJobTest {
     void a_call_that_fails_is_made_again_when_its_lease_ends() {
         calls.addDue(1);
         calls.fails = true;
-        calls.answers.release(1);
+        calls.responses.release(1);
         handleDue();
         await().until(() -> calls.finished.size() == 1);
         calls.fails = false;
@@ -66,7 +66,7 @@ class LeasedJobTest {
         clock.advance(LEASE.minusMillis(1));
         assertThat(handleDue()).isZero();
         clock.advance(Duration.ofMillis(1));
-        calls.answers.release(1);
+        calls.responses.release(1);
         await().untilAsserted(() -> assertThat(handleDue()).isEqualTo(1));
 
         await().until(() -> calls.finished.size() == 2);
@@ -80,14 +80,14 @@ class LeasedJobTest {
         await().until(() -> calls.begun.size() == CALLS_MAX);
 
         clock.advance(LEASE);
-        calls.answers.release(100);
+        calls.responses.release(100);
         calls.stop();
 
         assertThat(calls.begun).hasSize(CALLS_MAX);
     }
 
     @Test
-    void stopping_waits_for_calls_under_way() throws Exception {
+    void stopping_waits_for_calls_in_flight() throws Exception {
         calls.addDue(1);
         handleDue();
         await().until(() -> calls.begun.size() == 1);
@@ -100,7 +100,7 @@ class LeasedJobTest {
                 });
         await().until(() -> !calls.isRunning());
         assertThat(stopped.getCount()).isOne();
-        calls.answers.release(1);
+        calls.responses.release(1);
 
         stopped.await();
         assertThat(calls.finished).containsExactly(0);
@@ -116,7 +116,7 @@ class LeasedJobTest {
         private final Map<Integer, Instant> dueAt = new HashMap<>();
         private final List<Integer> begun = new CopyOnWriteArrayList<>();
         private final List<Integer> finished = new CopyOnWriteArrayList<>();
-        private final Semaphore answers = new Semaphore(0);
+        private final Semaphore responses = new Semaphore(0);
         private volatile boolean fails;
 
         Calls() {
@@ -146,7 +146,7 @@ class LeasedJobTest {
         @Override
         protected void call(Integer row) {
             begun.add(row);
-            answers.acquireUninterruptibly();
+            responses.acquireUninterruptibly();
             synchronized (this) {
                 if (fails) {
                     finished.add(row);

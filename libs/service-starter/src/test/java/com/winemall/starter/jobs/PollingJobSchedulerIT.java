@@ -113,7 +113,7 @@ class PollingJobSchedulerIT {
     }
 
     @Test
-    void a_faulty_condition_stops_no_job() {
+    void an_invalid_condition_stops_no_job() {
         var job = new Batches("no_such_column", 1);
         schedule(job);
 

@@ -20,7 +20,7 @@ class ClockSkewMonitorTest {
     private Instant now = Instant.parse("2026-03-05T04:00:00Z");
     private Supplier<Instant> redis = () -> now;
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
-    private final ClockSkewMonitor offsets =
+    private final ClockSkewMonitor clockSkewMonitor =
             new ClockSkewMonitor(
                     List.of(
                             new ServerClock("Redis", () -> redis.get()),
@@ -32,27 +32,27 @@ class ClockSkewMonitorTest {
     void a_clock_that_is_three_minutes_behind_is_reported_until_it_is_set() {
         redis = () -> now.minusSeconds(180);
 
-        offsets.measure();
+        clockSkewMonitor.measure();
 
-        assertThat(offsets.differing()).containsExactly(new ClockOffset("Redis", -180_000));
+        assertThat(clockSkewMonitor.differing()).containsExactly(new ClockOffset("Redis", -180_000));
         assertThat(gauge("Redis")).isEqualTo(-180);
         assertThat(gauge("PostgreSQL")).isEqualTo(2);
 
         redis = () -> now;
-        offsets.measure();
+        clockSkewMonitor.measure();
 
-        assertThat(offsets.differing()).isEmpty();
+        assertThat(clockSkewMonitor.differing()).isEmpty();
     }
 
     @Test
-    void a_slow_answer_is_no_difference() {
+    void a_slow_response_is_no_difference() {
         redis =
                 () -> {
                     now = now.plusSeconds(30);
                     return now.minusSeconds(1);
                 };
 
-        offsets.measure();
+        clockSkewMonitor.measure();
 
         assertThat(gauge("Redis")).isZero();
     }
@@ -60,15 +60,15 @@ class ClockSkewMonitorTest {
     @Test
     void a_server_that_is_down_keeps_its_offset_and_does_not_hide_the_other() {
         redis = () -> now.plusSeconds(5);
-        offsets.measure();
+        clockSkewMonitor.measure();
         redis =
                 () -> {
                     throw new QueryTimeoutException("Redis is down");
                 };
 
-        offsets.measure();
+        clockSkewMonitor.measure();
 
-        assertThat(offsets.differing()).containsExactly(new ClockOffset("Redis", 5_000));
+        assertThat(clockSkewMonitor.differing()).containsExactly(new ClockOffset("Redis", 5_000));
         assertThat(gauge("PostgreSQL")).isEqualTo(2);
     }
 

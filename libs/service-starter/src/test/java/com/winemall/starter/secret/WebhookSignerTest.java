@@ -86,7 +86,7 @@ class WebhookSignerTest {
                 "9223372036854775807",
                 "9223372036854775808"
             })
-    void an_invalid_time_is_refused(String time) {
+    void an_invalid_time_is_rejected(String time) {
         assertThat(signatures().areValid(ID, time, SIGNATURE, BODY)).isFalse();
     }
 
@@ -114,7 +114,7 @@ class WebhookSignerTest {
     }
 
     @Test
-    void the_local_malls_secret_is_refused_elsewhere() {
+    void the_local_malls_secret_is_rejected_elsewhere() {
         var local = new MockEnvironment();
         local.setActiveProfiles("local");
 

@@ -26,18 +26,18 @@ class RolesIT {
 
     @Test
     void a_role_opens_its_own_calls_only() {
-        var answer = stranger.withToken(TestTokens.staff(ANNA, "CELLAR")).get("/cellar/key");
+        var response = stranger.withToken(TestTokens.staff(ANNA, "CELLAR")).get("/cellar/key");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("CELLAR true, SUPPORT false, staff true");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("CELLAR true, SUPPORT false, staff true");
     }
 
     @Test
     void an_administrator_has_all_roles() {
-        var answer = stranger.withToken(TestTokens.admin(ANNA)).get("/cellar/key");
+        var response = stranger.withToken(TestTokens.admin(ANNA)).get("/cellar/key");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("CELLAR true, SUPPORT true, staff true");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("CELLAR true, SUPPORT true, staff true");
     }
 
     @ParameterizedTest
@@ -68,9 +68,9 @@ class RolesIT {
         "SUPPORT, /admin/secrets"
     })
     void another_role_does_not(String role, String path) {
-        var answer = stranger.withToken(TestTokens.staff(ANNA, role)).get(path);
+        var response = stranger.withToken(TestTokens.staff(ANNA, role)).get(path);
 
-        assertThat(answer.status()).isEqualTo(403);
-        assertThat(answer.json().path("code").asString()).isEqualTo("FORBIDDEN");
+        assertThat(response.status()).isEqualTo(403);
+        assertThat(response.json().path("code").asString()).isEqualTo("FORBIDDEN");
     }
 }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.Http;
-import com.winemall.starter.Http.Answer;
+import com.winemall.starter.Http.Response;
 import com.winemall.test.LockWaits;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
@@ -76,7 +76,7 @@ class BackOfficeBulkheadIT {
         assertThat(jdbc.sql("show statement_timeout").query().singleValue()).isEqualTo("29s");
     }
 
-    private List<Answer> whileStaffHang(int requests, Runnable check) {
+    private List<Response> whileStaffHang(int requests, Runnable check) {
         var row = post(customer, "null").join().json().get("id");
         var responses =
                 transaction.execute(_ -> {
@@ -96,7 +96,7 @@ class BackOfficeBulkheadIT {
         return responses.stream().map(CompletableFuture::join).toList();
     }
 
-    private static CompletableFuture<Answer> post(Http caller, String after) {
+    private static CompletableFuture<Response> post(Http caller, String after) {
         return caller.with("Idempotency-Key", UUID.randomUUID().toString())
                 .postAsync(
                         "/effects",

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.Http;
-import com.winemall.starter.Http.Answer;
+import com.winemall.starter.Http.Response;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.UndeclaredProblems;
@@ -69,10 +69,10 @@ class ProblemsIT {
                 "{'note':'n','quantity':1}"
             })
     void invalid_json(String body) {
-        var answer = customer.post("/effects", body);
+        var response = customer.post("/effects", body);
 
-        assertProblem(answer, 400, "INVALID_REQUEST", "/effects");
-        assertThat(fields(answer)).containsExactly("body");
+        assertProblem(response, 400, "INVALID_REQUEST", "/effects");
+        assertThat(fields(response)).containsExactly("body");
     }
 
     @ParameterizedTest
@@ -102,10 +102,10 @@ class ProblemsIT {
                 "parts[1].name | {`note`:`n`,`quantity`:1,`parts`:[{`name`:`p`},{`name`:{}}]}"
             })
     void a_value_of_the_wrong_type(String field, String body) {
-        var answer = customer.post("/effects", body.replace('`', '"'));
+        var response = customer.post("/effects", body.replace('`', '"'));
 
-        assertProblem(answer, 400, "INVALID_REQUEST", "/effects");
-        assertThat(fields(answer)).containsExactly(field);
+        assertProblem(response, 400, "INVALID_REQUEST", "/effects");
+        assertThat(fields(response)).containsExactly(field);
     }
 
     @Test
@@ -115,11 +115,11 @@ class ProblemsIT {
                 {"note": " ", "quantity": 10, "parts": [{"name": "p"}, {"name": ""}]}
                 """;
 
-        var answer = customer.post("/effects", body);
+        var response = customer.post("/effects", body);
 
-        assertProblem(answer, 400, "INVALID_REQUEST", "/effects");
-        assertThat(fields(answer)).containsExactlyInAnyOrder("note", "quantity", "parts[1].name");
-        assertThat(answer.body()).contains("must be less than or equal to 9");
+        assertProblem(response, 400, "INVALID_REQUEST", "/effects");
+        assertThat(fields(response)).containsExactlyInAnyOrder("note", "quantity", "parts[1].name");
+        assertThat(response.body()).contains("must be less than or equal to 9");
     }
 
     @ParameterizedTest
@@ -133,11 +133,11 @@ class ProblemsIT {
         "size, size=99999999999"
     })
     void an_invalid_page(String field, String query) {
-        var answer = stranger.get("/open/effects?" + query);
+        var response = stranger.get("/open/effects?" + query);
 
-        assertProblem(answer, 400, "INVALID_REQUEST", "/open/effects");
-        assertThat(fields(answer)).containsExactly(field);
-        assertThat(answer.body()).doesNotContain("java");
+        assertProblem(response, 400, "INVALID_REQUEST", "/open/effects");
+        assertThat(fields(response)).containsExactly(field);
+        assertThat(response.body()).doesNotContain("java");
     }
 
     @Test
@@ -153,10 +153,10 @@ class ProblemsIT {
 
     @Test
     void an_invalid_path_variable() {
-        var answer = stranger.get("/open/effects/not-a-uuid");
+        var response = stranger.get("/open/effects/not-a-uuid");
 
-        assertProblem(answer, 400, "INVALID_REQUEST", "/open/effects/not-a-uuid");
-        assertThat(fields(answer)).containsExactly("id");
+        assertProblem(response, 400, "INVALID_REQUEST", "/open/effects/not-a-uuid");
+        assertThat(fields(response)).containsExactly("id");
     }
 
     @Test
@@ -192,25 +192,25 @@ class ProblemsIT {
                 "application/*"
             })
     void a_body_of_another_content_type(String type) {
-        var answer =
+        var response =
                 customer.with("Content-Type", type)
                         .send(
                                 "POST",
                                 "/effects",
                                 BodyPublishers.ofString("{\"note\":\"n\",\"quantity\":1}"));
 
-        assertProblem(answer, 415, "UNSUPPORTED_MEDIA_TYPE", "/effects");
+        assertProblem(response, 415, "UNSUPPORTED_MEDIA_TYPE", "/effects");
     }
 
     @Test
     void a_body_without_a_content_type() {
-        var answer =
+        var response =
                 customer.send(
                         "POST",
                         "/effects",
                         BodyPublishers.ofString("{\"note\":\"n\",\"quantity\":1}"));
 
-        assertProblem(answer, 415, "UNSUPPORTED_MEDIA_TYPE", "/effects");
+        assertProblem(response, 415, "UNSUPPORTED_MEDIA_TYPE", "/effects");
     }
 
     @Test
@@ -227,42 +227,42 @@ class ProblemsIT {
     void an_unknown_path(String path) {
         var admin = stranger.asService().withToken(TestTokens.admin(ANNA));
 
-        var answer = admin.get(path);
+        var response = admin.get(path);
 
-        assertThat(answer.status()).isIn(400, 404);
+        assertThat(response.status()).isIn(400, 404);
         assertProblem(
-                answer,
-                answer.status(),
-                answer.status() == 404 ? "NOT_FOUND" : "INVALID_REQUEST",
+                response,
+                response.status(),
+                response.status() == 404 ? "NOT_FOUND" : "INVALID_REQUEST",
                 path);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/open/bug;x=1", "/open//bug", "//", "/open/%2e%2e/bug", "/open/%0a"})
     void a_malicious_path(String path) {
-        var answer = customer.get(path);
+        var response = customer.get(path);
 
-        assertProblem(answer, 400, "INVALID_REQUEST", path.replaceFirst("^//", "/"));
+        assertProblem(response, 400, "INVALID_REQUEST", path.replaceFirst("^//", "/"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"%ff", "%00", "%c0%af"})
     void an_undecodable_query(String value) {
         for (var caller : List.of(stranger, customer)) {
-            var answer = caller.get("/open/effects?size=" + value);
+            var response = caller.get("/open/effects?size=" + value);
 
-            assertProblem(answer, 400, "INVALID_REQUEST", "/open/effects");
-            assertThat(fields(answer)).hasSize(1);
+            assertProblem(response, 400, "INVALID_REQUEST", "/open/effects");
+            assertThat(fields(response)).hasSize(1);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a\\u0000b", "\\ud800b", "\\udc00"})
     void an_unstorable_string(String note) {
-        var answer = customer.post("/effects", "{\"note\":\"" + note + "\",\"quantity\":1}");
+        var response = customer.post("/effects", "{\"note\":\"" + note + "\",\"quantity\":1}");
 
-        assertProblem(answer, 400, "INVALID_REQUEST", "/effects");
-        assertThat(fields(answer)).hasSize(1);
+        assertProblem(response, 400, "INVALID_REQUEST", "/effects");
+        assertThat(fields(response)).hasSize(1);
     }
 
     @Test
@@ -275,24 +275,24 @@ class ProblemsIT {
 
     @Test
     void an_unsupported_method() {
-        var answer = customer.send("DELETE", "/effects", BodyPublishers.noBody());
+        var response = customer.send("DELETE", "/effects", BodyPublishers.noBody());
 
-        assertProblem(answer, 405, "METHOD_NOT_ALLOWED", "/effects");
-        assertThat(answer.header("Allow")).contains("POST");
+        assertProblem(response, 405, "METHOD_NOT_ALLOWED", "/effects");
+        assertThat(response.header("Allow")).contains("POST");
     }
 
     @Test
     void an_internal_error_reveals_nothing() {
-        var answer = stranger.get("/open/bug");
+        var response = stranger.get("/open/bug");
 
-        assertProblem(answer, 500, "INTERNAL_ERROR", "/open/bug");
-        assertThat(answer.body())
+        assertProblem(response, 500, "INTERNAL_ERROR", "/open/bug");
+        assertThat(response.body())
                 .doesNotContain("passwords", "Exception", "winemall", "trace", "at ");
     }
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void a_client_that_leaves_during_its_answer_is_no_error(
+    void a_client_that_disconnects_during_its_response_is_no_error(
             @LocalServerPort int port, @Autowired MeterRegistry meters, CapturedOutput output)
             throws IOException {
         try (var connection = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -310,10 +310,10 @@ class ProblemsIT {
 
     @Test
     void a_read_only_database_is_503() {
-        var answer = stranger.get("/open/replica");
+        var response = stranger.get("/open/replica");
 
-        assertProblem(answer, 503, "SERVICE_UNAVAILABLE", "/open/replica");
-        assertThat(answer.header("Retry-After")).isNotEmpty();
+        assertProblem(response, 503, "SERVICE_UNAVAILABLE", "/open/replica");
+        assertThat(response.header("Retry-After")).isNotEmpty();
     }
 
     @Test
@@ -336,10 +336,10 @@ class ProblemsIT {
                         TestTokens.admin(ANNA));
 
         for (var header : bad) {
-            var answer = stranger.with("Authorization", header).get("/admin/secrets");
+            var response = stranger.with("Authorization", header).get("/admin/secrets");
 
-            assertProblem(answer, 401, "UNAUTHENTICATED", "/admin/secrets");
-            assertThat(answer.header("WWW-Authenticate")).startsWith("Bearer");
+            assertProblem(response, 401, "UNAUTHENTICATED", "/admin/secrets");
+            assertThat(response.header("WWW-Authenticate")).startsWith("Bearer");
         }
         var none = stranger.get("/admin/secrets");
         assertProblem(none, 401, "UNAUTHENTICATED", "/admin/secrets");
@@ -353,24 +353,24 @@ class ProblemsIT {
 
     @Test
     void a_token_in_the_query_is_ignored() {
-        var answer = stranger.get("/admin/secrets?access_token=" + TestTokens.admin(ANNA));
+        var response = stranger.get("/admin/secrets?access_token=" + TestTokens.admin(ANNA));
 
-        assertProblem(answer, 401, "UNAUTHENTICATED", "/admin/secrets");
+        assertProblem(response, 401, "UNAUTHENTICATED", "/admin/secrets");
     }
 
     @Test
     void a_customer_gets_403_on_administrator_paths() {
-        var answer = customer.get("/admin/secrets");
+        var response = customer.get("/admin/secrets");
 
-        assertProblem(answer, 403, "FORBIDDEN", "/admin/secrets");
+        assertProblem(response, 403, "FORBIDDEN", "/admin/secrets");
     }
 
     @Test
     void an_administrator_has_access() {
-        var answer = stranger.withToken(TestTokens.admin(ANNA)).get("/admin/secrets");
+        var response = stranger.withToken(TestTokens.admin(ANNA)).get("/admin/secrets");
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("secret");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("secret");
     }
 
     @Test
@@ -383,19 +383,19 @@ class ProblemsIT {
 
     @Test
     void access_is_decided_before_the_body_is_read() {
-        var answer = stranger.send("POST", "/effects", BodyPublishers.ofString("{"));
+        var response = stranger.send("POST", "/effects", BodyPublishers.ofString("{"));
 
-        assertProblem(answer, 401, "UNAUTHENTICATED", "/effects");
+        assertProblem(response, 401, "UNAUTHENTICATED", "/effects");
     }
 
     @Test
     void a_problem_code_that_its_operation_does_not_declare_is_reported() {
         stranger.get("/api/problems/404/NOT_FOUND");
         stranger.get("/api/problems/400/INVALID_REQUEST");
-        var answer = stranger.get("/api/problems/409/SURPRISE");
+        var response = stranger.get("/api/problems/409/SURPRISE");
 
-        assertThat(answer.status()).isEqualTo(409);
-        assertThat(UndeclaredProblems.take())
+        assertThat(response.status()).isEqualTo(409);
+        assertThat(UndeclaredProblems.drain())
                 .singleElement()
                 .asString()
                 .endsWith("code: GET /api/problems/{status}/{code} SURPRISE (409)");
@@ -412,9 +412,9 @@ class ProblemsIT {
         return jdbc.sql("select count(*) from effect").query(Integer.class).single();
     }
 
-    private static List<String> fields(Answer answer) {
+    private static List<String> fields(Response response) {
         List<String> fields = new ArrayList<>();
-        answer.json()
+        response.json()
                 .get("errors")
                 .forEach(error -> {
                     assertThat(error.propertyNames()).containsExactly("field", "message");
@@ -424,10 +424,10 @@ class ProblemsIT {
         return fields;
     }
 
-    private static void assertProblem(Answer answer, int status, String code, String path) {
-        assertThat(answer.status()).as(answer.body()).isEqualTo(status);
-        assertThat(answer.header("Content-Type")).startsWith("application/problem+json");
-        var problem = answer.json();
+    private static void assertProblem(Response response, int status, String code, String path) {
+        assertThat(response.status()).as(response.body()).isEqualTo(status);
+        assertThat(response.header("Content-Type")).startsWith("application/problem+json");
+        var problem = response.json();
         assertThat(problem.propertyNames())
                 .contains("type", "title", "status", "detail", "instance", "code");
         assertThat(problem.get("status").asInt()).isEqualTo(status);

@@ -34,8 +34,8 @@ class SesConfiguration {
 
     @Bean
     EmailGateway sesEmailGateway(
-            SesV2Client ses, SesSettings settings, EmailSettings emails, CurrentSettings shop) {
-        return new SesEmailGateway(ses, settings, emails, shop);
+            SesV2Client ses, SesSettings settings, EmailSettings emails, CurrentSettings currentSettings) {
+        return new SesEmailGateway(ses, settings, emails, currentSettings);
     }
 
     /// The SDK's retries are turned off, because they would also resend a request whose response was

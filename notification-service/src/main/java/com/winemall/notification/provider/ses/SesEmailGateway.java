@@ -34,14 +34,14 @@ class SesEmailGateway implements EmailGateway {
     private final SesV2Client ses;
     private final SesSettings settings;
     private final FromAddress from;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
 
     SesEmailGateway(
-            SesV2Client ses, SesSettings settings, EmailSettings emails, CurrentSettings shop) {
+            SesV2Client ses, SesSettings settings, EmailSettings emails, CurrentSettings currentSettings) {
         this.ses = ses;
         this.settings = settings;
-        this.from = new FromAddress(emails, shop);
-        this.shop = shop;
+        this.from = new FromAddress(emails, currentSettings);
+        this.currentSettings = currentSettings;
     }
 
     @Override
@@ -73,7 +73,7 @@ class SesEmailGateway implements EmailGateway {
         }
         return SendEmailRequest.builder()
                 .fromEmailAddress(from.withName().toString())
-                .replyToAddresses(Stream.ofNullable(shop.get().merchant().email()).toList())
+                .replyToAddresses(Stream.ofNullable(currentSettings.get().merchant().email()).toList())
                 .destination(Destination.builder().toAddresses(email.to()).build())
                 .content(EmailContent.builder().simple(message.build()).build())
                 .emailTags(tag("email-id", emailId), tag("kind", email.kind().name()))
@@ -119,10 +119,10 @@ class SesEmailGateway implements EmailGateway {
 
     private static String reason(SdkException e, RenderedEmail email) {
         var message =
-                e instanceof SesV2Exception answer && answer.awsErrorDetails() != null
-                        ? answer.awsErrorDetails().errorCode()
+                e instanceof SesV2Exception response && response.awsErrorDetails() != null
+                        ? response.awsErrorDetails().errorCode()
                                 + ": "
-                                + answer.awsErrorDetails().errorMessage()
+                                + response.awsErrorDetails().errorMessage()
                         : e.getClass().getSimpleName() + ": " + e.getMessage();
         return email.reason(message);
     }

@@ -45,7 +45,7 @@ import org.springframework.stereotype.Component;
 class SmtpEmailGateway implements EmailGateway {
 
     private final FromAddress from;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final String domain;
     private final Duration timeout;
     private final IdGenerator ids;
@@ -55,11 +55,11 @@ class SmtpEmailGateway implements EmailGateway {
     SmtpEmailGateway(
             SmtpSettings settings,
             EmailSettings emails,
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             SslBundles bundles,
             IdGenerator ids) {
-        this.from = new FromAddress(emails, shop);
-        this.shop = shop;
+        this.from = new FromAddress(emails, currentSettings);
+        this.currentSettings = currentSettings;
         this.domain = from.address().substring(from.address().lastIndexOf('@') + 1);
         this.timeout = emails.sendTimeout();
         this.ids = ids;
@@ -105,12 +105,12 @@ class SmtpEmailGateway implements EmailGateway {
         } catch (ExecutionException e) {
             return unsent(email, message, e);
         } catch (TimeoutException _) {
-            return unanswered(
+            return noReply(
                     message,
                     "the email server did not respond within " + timeout.toMillis() + " ms");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return unanswered(message, "the service was stopped");
+            return noReply(message, "the service was stopped");
         } finally {
             dialogue.cancel(true);
         }
@@ -141,7 +141,7 @@ class SmtpEmailGateway implements EmailGateway {
 
     private void compose(RenderedEmail email, ObservedMessage message) throws MessagingException {
         message.setFrom(from.withName());
-        var replyTo = shop.get().merchant().email();
+        var replyTo = currentSettings.get().merchant().email();
         if (replyTo != null) {
             message.setReplyTo(InternetAddress.parse(replyTo));
         }
@@ -153,8 +153,8 @@ class SmtpEmailGateway implements EmailGateway {
         var texts =
                 new MimeMultipart(
                         "alternative", part(email.text(), "plain"), part(email.html(), "html"));
-        var shown = joined("related", texts, byInline.getOrDefault(true, List.of()));
-        message.setContent(joined("mixed", shown, byInline.getOrDefault(false, List.of())));
+        var related = joined("related", texts, byInline.getOrDefault(true, List.of()));
+        message.setContent(joined("mixed", related, byInline.getOrDefault(false, List.of())));
     }
 
     /// Returns the body alone if there are no files.
@@ -193,12 +193,12 @@ class SmtpEmailGateway implements EmailGateway {
 
     private static SendResult unsent(
             RenderedEmail email, ObservedMessage message, Exception failure) {
-        return SmtpRefusal.of(failure)
-                .map(refusal -> refusal.result(email))
-                .orElseGet(() -> unanswered(message, email.reason(describe(failure))));
+        return SmtpRejection.of(failure)
+                .map(rejection -> rejection.result(email))
+                .orElseGet(() -> noReply(message, email.reason(describe(failure))));
     }
 
-    private static SendResult unanswered(ObservedMessage message, String reason) {
+    private static SendResult noReply(ObservedMessage message, String reason) {
         return message.withdraw()
                 ? new SendResult.Postponed(reason)
                 : new SendResult.InDoubt(reason);

@@ -92,8 +92,8 @@ class PodRoleTest {
     }
 
     @Test
-    void an_email_is_postponed_while_the_role_is_refused() {
-        sts.answer(
+    void an_email_is_postponed_while_the_role_is_rejected() {
+        sts.respond(
                 "POST /",
                 403,
                 "<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>");
@@ -107,7 +107,7 @@ class PodRoleTest {
     }
 
     private void grantRole() {
-        sts.answer(
+        sts.respond(
                 "POST /",
                 200,
                 """

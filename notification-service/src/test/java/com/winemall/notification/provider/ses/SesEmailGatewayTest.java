@@ -9,7 +9,7 @@ import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
-import com.winemall.notification.provider.ses.SesServer.Answer;
+import com.winemall.notification.provider.ses.SesServer.Response;
 import com.winemall.settings.Providers;
 import java.net.URI;
 import java.util.List;
@@ -139,7 +139,7 @@ class SesEmailGatewayTest {
     @ParameterizedTest
     @ValueSource(strings = {"MessageRejected", "BadRequestException"})
     void errors_about_the_email_are_final(String type) {
-        server.plan(ADDRESS, new Answer.Fail(400, type, "Address Jane@Example.com is on fire"));
+        server.plan(ADDRESS, new Response.Fail(400, type, "Address Jane@Example.com is on fire"));
 
         var result = gateway(server.uri(), "10s").send(EMAIL);
 
@@ -162,7 +162,7 @@ class SesEmailGatewayTest {
         "503, ServiceUnavailable"
     })
     void other_errors_of_ses_are_retried(int status, String type) {
-        server.plan(ADDRESS, new Answer.Fail(status, type, "Not now"));
+        server.plan(ADDRESS, new Response.Fail(status, type, "Not now"));
 
         var result = gateway(server.uri(), "10s").send(EMAIL);
 
@@ -171,10 +171,10 @@ class SesEmailGatewayTest {
     }
 
     @Test
-    void a_lost_answer_is_in_doubt_and_the_request_is_not_repeated() {
+    void a_lost_response_is_in_doubt_and_the_request_is_not_retried() {
         var gateway = gateway(server.uri(), "10s");
         gateway.send(EMAIL);
-        server.plan(ADDRESS, new Answer.Drop());
+        server.plan(ADDRESS, new Response.Drop());
 
         // The second request takes the connection the first one left open, where the JDK would
         // retry a POST whose response does not come.
@@ -189,7 +189,7 @@ class SesEmailGatewayTest {
         var gate = new CountDownLatch(1);
         var gateway = gateway(server.uri(), "1s");
         gateway.send(EMAIL);
-        server.plan(ADDRESS, new Answer.AcceptOnce(gate));
+        server.plan(ADDRESS, new Response.AcceptOnce(gate));
 
         var result = gateway.send(EMAIL);
         gate.countDown();
@@ -229,7 +229,7 @@ class SesEmailGatewayTest {
     }
 
     @Test
-    void incomplete_credentials_are_refused() {
+    void incomplete_credentials_are_rejected() {
         assertThatThrownBy(() -> new SesSettings(null, "ap-northeast-2", "key", null, null))
                 .hasMessage("winemall.email.ses.access-key and secret-key have to be set together");
     }

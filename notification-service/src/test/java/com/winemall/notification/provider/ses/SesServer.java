@@ -29,7 +29,7 @@ public final class SesServer implements AutoCloseable {
     private final HttpServer server;
     private final AtomicInteger accepted = new AtomicInteger();
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
-    private final Map<String, Queue<Answer>> plans = new ConcurrentHashMap<>();
+    private final Map<String, Queue<Response>> plans = new ConcurrentHashMap<>();
 
     public SesServer() {
         try {
@@ -49,8 +49,8 @@ public final class SesServer implements AutoCloseable {
     }
 
     /// The responses to the next requests for this address. Further requests are accepted.
-    public void plan(String address, Answer... answers) {
-        plans.computeIfAbsent(address, _ -> new ConcurrentLinkedQueue<>()).addAll(List.of(answers));
+    public void plan(String address, Response... responses) {
+        plans.computeIfAbsent(address, _ -> new ConcurrentLinkedQueue<>()).addAll(List.of(responses));
     }
 
     /// All requests for this address, whatever the response was.
@@ -73,28 +73,28 @@ public final class SesServer implements AutoCloseable {
             var body = JSON.readTree(exchange.getRequestBody().readAllBytes());
             var to = body.at("/Destination/ToAddresses/0").asString();
             var plan = plans.getOrDefault(to, new ConcurrentLinkedQueue<>()).poll();
-            var answer = plan == null ? new Answer.Accept() : plan;
+            var response = plan == null ? new Response.Accept() : plan;
             requests.add(
                     new Request(
                             to,
                             body,
                             exchange.getRequestHeaders().getFirst("Authorization"),
-                            answer instanceof Answer.Accept));
-            switch (answer) {
-                case Answer.Accept _ ->
+                            response instanceof Response.Accept));
+            switch (response) {
+                case Response.Accept _ ->
                         write(
                                 exchange,
                                 200,
                                 "{\"MessageId\":\"ses-%d\"}".formatted(accepted.incrementAndGet()));
-                case Answer.Fail(var status, var type, var message) -> {
+                case Response.Fail(var status, var type, var message) -> {
                     exchange.getResponseHeaders().set("x-amzn-ErrorType", type);
                     write(exchange, status, JSON.writeValueAsString(Map.of("message", message)));
                 }
-                case Answer.AcceptOnce(var gate) -> {
+                case Response.AcceptOnce(var gate) -> {
                     gate.await();
                     write(exchange, 200, "{\"MessageId\":\"late\"}");
                 }
-                case Answer.Drop _ -> {
+                case Response.Drop _ -> {
                     // Closed without a response.
                 }
             }
@@ -111,25 +111,25 @@ public final class SesServer implements AutoCloseable {
     }
 
     /// What SES does with a request.
-    public sealed interface Answer {
+    public sealed interface Response {
 
-        Answer THROTTLE =
+        Response THROTTLE =
                 new Fail(429, "TooManyRequestsException", "Maximum sending rate exceeded.");
 
-        Answer BREAK = new Fail(500, "InternalServiceErrorException", "Try again later.");
+        Response BREAK = new Fail(500, "InternalServiceErrorException", "Try again later.");
 
-        static Answer reject(String address) {
+        static Response reject(String address) {
             return new Fail(400, "MessageRejected", "Email address is not verified: " + address);
         }
 
-        record Accept() implements Answer {}
+        record Accept() implements Response {}
 
-        record Fail(int status, String type, String message) implements Answer {}
+        record Fail(int status, String type, String message) implements Response {}
 
         /// Responds when the gate opens.
-        record AcceptOnce(CountDownLatch gate) implements Answer {}
+        record AcceptOnce(CountDownLatch gate) implements Response {}
 
-        record Drop() implements Answer {}
+        record Drop() implements Response {}
     }
 
     /// A request to send an email.

@@ -11,7 +11,7 @@ import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
-import com.winemall.notification.provider.smtp.SmtpRefusal.Step;
+import com.winemall.notification.provider.smtp.SmtpRejection.Step;
 import com.winemall.notification.provider.smtp.SmtpSettings.Security;
 import com.winemall.settings.Look;
 import com.winemall.starter.secret.Secret;
@@ -42,7 +42,7 @@ import org.springframework.boot.ssl.SslBundle;
 class SmtpEmailGatewayTest {
 
     private static final String BUNDLE = "email";
-    private static final String PATIENT = "20s";
+    private static final String LONG_TIMEOUT = "20s";
     private static final RenderedEmail EMAIL =
             new RenderedEmail(
                     new EmailId(UuidCreator.getTimeOrderedEpoch()),
@@ -69,7 +69,7 @@ class SmtpEmailGatewayTest {
         server = withStartTls();
 
         var result =
-                gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+                gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), LONG_TIMEOUT)
                         .send(EMAIL);
 
         assertThat(server.received()).hasSize(1);
@@ -101,7 +101,7 @@ class SmtpEmailGatewayTest {
         var picture = new Attachment("code.png", "image/png", bytes, "code@winemall");
         var invoice = new Attachment("7.pdf", "application/pdf", bytes, null);
 
-        gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+        gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), LONG_TIMEOUT)
                 .send(EMAIL.with(List.of(invoice, picture)));
 
         var mixed = (Multipart) server.received().getFirst().getContent();
@@ -133,7 +133,7 @@ class SmtpEmailGatewayTest {
                         text.getBytes(StandardCharsets.UTF_8),
                         null);
 
-        gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+        gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), LONG_TIMEOUT)
                 .send(EMAIL.with(List.of(terms)));
 
         var attached = ((Multipart) server.received().getFirst().getContent()).getBodyPart(1);
@@ -152,7 +152,7 @@ class SmtpEmailGatewayTest {
                                 .showAuthCapabilitiesBeforeSTARTTLS(true));
 
         var result =
-                gateway(loggingIn("localhost", Security.TLS, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+                gateway(loggingIn("localhost", Security.TLS, SmtpServer.PASSWORD, BUNDLE), LONG_TIMEOUT)
                         .send(EMAIL);
 
         assertThat(result).isInstanceOf(SendResult.Sent.class);
@@ -169,7 +169,7 @@ class SmtpEmailGatewayTest {
             String host, String password, String bundle, String reason) {
         server = withStartTls();
 
-        var result = gateway(loggingIn(host, null, password, bundle), PATIENT).send(EMAIL);
+        var result = gateway(loggingIn(host, null, password, bundle), LONG_TIMEOUT).send(EMAIL);
 
         assertThat(result)
                 .isInstanceOfSatisfying(
@@ -183,7 +183,7 @@ class SmtpEmailGatewayTest {
         server = new SmtpServer(it -> it.hideTLS());
 
         var result =
-                gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+                gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), LONG_TIMEOUT)
                         .send(EMAIL);
 
         assertThat(result).isInstanceOf(SendResult.Postponed.class).asString().contains("STARTTLS");
@@ -192,7 +192,7 @@ class SmtpEmailGatewayTest {
 
     @Test
     void an_email_waits_while_the_server_is_down() {
-        var result = gateway(relay(FreePorts.one()), PATIENT).send(EMAIL);
+        var result = gateway(relay(FreePorts.next()), LONG_TIMEOUT).send(EMAIL);
 
         assertThat(result).isInstanceOf(SendResult.Postponed.class);
     }
@@ -212,12 +212,12 @@ class SmtpEmailGatewayTest {
         "TEXT,      550, Message refused,                                        Failed",
         "TEXT,      550, 5.1.1 User unknown,                                     Bounced"
     })
-    void a_refusal_is_retried_unless_it_is_about_this_email_or_its_recipient(
+    void a_rejection_is_retried_unless_it_is_about_this_email_or_its_recipient(
             Step step, int code, String text, String outcome) {
         server = new SmtpServer(it -> it);
-        server.refuse(step, code, text);
+        server.reject(step, code, text);
 
-        var result = gateway(relay(server.port()), PATIENT).send(EMAIL);
+        var result = gateway(relay(server.port()), LONG_TIMEOUT).send(EMAIL);
 
         assertThat(result)
                 .hasToString(
@@ -226,7 +226,7 @@ class SmtpEmailGatewayTest {
     }
 
     @Test
-    void an_email_is_in_doubt_if_the_server_has_its_text_and_does_not_answer()
+    void an_email_is_in_doubt_if_the_server_has_its_text_and_does_not_reply()
             throws InterruptedException {
         server = new SmtpServer(it -> it);
         server.keepSilent(Step.TEXT);
@@ -238,7 +238,7 @@ class SmtpEmailGatewayTest {
     }
 
     @Test
-    void an_email_that_was_postponed_is_not_sent_when_the_server_answers_late()
+    void an_email_that_was_postponed_is_not_sent_when_the_server_replies_late()
             throws InterruptedException {
         server = new SmtpServer(it -> it);
         server.keepSilent(Step.RECIPIENT);
@@ -251,7 +251,7 @@ class SmtpEmailGatewayTest {
     }
 
     @Test
-    void a_server_that_never_greets_is_given_up_at_the_deadline() throws IOException {
+    void a_server_that_never_greets_is_abandoned_at_the_deadline() throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var result = gateway(relay(silent.getLocalPort()), "100ms").send(EMAIL);
 
@@ -268,7 +268,7 @@ class SmtpEmailGatewayTest {
                 new SmtpSettings(
                         "localhost", 25, Security.NONE, "shop", new Secret("password"), "");
 
-        assertThatThrownBy(() -> gateway(settings, PATIENT))
+        assertThatThrownBy(() -> gateway(settings, LONG_TIMEOUT))
                 .hasMessageStartingWith("winemall.email.smtp.security is NONE");
     }
 
@@ -283,7 +283,7 @@ class SmtpEmailGatewayTest {
     /// Ends the wait for the silent server by an interrupt, which has the effect of the deadline.
     private SendResult sendAndGiveUp() throws InterruptedException {
         var result = new CompletableFuture<SendResult>();
-        var gateway = gateway(relay(server.port()), PATIENT);
+        var gateway = gateway(relay(server.port()), LONG_TIMEOUT);
         var sending = Thread.ofVirtual().start(() -> result.complete(gateway.send(EMAIL)));
         server.awaitSilence();
         sending.interrupt();

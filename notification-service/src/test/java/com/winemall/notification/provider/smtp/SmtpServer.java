@@ -33,7 +33,7 @@ final class SmtpServer implements AutoCloseable {
     static final String PASSWORD = "the password of the shop";
 
     private final List<MimeMessage> received = new CopyOnWriteArrayList<>();
-    private final Map<SmtpRefusal.Step, Behaviour> behaviours = new ConcurrentHashMap<>();
+    private final Map<SmtpRejection.Step, Behaviour> behaviours = new ConcurrentHashMap<>();
     private final CountDownLatch silent = new CountDownLatch(1);
     private final CountDownLatch speaking = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -93,7 +93,7 @@ final class SmtpServer implements AutoCloseable {
         return List.copyOf(received);
     }
 
-    void refuse(SmtpRefusal.Step step, int code, String text) {
+    void reject(SmtpRejection.Step step, int code, String text) {
         behaviours.put(
                 step,
                 () -> {
@@ -102,7 +102,7 @@ final class SmtpServer implements AutoCloseable {
     }
 
     /// Does not respond to this step until [#speakAgain] is called.
-    void keepSilent(SmtpRefusal.Step step) {
+    void keepSilent(SmtpRejection.Step step) {
         behaviours.put(
                 step,
                 () -> {
@@ -136,12 +136,12 @@ final class SmtpServer implements AutoCloseable {
 
         @Override
         public void from(String address) throws RejectException {
-            behave(SmtpRefusal.Step.SENDER);
+            behave(SmtpRejection.Step.SENDER);
         }
 
         @Override
         public void recipient(String address) throws RejectException {
-            behave(SmtpRefusal.Step.RECIPIENT);
+            behave(SmtpRejection.Step.RECIPIENT);
         }
 
         @Override
@@ -151,7 +151,7 @@ final class SmtpServer implements AutoCloseable {
             } catch (MessagingException e) {
                 throw new IOException(e);
             }
-            behave(SmtpRefusal.Step.TEXT);
+            behave(SmtpRejection.Step.TEXT);
             return null;
         }
 
@@ -160,7 +160,7 @@ final class SmtpServer implements AutoCloseable {
             ended.countDown();
         }
 
-        private void behave(SmtpRefusal.Step step) throws RejectException {
+        private void behave(SmtpRejection.Step step) throws RejectException {
             behaviours.getOrDefault(step, () -> {}).run();
         }
     }

@@ -54,7 +54,7 @@ public class EarlyReplyJob implements PollingJob {
     /// Parks the replies, ignoring duplicates.
     ///
     /// @throws IllegalStateException if one of them is too old
-    public void keep(Collection<Received<SagaReply>> replies) {
+    public void park(Collection<Received<SagaReply>> replies) {
         if (replies.isEmpty()) {
             return;
         }
@@ -99,7 +99,7 @@ public class EarlyReplyJob implements PollingJob {
     /// duplicates.
     @Override
     public int handleDue(int max) {
-        var replies = takeOut(clock.instant().minus(AGE_MAX), max);
+        var replies = removeDue(clock.instant().minus(AGE_MAX), max);
         if (!replies.isEmpty()) {
             log.atInfo().addKeyValue("replies", replies.size()).log("early replies republished");
             publisher.sendRecords(replies);
@@ -108,7 +108,7 @@ public class EarlyReplyJob implements PollingJob {
     }
 
     /// Deletes and returns replies whose saga exists now, or that were sent before `sentBefore`.
-    public List<ProducerRecord<String, byte[]>> takeOut(Instant sentBefore, int max) {
+    public List<ProducerRecord<String, byte[]>> removeDue(Instant sentBefore, int max) {
         return jdbc.sql(
                         """
                         with taken as materialized (

@@ -24,15 +24,15 @@ class KafkaConsumerLag implements ConsumerLag {
 
     private static final int TIMEOUT_MILLIS = 2_000;
 
-    private final KafkaAdmin settings;
+    private final KafkaAdmin kafkaAdmin;
 
-    KafkaConsumerLag(KafkaAdmin settings) {
-        this.settings = settings;
+    KafkaConsumerLag(KafkaAdmin kafkaAdmin) {
+        this.kafkaAdmin = kafkaAdmin;
     }
 
     @Override
     public Optional<String> of(Participant participant, String topic) {
-        Map<String, Object> properties = new HashMap<>(settings.getConfigurationProperties());
+        Map<String, Object> properties = new HashMap<>(kafkaAdmin.getConfigurationProperties());
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
         try (var kafka = Admin.create(properties)) {
@@ -55,7 +55,7 @@ class KafkaConsumerLag implements ConsumerLag {
 
     private static long lag(Admin kafka, String group, String topic)
             throws InterruptedException, ExecutionException {
-        var read = kafka.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
+        var committedOffsets = kafka.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
         var partitions =
                 kafka.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
                         .flatMap(description -> description.partitions().stream())
@@ -65,7 +65,7 @@ class KafkaConsumerLag implements ConsumerLag {
                                         _ -> OffsetSpec.latest()));
         long lag = 0;
         for (var end : kafka.listOffsets(partitions).all().get().entrySet()) {
-            var offset = read.get().get(end.getKey());
+            var offset = committedOffsets.get().get(end.getKey());
             lag += end.getValue().offset() - (offset == null ? 0 : offset.offset());
         }
         return lag;

@@ -41,7 +41,7 @@ class ReplyListener implements PollListener<SagaReply> {
                         poll.stream()
                                 .map(received -> new ReplyReceived(received.message()))
                                 .toList());
-        earlyReplies.keep(
+        earlyReplies.park(
                 IntStream.range(0, poll.size())
                         .filter(i -> decisions.get(i).isEmpty())
                         .mapToObj(poll::get)

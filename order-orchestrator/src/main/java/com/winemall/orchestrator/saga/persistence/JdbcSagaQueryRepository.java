@@ -106,14 +106,14 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
             """;
 
     private final JdbcClient jdbc;
-    private final SagaRowMapper json;
+    private final SagaRowMapper sagaRowMapper;
     private final SagaTimes times;
     private final CachedValue<Long> total = new CachedValue<>();
     private final CachedValue<List<Group>> open = new CachedValue<>();
 
-    JdbcSagaQueryRepository(JdbcClient jdbc, SagaRowMapper json, SagaTimes times) {
+    JdbcSagaQueryRepository(JdbcClient jdbc, SagaRowMapper sagaRowMapper, SagaTimes times) {
         this.jdbc = jdbc;
-        this.json = json;
+        this.sagaRowMapper = sagaRowMapper;
         this.times = times;
     }
 
@@ -157,7 +157,7 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
                         """
                                 .formatted(SagaArchiveRepository.LOG_ENTRIES))
                 .param("ids", texts(orders, OrderId::value))
-                .query((row, _) -> json.read(row.getString("message"), OrderAdjusted.class))
+                .query((row, _) -> sagaRowMapper.read(row.getString("message"), OrderAdjusted.class))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(OrderAdjusted::orderId, it -> it));
@@ -302,7 +302,7 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     }
 
     private Entry entry(ResultSet row, int number) throws SQLException {
-        return new Entry(json.saga(row), instant(row, "created_at"), instant(row, "updated_at"));
+        return new Entry(sagaRowMapper.saga(row), instant(row, "created_at"), instant(row, "updated_at"));
     }
 
     private LogEntry logEntry(ResultSet row, int number) throws SQLException {
@@ -326,7 +326,7 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     private @Nullable Message message(ResultSet row) throws SQLException {
         var name = row.getString("message_type");
         var type = name == null ? null : MESSAGES.get(name);
-        return type == null ? null : json.read(row.getString("message"), type);
+        return type == null ? null : sagaRowMapper.read(row.getString("message"), type);
     }
 
     private static Map<String, Class<? extends Message>> messages() {

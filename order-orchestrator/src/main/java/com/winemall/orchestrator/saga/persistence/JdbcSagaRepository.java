@@ -46,12 +46,12 @@ class JdbcSagaRepository implements SagaRepository {
                     .formatted(SagaRowMapper.COLUMNS);
 
     private final JdbcClient jdbc;
-    private final SagaRowMapper json;
+    private final SagaRowMapper sagaRowMapper;
     private final SagaArchiveRepository archive;
 
-    JdbcSagaRepository(JdbcClient jdbc, SagaRowMapper json, SagaArchiveRepository archive) {
+    JdbcSagaRepository(JdbcClient jdbc, SagaRowMapper sagaRowMapper, SagaArchiveRepository archive) {
         this.jdbc = jdbc;
-        this.json = json;
+        this.sagaRowMapper = sagaRowMapper;
         this.archive = archive;
     }
 
@@ -67,7 +67,7 @@ class JdbcSagaRepository implements SagaRepository {
                     if (row.getString("state") == null) {
                         archived.add(id);
                     } else {
-                        locked.put(id, json.saga(row));
+                        locked.put(id, sagaRowMapper.saga(row));
                     }
                 });
         if (!archived.isEmpty()) {
@@ -123,7 +123,7 @@ class JdbcSagaRepository implements SagaRepository {
                                 now)
                         .param("customers", texts(sagas, saga -> saga.order().customerId()))
                         .param("definitions", ints(sagas, Saga::definitionVersion))
-                        .param("placeds", texts(sagas, saga -> json.write(saga.order())))
+                        .param("placeds", texts(sagas, saga -> sagaRowMapper.write(saga.order())))
                         .param("ends", texts(sagas, saga -> saga.isEnded() ? now : null))
                         .update();
         if (stored < sagas.size()) {
@@ -186,7 +186,7 @@ class JdbcSagaRepository implements SagaRepository {
                 .param("pauseds", booleans(sagas, Saga::paused))
                 .param("orderVersions", longs(sagas, Saga::orderVersion))
                 .param("versions", longs(sagas, Saga::version))
-                .param("datas", texts(sagas, json::data));
+                .param("datas", texts(sagas, sagaRowMapper::data));
     }
 
     /// Removes delivery addresses from the messages, because the log is retained after an account is deleted.
@@ -242,7 +242,7 @@ class JdbcSagaRepository implements SagaRepository {
 
     private @Nullable String messageOf(LogEntry entry) {
         Message message = entry.message();
-        return message == null ? null : json.write(message);
+        return message == null ? null : sagaRowMapper.write(message);
     }
 
     private static int attempts(Saga saga) {

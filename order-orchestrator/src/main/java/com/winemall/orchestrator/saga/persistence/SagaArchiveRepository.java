@@ -36,7 +36,7 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                  message jsonb)) as entries
             """;
 
-    private static final Duration KEPT_FOR = Duration.ofDays(90);
+    private static final Duration RETENTION = Duration.ofDays(90);
 
     private final JdbcClient jdbc;
 
@@ -47,7 +47,7 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.removedBy(SagaArchiveRepository::archive, KEPT_FOR).rarely());
+                RetentionPolicy.removedBy(SagaArchiveRepository::archive, RETENTION).rarely());
     }
 
     /// Commands, resends, stale replies and the names and notes of operators are discarded.

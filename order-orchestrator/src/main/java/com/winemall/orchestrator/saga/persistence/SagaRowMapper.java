@@ -41,7 +41,7 @@ class SagaRowMapper {
                 new Data(
                         saga.startedSteps(),
                         saga.pending(),
-                        saga.answered(),
+                        saga.lastRepliedCommand(),
                         saga.reservation(),
                         saga.discount(),
                         saga.promoCodeMinimum(),

@@ -15,8 +15,8 @@ import org.springframework.stereotype.Component;
 @Component
 class SagaFinder {
 
-    private static final int TIME_BASED = 7;
-    private static final Duration NEW = Duration.ofMinutes(1);
+    private static final int UUID_V7 = 7;
+    private static final Duration NEW_ORDER_AGE_MAX = Duration.ofMinutes(1);
     private static final Duration FIRST_DELAY = Duration.ofMillis(50);
     private static final int ATTEMPTS_MAX = 7;
 
@@ -42,8 +42,8 @@ class SagaFinder {
     /// A UUIDv7 starts with its timestamp in milliseconds.
     private boolean isNew(OrderId id) {
         var value = id.value();
-        return value.version() == TIME_BASED
+        return value.version() == UUID_V7
                 && Instant.ofEpochMilli(value.getMostSignificantBits() >>> 16)
-                        .isAfter(clock.instant().minus(NEW));
+                        .isAfter(clock.instant().minus(NEW_ORDER_AGE_MAX));
     }
 }

@@ -77,13 +77,13 @@ final class Timeline {
     /// Whether staff recorded an offline payment, which no bank authorises or refunds.
     private boolean isOffline;
 
-    private final Set<Long> toldMoney = new HashSet<>();
-    private final Set<Long> toldAdjustments = new HashSet<>();
-    private final Set<Long> toldRefunds = new HashSet<>();
+    private final Set<Long> seenMoneyVersions = new HashSet<>();
+    private final Set<Long> seenAdjustmentVersions = new HashSet<>();
+    private final Set<Long> seenRefundVersions = new HashSet<>();
     private boolean wasReady;
-    private boolean cancellationTold;
-    private boolean releaseTold;
-    private boolean couponReturnTold;
+    private boolean hasCancellationEntry;
+    private boolean hasReleaseEntry;
+    private boolean hasCouponReturnEntry;
 
     private Timeline(Saga saga, TimelineTexts texts) {
         this.saga = saga;
@@ -92,22 +92,22 @@ final class Timeline {
 
     static List<TimelineEntry> of(Saga saga, List<LogEntry> log, TimelineTexts texts) {
         var timeline = new Timeline(saga, texts);
-        inOrderOfTime(log).forEach(timeline::add);
+        chronological(log).forEach(timeline::add);
         return timeline.entries;
     }
 
     /// Moves each republished event to its time. The other entries keep their order, which is more
     /// reliable than the clocks of several instances.
-    private static List<LogEntry> inOrderOfTime(List<LogEntry> log) {
+    private static List<LogEntry> chronological(List<LogEntry> log) {
         List<LogEntry> ordered = new ArrayList<>();
         for (var entry : log) {
-            int place = ordered.size();
+            int index = ordered.size();
             while (entry.wasRepublished()
-                    && place > 0
-                    && ordered.get(place - 1).at().isAfter(entry.at())) {
-                place--;
+                    && index > 0
+                    && ordered.get(index - 1).at().isAfter(entry.at())) {
+                index--;
             }
-            ordered.add(place, entry);
+            ordered.add(index, entry);
         }
         return ordered;
     }
@@ -115,7 +115,7 @@ final class Timeline {
     private void add(LogEntry entry) {
         now = entry.at();
         switch (entry.kind()) {
-            case PLACED -> tell(TimelineCode.ORDER_PLACED);
+            case PLACED -> append(TimelineCode.ORDER_PLACED);
             case REPLY -> {
                 if (entry.message() instanceof SagaReply reply) {
                     add(entry, reply);
@@ -132,7 +132,7 @@ final class Timeline {
                 }
             }
             case OVERDUE ->
-                    tellCancellation(CancelReason.OVERDUE, entry(TimelineCode.ORDER_OVERDUE));
+                    appendCancellation(CancelReason.OVERDUE, entry(TimelineCode.ORDER_OVERDUE));
             case OUTCOME -> addOutcome(entry);
             case COMMAND, RESENT, STALE_REPLY -> {}
         }
@@ -141,38 +141,38 @@ final class Timeline {
     private void add(LogEntry logged, SagaReply reply) {
         switch (reply) {
             case StockReserved it ->
-                    tell(
+                    append(
                             it.fromBackorder()
                                     ? TimelineCode.BACKORDER_FILLED
                                     : TimelineCode.STOCK_RESERVED,
                             Bottles.sum(it.lines(), PricedLine::bottles).count());
             case StockBackordered it ->
-                    tell(
+                    append(
                             TimelineCode.BACKORDERED,
                             texts.of(it.title()),
                             it.position(),
                             it.waitUntil());
             case StockRejected it -> stockRejected(it);
-            case CouponRedeemed it -> tell(TimelineCode.COUPON_REDEEMED, it.discount());
+            case CouponRedeemed it -> append(TimelineCode.COUPON_REDEEMED, it.discount());
             case CouponRejected it -> couponRejected(logged, it.problem());
             case StockTaken _ ->
-                    tellCancellation(CancelReason.SOLD_AT_POS, entry(TimelineCode.SOLD_AT_POS));
-            case StockCommitted _ -> tell(TimelineCode.STOCK_COMMITTED);
+                    appendCancellation(CancelReason.SOLD_AT_POS, entry(TimelineCode.SOLD_AT_POS));
+            case StockCommitted _ -> append(TimelineCode.STOCK_COMMITTED);
             case StockLost _ ->
-                    tellCancellation(CancelReason.STOCK_LOST, entry(TimelineCode.STOCK_LOST));
+                    appendCancellation(CancelReason.STOCK_LOST, entry(TimelineCode.STOCK_LOST));
             // The compensations of two steps may both release stock, but the timeline shows only
             // one entry.
             case StockReleased _, StockReturned _ -> {
-                if (!releaseTold) {
-                    releaseTold = true;
-                    tell(TimelineCode.STOCK_RELEASED);
+                if (!hasReleaseEntry) {
+                    hasReleaseEntry = true;
+                    append(TimelineCode.STOCK_RELEASED);
                 }
             }
             // A coupon that has lapsed is returned again when its order ends.
             case CouponReturned _ -> {
-                if (!couponReturnTold) {
-                    couponReturnTold = true;
-                    tell(TimelineCode.COUPON_RETURNED);
+                if (!hasCouponReturnEntry) {
+                    hasCouponReturnEntry = true;
+                    append(TimelineCode.COUPON_RETURNED);
                 }
             }
             case CouponChecked _, HoldAdjusted _ -> {}
@@ -185,89 +185,89 @@ final class Timeline {
                 rejected.shortages().stream()
                         .map(it -> new Missing(it.productId(), it.requested(), it.available()))
                         .toList();
-        tellCancellation(
+        appendCancellation(
                 rejected.reason(),
-                worded(TimelineCode.STOCK_REJECTED, shortages(rejected), missing));
+                entryWithDetail(TimelineCode.STOCK_REJECTED, shortages(rejected), missing));
     }
 
     private void couponRejected(LogEntry logged, PromoCodeProblem problem) {
         var entry =
-                worded(
+                entryWithDetail(
                         TimelineCode.PROMO_CODE_REJECTED,
                         texts.sentence("coupon." + problem),
                         problem);
         if (logged.reason() != CancelReason.PROMO_CODE_REJECTED) {
-            tell(entry.followedBy(texts.sentence("coupon.fullPrice")));
+            append(entry.followedBy(texts.sentence("coupon.fullPrice")));
             return;
         }
         boolean hasStock = logged.state() != SagaState.ORDER_CANCELED;
-        tellCancellation(
+        appendCancellation(
                 CancelReason.PROMO_CODE_REJECTED,
                 hasStock ? entry.followedBy(texts.sentence("next.release")) : entry);
     }
 
     private void add(OrderEvent event) {
         switch (event) {
-            case PaymentExtended it -> tell(TimelineCode.PAYMENT_EXTENDED, it.paymentDueAt());
+            case PaymentExtended it -> append(TimelineCode.PAYMENT_EXTENDED, it.paymentDueAt());
             case PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ -> {}
             case PaymentAuthorized _ ->
-                    tell(
+                    append(
                             isOffline
                                     ? TimelineCode.OFFLINE_PAYMENT_ACCEPTED
                                     : TimelineCode.PAYMENT_AUTHORIZED);
             case OrderPaid it -> {
                 paid = it.total();
-                tell(
+                append(
                         isOffline
                                 ? TimelineCode.OFFLINE_PAYMENT_COMPLETED
                                 : TimelineCode.PAYMENT_CAPTURED,
                         it.total());
                 if (it.purchase().replaces() != null) {
-                    tell(TimelineCode.ORDER_IS_REPLACEMENT);
+                    append(TimelineCode.ORDER_IS_REPLACEMENT);
                 }
             }
             case PaymentTimedOut it ->
-                    tellCancellation(
+                    appendCancellation(
                             CancelReason.PAYMENT_TIMEOUT,
                             entry(TimelineCode.PAYMENT_TIMED_OUT, it.dueAt()));
             case OrderCancelRequested request -> cancelRequested(request.reason());
             // order-service resends this event until the stock is adjusted, so deduplicate by
             // version.
             case OrderAdjusted it -> {
-                if (toldAdjustments.add(it.version()) && !it.removed().isEmpty()) {
+                if (seenAdjustmentVersions.add(it.version()) && !it.removed().isEmpty()) {
                     partiallyCancelled(it);
                 }
             }
             case OrderShipped it ->
-                    tell(
+                    append(
                             it.corrected() ? TimelineCode.SHIPMENT_CORRECTED : TimelineCode.SHIPPED,
                             it.carrier(),
                             it.parcels().stream().map(Parcel::trackingNumber).toList());
             case AddressChanged it ->
-                    tell(
+                    append(
                             it.byStaff()
                                     ? TimelineCode.ADDRESS_CHANGED_BY_STAFF
                                     : TimelineCode.ADDRESS_CHANGED);
-            case ShipmentWithdrawn _ -> tell(TimelineCode.SHIPMENT_WITHDRAWN);
+            case ShipmentWithdrawn _ -> append(TimelineCode.SHIPMENT_WITHDRAWN);
             case OrderReady it -> {
                 wasReady = true;
-                tell(
+                append(
                         it.extended() ? TimelineCode.PICKUP_EXTENDED : TimelineCode.PICKUP_READY,
                         texts.of(it.storeName()),
                         it.collectBy());
             }
-            case StoreMoved it -> tell(TimelineCode.STORE_MOVED, texts.of(it.storeAddress()));
+            case StoreMoved it -> append(TimelineCode.STORE_MOVED, texts.of(it.storeAddress()));
             case ReadinessWithdrawn _ -> {
                 wasReady = false;
-                tell(TimelineCode.PICKUP_WITHDRAWN);
+                append(TimelineCode.PICKUP_WITHDRAWN);
             }
             // The delivery entry is removed, because clients read the last entry of the
             // step as the state of the shipment.
             case DeliveryWithdrawn _ -> {
                 entries.removeIf(it -> it.code() == TimelineCode.DELIVERED);
-                tell(TimelineCode.DELIVERY_WITHDRAWN);
+                append(TimelineCode.DELIVERY_WITHDRAWN);
             }
-            case OrderAddedToBox it -> tell(TimelineCode.ADDED_TO_BOX, it.boxId().number());
+            case OrderAddedToBox it -> append(TimelineCode.ADDED_TO_BOX, it.boxId().number());
             // Each withdrawal gets an entry, even if it equals the one before it.
             case WithdrawalRequested it ->
                     entries.add(
@@ -276,12 +276,12 @@ final class Timeline {
                                     it.line().quantity(),
                                     texts.of(it.line().title())));
             case WithdrawalEnded it -> entries.add(withdrawalEnded(it));
-            case OrderCollected _ -> tell(TimelineCode.COLLECTED);
-            case OrderDelivered _ -> tell(TimelineCode.DELIVERED);
+            case OrderCollected _ -> append(TimelineCode.COLLECTED);
+            case OrderDelivered _ -> append(TimelineCode.DELIVERED);
             case OrderRefunded it -> {
                 paid -= it.amount();
                 // Deduplicate by version, because two refunds can have the same amount.
-                if (toldRefunds.add(it.version())) {
+                if (seenRefundVersions.add(it.version())) {
                     entries.add(
                             entry(
                                     isOffline
@@ -294,10 +294,10 @@ final class Timeline {
                 if (it.wasConfirmed()) {
                     paid += it.amount();
                 }
-                tell(TimelineCode.REFUND_FAILED, it.amount());
+                append(TimelineCode.REFUND_FAILED, it.amount());
             }
             case OrderEvent.PaymentMethodChosen it ->
-                    tell(
+                    append(
                             it.method() == PaymentMethod.TRANSFER
                                     ? TimelineCode.PAY_BY_TRANSFER_CHOSEN
                                     : TimelineCode.PAY_AT_PICKUP_CHOSEN,
@@ -306,7 +306,7 @@ final class Timeline {
             case OrderEvent.MoneyRecorded it -> moneyRecorded(it);
             case PaymentChargedBack it -> {
                 paid = it.inFull() ? 0 : paid - it.amount();
-                tell(TimelineCode.PAYMENT_CHARGED_BACK, it.amount());
+                append(TimelineCode.PAYMENT_CHARGED_BACK, it.amount());
             }
             case OrderPlaced _, PaymentDisputed _ -> {}
         }
@@ -315,7 +315,7 @@ final class Timeline {
     /// Deduplicates by version, because the same amount can arrive twice.
     private void moneyRecorded(OrderEvent.MoneyRecorded money) {
         isOffline = true;
-        if (!toldMoney.add(money.version())) {
+        if (!seenMoneyVersions.add(money.version())) {
             return;
         }
         var code =
@@ -341,7 +341,7 @@ final class Timeline {
     private TimelineEntry withdrawalEnded(WithdrawalEnded ended) {
         int quantity = ended.line().quantity();
         var title = texts.of(ended.line().title());
-        if (!ended.refused()) {
+        if (!ended.rejected()) {
             return entry(TimelineCode.WITHDRAWAL_CANCELLED, quantity, title);
         }
         var message = ended.message();
@@ -362,8 +362,8 @@ final class Timeline {
             sentences.add(texts.sentence("order.repriced", texts.money(adjusted.repriced())));
         }
         sentences.add(texts.sentence("order.rest", texts.money(adjusted.total())));
-        tell(
-                worded(
+        append(
+                entryWithDetail(
                         TimelineCode.ORDER_PARTIALLY_CANCELLED,
                         String.join(" ", sentences),
                         lines,
@@ -388,18 +388,18 @@ final class Timeline {
                             "reason.OPERATOR";
                 };
         var next = isRefundDue() ? "next.refund" : "next.release";
-        tellCancellation(
+        appendCancellation(
                 reason,
-                worded(TimelineCode.CANCELLATION_REQUESTED, texts.sentence(key))
+                entryWithDetail(TimelineCode.CANCELLATION_REQUESTED, texts.sentence(key))
                         .followedBy(texts.sentence(next)));
     }
 
     private void addOutcome(LogEntry logged) {
         var reason = logged.reason();
         if (logged.state() == SagaState.ORDER_COMPLETED && saga.total() > 0) {
-            tell(TimelineCode.PAYMENT_REQUESTED, saga.total());
+            append(TimelineCode.PAYMENT_REQUESTED, saga.total());
         } else if (logged.state() == SagaState.ORDER_CANCELED && reason != null) {
-            var entry = entry(TimelineCode.ORDER_CANCELLED).because(reason);
+            var entry = entry(TimelineCode.ORDER_CANCELLED).withReason(reason);
             if (isRefundDue()) {
                 entry = entry.followedBy(texts.sentence("order.refund"));
             }
@@ -437,22 +437,22 @@ final class Timeline {
 
     /// Shows only the first reason for a cancellation, because that is the one that ended the
     /// order.
-    private void tellCancellation(CancelReason reason, TimelineEntry entry) {
-        if (!cancellationTold) {
-            cancellationTold = true;
-            entries.add(entry.because(reason));
+    private void appendCancellation(CancelReason reason, TimelineEntry entry) {
+        if (!hasCancellationEntry) {
+            hasCancellationEntry = true;
+            entries.add(entry.withReason(reason));
         }
     }
 
-    private void tell(TimelineCode code, @Nullable Object... values) {
-        tell(entry(code, values));
+    private void append(TimelineCode code, @Nullable Object... values) {
+        append(entry(code, values));
     }
 
-    private void tell(TimelineEntry entry) {
-        if (entries.isEmpty() || !entry.repeats(entries.getLast())) {
+    private void append(TimelineEntry entry) {
+        if (entries.isEmpty() || !entry.isDuplicateOf(entries.getLast())) {
             if (entry.code() == TimelineCode.SHIPMENT_CORRECTED
                     || entry.code() == TimelineCode.SHIPMENT_WITHDRAWN) {
-                entries.replaceAll(it -> it.namesParcels() ? it.asSuperseded() : it);
+                entries.replaceAll(it -> it.hasTrackingNumbers() ? it.asSuperseded() : it);
             }
             entries.add(entry);
         }
@@ -460,11 +460,11 @@ final class Timeline {
 
     /// Returns an entry with the sentence of its code.
     private TimelineEntry entry(TimelineCode code, @Nullable Object... values) {
-        return worded(code, texts.sentence(code, code.data(values), now), values);
+        return entryWithDetail(code, texts.sentence(code, code.data(values), now), values);
     }
 
     /// Returns an entry whose sentence depends on more than its code.
-    private TimelineEntry worded(TimelineCode code, String detail, @Nullable Object... values) {
+    private TimelineEntry entryWithDetail(TimelineCode code, String detail, @Nullable Object... values) {
         return TimelineEntry.of(now, code, code.data(values), null, detail);
     }
 }

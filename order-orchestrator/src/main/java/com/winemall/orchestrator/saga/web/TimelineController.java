@@ -85,8 +85,8 @@ class TimelineController {
     /// The user's own language, else the language of the browser, else that of the shop.
     private static Language languageOfReader(
             Jwt token, HttpServletRequest request, ShopSettings shop) {
-        var ofUser = token.getClaimAsString("locale");
-        var wanted = ofUser == null ? request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) : ofUser;
-        return Languages.preferred(wanted, shop.offeredLanguages()).orElseGet(shop::language);
+        var userLocale = token.getClaimAsString("locale");
+        var requested = userLocale == null ? request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) : userLocale;
+        return Languages.preferred(requested, shop.offeredLanguages()).orElseGet(shop::language);
     }
 }

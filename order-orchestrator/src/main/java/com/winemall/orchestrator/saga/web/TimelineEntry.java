@@ -50,7 +50,7 @@ record TimelineEntry(
                 null);
     }
 
-    TimelineEntry because(CancelReason reason) {
+    TimelineEntry withReason(CancelReason reason) {
         return of(at, code, data, reason, detail);
     }
 
@@ -63,11 +63,11 @@ record TimelineEntry(
                 at, code, data, step, outcome, reason, detail, amount, bottles, true);
     }
 
-    boolean namesParcels() {
+    boolean hasTrackingNumbers() {
         return code == TimelineCode.SHIPPED || code == TimelineCode.SHIPMENT_CORRECTED;
     }
 
-    boolean repeats(TimelineEntry other) {
+    boolean isDuplicateOf(TimelineEntry other) {
         return code == other.code && data.equals(other.data);
     }
 

@@ -45,7 +45,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @OrchestratorServiceTest
 class PollIT {
 
-    private static final int CROWD = 200;
+    private static final int ORDER_COUNT = 200;
     private static final String EVENTS_GROUP = "order-orchestrator.saga-events";
     private static final String REPLIES_GROUP = "order-orchestrator.saga-replies";
 
@@ -78,7 +78,7 @@ class PollIT {
     @Test
     void a_poll_of_many_new_orders_is_one_transaction_of_three_statements() {
         var first = mall.anOrder();
-        var crowd = Stream.generate(mall::anOrder).limit(CROWD).toList();
+        var orders = Stream.generate(mall::anOrder).limit(ORDER_COUNT).toList();
         var statements = new Statements("saga-events.");
         long polls;
 
@@ -88,16 +88,16 @@ class PollIT {
                 mall.publish(first);
                 await().until(() -> LockWaits.exist(jdbc));
                 polls = polls("saga-events");
-                crowd.parallelStream().forEach(mall::publish);
+                orders.parallelStream().forEach(mall::publish);
             }
-            mall.awaitCommandAboutEach(crowd, ReserveStock.class);
+            mall.awaitCommandAboutEach(orders, ReserveStock.class);
             await().until(() -> lag(EVENTS_GROUP, "order.events") == 0);
             polls = polls("saga-events") - polls;
         }
 
         assertThat(polls).as("polls").isBetween(1L, 8L);
-        assertThat(transactionsThatWrote("saga", crowd)).isLessThanOrEqualTo(polls);
-        assertThat(transactionsThatWrote("saga_log", crowd)).isLessThanOrEqualTo(polls);
+        assertThat(transactionsThatWrote("saga", orders)).isLessThanOrEqualTo(polls);
+        assertThat(transactionsThatWrote("saga_log", orders)).isLessThanOrEqualTo(polls);
         assertThat(statements.count())
                 .as("locked, inserted, logged: for each poll and for the first record")
                 .isEqualTo(3 * (polls + 1));
@@ -106,9 +106,9 @@ class PollIT {
     @Test
     void a_poll_of_many_replies_is_one_transaction_of_three_statements() {
         var first = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
-        var crowd = Stream.generate(mall::anOrder).limit(CROWD).toList();
-        crowd.parallelStream().forEach(mall::publish);
-        mall.awaitCommandAboutEach(crowd, ReserveStock.class);
+        var orders = Stream.generate(mall::anOrder).limit(ORDER_COUNT).toList();
+        orders.parallelStream().forEach(mall::publish);
+        mall.awaitCommandAboutEach(orders, ReserveStock.class);
         var statements = new Statements("saga-replies.");
         long polls;
 
@@ -117,15 +117,15 @@ class PollIT {
                 mall.reply(mall.reserved(first));
                 await().until(() -> LockWaits.exist(jdbc));
                 polls = polls("saga-replies");
-                crowd.parallelStream().forEach(order -> mall.reply(mall.reserved(order)));
+                orders.parallelStream().forEach(order -> mall.reply(mall.reserved(order)));
             }
-            mall.awaitOutcomeOfEach(crowd, OrderCompleted.class);
+            mall.awaitOutcomeOfEach(orders, OrderCompleted.class);
             await().until(() -> lag(REPLIES_GROUP, "orchestrator.replies") == 0);
             polls = polls("saga-replies") - polls;
         }
 
         assertThat(polls).as("polls").isBetween(1L, 8L);
-        assertThat(transactionsThatWrote("saga", crowd)).isLessThanOrEqualTo(polls);
+        assertThat(transactionsThatWrote("saga", orders)).isLessThanOrEqualTo(polls);
         assertThat(statements.count())
                 .as("locked, updated, logged: for each poll and for the first record")
                 .isEqualTo(3 * (polls + 1));
@@ -135,7 +135,7 @@ class PollIT {
 
     /// As after a crash between the commit and the offsets, for both topics.
     @Test
-    void redelivered_polls_change_no_saga_and_get_the_same_answers() throws Exception {
+    void redelivered_polls_change_no_saga_and_get_the_same_messages() throws Exception {
         var events = ends("order.events");
         var replies = ends("orchestrator.replies");
         var orders = Stream.of(mall.anOrder(), mall.anOrderWithCoupon(), mall.anOrder()).toList();

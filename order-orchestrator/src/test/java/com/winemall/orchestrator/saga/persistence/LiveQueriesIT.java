@@ -22,7 +22,7 @@ class LiveQueriesIT {
     private static final int HISTORY = 50_000;
 
     @Autowired private JdbcClient jdbc;
-    @Autowired private SagaRowMapper json;
+    @Autowired private SagaRowMapper sagaRowMapper;
     @Autowired private SagaTimes times;
     @Autowired private TestClock clock;
 
@@ -70,7 +70,7 @@ class LiveQueriesIT {
                                 "select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relid = 'saga'::regclass")
                         .query(Long.class);
         long before = read.single();
-        reader.accept(new JdbcSagaQueryRepository(jdbc, json, times));
+        reader.accept(new JdbcSagaQueryRepository(jdbc, sagaRowMapper, times));
         return read.single() - before;
     }
 

@@ -89,7 +89,7 @@ class SagaArchiveRepositoryIT {
         jdbc.sql("update saga set updated_at = updated_at - interval '91 days' where order_id = ?")
                 .param(open.orderId().value())
                 .update();
-        housekeeping.tidy(archive);
+        housekeeping.purge(archive);
         archiveAfter(89);
 
         assertThat(rows("saga", old) + rows("saga_log", old)).isZero();
@@ -124,13 +124,13 @@ class SagaArchiveRepositoryIT {
                 .isInstanceOf(ConcurrencyFailureException.class);
         var decision = handle(order);
 
-        assertThat(decision.verdict()).isEqualTo(Decision.Verdict.REPEATED);
+        assertThat(decision.verdict()).isEqualTo(Decision.Verdict.DUPLICATE);
         assertThat(decision.messages()).noneMatch(ReserveStock.class::isInstance);
         assertThat(decision.saga()).isEqualTo(saga);
     }
 
     @Test
-    void an_archived_order_can_be_given_back_refunded_charged_back_and_cancelled() {
+    void an_archived_order_can_be_returned_refunded_charged_back_and_cancelled() {
         var order = paidOrder();
         var id = order.orderId();
         var before = timeline(order);
@@ -179,7 +179,7 @@ class SagaArchiveRepositoryIT {
 
     private void archiveAfter(int days) {
         clock.advance(Duration.ofDays(days));
-        housekeeping.tidy(archive);
+        housekeeping.purge(archive);
     }
 
     private int rows(String table, OrderPlaced order) {

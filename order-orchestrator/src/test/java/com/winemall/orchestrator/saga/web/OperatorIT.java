@@ -265,7 +265,7 @@ class OperatorIT {
     }
 
     @Test
-    void invalid_queries_are_refused() {
+    void invalid_queries_are_rejected() {
         for (var query :
                 List.of(
                         "state=LOST",
@@ -388,7 +388,7 @@ class OperatorIT {
 
         assertThat(saga(order).get("stuckReason")).isNull();
         assertThat(found("stuck=true&q=" + order.orderId())).isEmpty();
-        isRefused(order, "resume");
+        isRejected(order, "resume");
     }
 
     @Test
@@ -632,19 +632,19 @@ class OperatorIT {
     }
 
     @Test
-    void impossible_actions_are_refused_and_not_logged() {
+    void impossible_actions_are_rejected_and_not_logged() {
         var accepted = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         var paid = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var paused = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         move(paused, "pause", null).expectStatus().isAccepted();
 
-        isRefused(accepted, "cancel");
-        isRefused(accepted, "retry");
-        isRefused(accepted, "resume");
-        isRefused(paid, "cancel");
-        isRefused(paid, "pause");
-        isRefused(paused, "pause");
-        isRefused(paused, "retry");
+        isRejected(accepted, "cancel");
+        isRejected(accepted, "retry");
+        isRejected(accepted, "resume");
+        isRejected(paid, "cancel");
+        isRejected(paid, "pause");
+        isRejected(paused, "pause");
+        isRejected(paused, "retry");
         assertThat(operatorEntries(accepted)).isEmpty();
         assertThat(operatorEntries(paid)).isEmpty();
         assertThat(operatorEntries(paused)).hasSize(1);
@@ -671,7 +671,7 @@ class OperatorIT {
     }
 
     @Test
-    void invalid_bodies_and_ids_are_refused_and_change_nothing() {
+    void invalid_bodies_and_ids_are_rejected_and_change_nothing() {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         var tooLong = "{\"reason\":\"" + "x".repeat(501) + "\"}";
 
@@ -737,7 +737,7 @@ class OperatorIT {
                 .isEqualTo(code);
     }
 
-    private void isRefused(OrderPlaced order, String action) {
+    private void isRejected(OrderPlaced order, String action) {
         var state = saga(order).get("state").asString();
         move(order, action, "{\"reason\":\"try\"}")
                 .expectStatus()
@@ -828,8 +828,8 @@ class OperatorIT {
                 .toList();
     }
 
-    private static JsonNode body(RestTestClient.ResponseSpec answer) {
-        return JSON.readTree(answer.returnResult(String.class).getResponseBody());
+    private static JsonNode body(RestTestClient.ResponseSpec response) {
+        return JSON.readTree(response.returnResult(String.class).getResponseBody());
     }
 
     private static String id(OrderPlaced order) {

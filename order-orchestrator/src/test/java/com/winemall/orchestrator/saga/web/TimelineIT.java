@@ -93,17 +93,17 @@ class TimelineIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private static final Line PLACED = told("ORDER", "DONE", "We received your order.");
+    private static final Line PLACED = line("ORDER", "DONE", "We received your order.");
     private static final Line PAYMENT_REQUESTED =
-            told("PAYMENT", "WAITING", "Your order is ready for payment.");
+            line("PAYMENT", "WAITING", "Your order is ready for payment.");
     private static final Line AUTHORIZED =
-            told("PAYMENT", "DONE", "Your bank approved the payment.");
-    private static final Line COMMITTED = told("PAYMENT", "DONE", "The wine is yours.");
-    private static final Line PAID = told("PAYMENT", "DONE", "You paid 55,000 won.");
+            line("PAYMENT", "DONE", "Your bank approved the payment.");
+    private static final Line COMMITTED = line("PAYMENT", "DONE", "The wine is yours.");
+    private static final Line PAID = line("PAYMENT", "DONE", "You paid 55,000 won.");
     private static final Line STOCK_RELEASED =
-            told("CHECK_STOCK", "ENDED", "The wine is no longer reserved for you.");
+            line("CHECK_STOCK", "ENDED", "The wine is no longer reserved for you.");
     private static final Line COUPON_RETURNED =
-            told("APPLY_COUPON", "ENDED", "You can use your promo code again.");
+            line("APPLY_COUPON", "ENDED", "You can use your promo code again.");
 
     private static final TimelineTexts ENGLISH =
             new TimelineTexts(
@@ -156,12 +156,12 @@ class TimelineIT {
 
         assertThat(timeline(order, 7))
                 .endsWith(
-                        told("PAY_BY_TRANSFER", "WAITING", "You chose to pay by bank transfer."),
-                        told(
+                        line("PAY_BY_TRANSFER", "WAITING", "You chose to pay by bank transfer."),
+                        line(
                                 "MONEY",
                                 "DONE",
                                 "We received 30,000 won. The balance due is 25,000 won."),
-                        told("MONEY", "DONE", "We received 30,000 won. We will refund 5,000 won."));
+                        line("MONEY", "DONE", "We received 30,000 won. We will refund 5,000 won."));
         get(id, TestTokens.customer(customer))
                 .expectBody()
                 .jsonPath("$[?(@.code == 'PAY_BY_TRANSFER_CHOSEN')].data")
@@ -191,14 +191,14 @@ class TimelineIT {
         assertThat(timeline(order, 9))
                 .containsExactly(
                         PLACED,
-                        told("CHECK_STOCK", "DONE", "2 bottles are reserved for you."),
-                        told("APPLY_COUPON", "DONE", "Your promo code saves you 5,000 won."),
+                        line("CHECK_STOCK", "DONE", "2 bottles are reserved for you."),
+                        line("APPLY_COUPON", "DONE", "Your promo code saves you 5,000 won."),
                         PAYMENT_REQUESTED,
                         AUTHORIZED,
                         COMMITTED,
                         PAID,
-                        told("SHIPMENT", "DONE", "Shipped with Vine Post, tracking number VP-7."),
-                        told("SHIPMENT", "DONE", "Delivered. Enjoy your wine!"));
+                        line("SHIPMENT", "DONE", "Shipped with Vine Post, tracking number VP-7."),
+                        line("SHIPMENT", "DONE", "Delivered. Enjoy your wine!"));
     }
 
     @Test
@@ -221,12 +221,12 @@ class TimelineIT {
 
         assertThat(timeline(order, 9))
                 .endsWith(
-                        told("SHIPMENT", "DONE", "Shipped with Vine Post, tracking number VP-7."),
-                        told(
+                        line("SHIPMENT", "DONE", "Shipped with Vine Post, tracking number VP-7."),
+                        line(
                                 "SHIPMENT",
                                 "DONE",
                                 "Corrected: shipped with Vine Post, tracking number VP-8."),
-                        told(
+                        line(
                                 "SHIPMENT",
                                 "ENDED",
                                 "Correction: your order has not been shipped yet. We will email you when it is."));
@@ -241,7 +241,7 @@ class TimelineIT {
     }
 
     @Test
-    void a_delivery_by_mistake_and_a_withdrawal_that_is_refused() {
+    void a_delivery_by_mistake_and_a_withdrawal_that_is_rejected() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var id = order.orderId();
         var customer = order.customerId();
@@ -262,16 +262,16 @@ class TimelineIT {
 
         assertThat(timeline(order, 10))
                 .endsWith(
-                        told("SHIPMENT", "DONE", "Shipped with Vine Post, tracking number VP-7."),
-                        told(
+                        line("SHIPMENT", "DONE", "Shipped with Vine Post, tracking number VP-7."),
+                        line(
                                 "DELIVERY",
                                 "ENDED",
                                 "We marked your parcel as delivered by mistake. It is still on its way."),
-                        told(
+                        line(
                                 "WITHDRAWAL",
                                 "WAITING",
                                 "We have received your withdrawal for 1 × Barolo. We will refund you once we receive the wine."),
-                        told(
+                        line(
                                 "WITHDRAWAL",
                                 "REFUSED",
                                 "We cannot accept the return of 1 × Barolo. It was opened."));
@@ -347,8 +347,8 @@ class TimelineIT {
 
         assertThat(timeline(order, 8))
                 .endsWith(
-                        told("ADDRESS", "DONE", "Our staff changed the delivery details."),
-                        told(
+                        line("ADDRESS", "DONE", "Our staff changed the delivery details."),
+                        line(
                                 "SHIPMENT",
                                 "DONE",
                                 "Shipped with Vine Post, tracking number VP-7, VP-8."));
@@ -364,13 +364,13 @@ class TimelineIT {
 
         assertThat(timeline(order, 8))
                 .endsWith(
-                        told(
+                        line(
                                 "PICKUP",
                                 "WAITING",
                                 "Your wine is ready at WineMall Seoul. Pick it up by "
                                         + time(collectBy)
                                         + "."),
-                        told("PICKUP", "DONE", "Picked up. Enjoy your wine!"));
+                        line("PICKUP", "DONE", "Picked up. Enjoy your wine!"));
     }
 
     @Test
@@ -418,7 +418,7 @@ class TimelineIT {
                         over(
                                 "CUSTOMER_REQUEST",
                                 "Your order has been cancelled. We will refund your payment. You can order again at any time."),
-                        told(
+                        line(
                                 "PAYMENT",
                                 "ENDED",
                                 "We refunded 55,000 won. It may take a few days to appear on your statement."));
@@ -517,7 +517,7 @@ class TimelineIT {
         "NOT_YET_VALID, This promo code is not valid yet.",
         "BELOW_MINIMUM, The order is below the minimum amount for this promo code."
     })
-    void a_refused_coupon(PromoCodeProblem problem, String why) {
+    void a_rejected_coupon(PromoCodeProblem problem, String reason) {
         var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
         mall.reply(couponRejected(order, problem));
         mall.awaitCommand(order, ReleaseStock.class);
@@ -529,7 +529,7 @@ class TimelineIT {
                         ended(
                                 "APPLY_COUPON",
                                 "PROMO_CODE_REJECTED",
-                                why + " Your reservation will be released."),
+                                reason + " Your reservation will be released."),
                         STOCK_RELEASED,
                         over(
                                 "PROMO_CODE_REJECTED",
@@ -552,7 +552,7 @@ class TimelineIT {
                         PLACED,
                         inLine(order, 3),
                         inLine(order, 1),
-                        told(
+                        line(
                                 "CHECK_STOCK",
                                 "DONE",
                                 "Your wine is now available. 2 bottles are reserved for you."),
@@ -697,13 +697,13 @@ class TimelineIT {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         var token = TestTokens.customerWithLocale(order.customerId(), "en");
 
-        var answer =
+        var response =
                 http.get()
                         .uri("/api/orders/" + order.orderId() + "/timeline?language=" + language)
                         .header("Authorization", "Bearer " + token)
                         .exchange();
 
-        assertThat(lines(answer).getFirst().detail()).isEqualTo(sentence);
+        assertThat(lines(response).getFirst().detail()).isEqualTo(sentence);
     }
 
     @Test
@@ -854,14 +854,14 @@ class TimelineIT {
     // Expected entries.
 
     private Line inLine(OrderPlaced order, int position) {
-        return told(
+        return line(
                 "CHECK_STOCK",
                 "WAITING",
                 "Almaviva is on backorder. You joined the waitlist at number %d. When it is your turn, we will reserve the wine and email you. If it is not available by %s, your order will be cancelled."
                         .formatted(position, time(order.waitUntil())));
     }
 
-    private static Line told(String step, String outcome, String detail) {
+    private static Line line(String step, String outcome, String detail) {
         return new Line(step, outcome, null, detail);
     }
 
@@ -883,11 +883,11 @@ class TimelineIT {
     private List<Line> timeline(OrderPlaced order, int lines) {
         var token = TestTokens.customer(order.customerId());
         return await().until(
-                        () -> lines(get(order.orderId(), token)), told -> told.size() >= lines);
+                        () -> lines(get(order.orderId(), token)), actual -> actual.size() >= lines);
     }
 
-    private List<Line> lines(RestTestClient.ResponseSpec answer) {
-        var body = JSON.readTree(answer.returnResult(String.class).getResponseBody());
+    private List<Line> lines(RestTestClient.ResponseSpec response) {
+        var body = JSON.readTree(response.returnResult(String.class).getResponseBody());
         return StreamSupport.stream(body.spliterator(), false)
                 .map(entry -> {
                     assertThat(Instant.parse(entry.get("at").asString()))

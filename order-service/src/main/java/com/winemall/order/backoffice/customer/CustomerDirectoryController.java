@@ -48,7 +48,7 @@ class CustomerDirectoryController {
     @GetMapping("/directory")
     PageOf<ListedCustomer> customerDirectory(
             CustomerFilter filter, @Valid Paging paging, HttpServletRequest request) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         var authorization = request.getHeader(HttpHeaders.AUTHORIZATION);
         var sort = filter.sort() == null ? Sort.NEWEST : filter.sort();
         var search =

@@ -52,8 +52,8 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
 
     private static void write(Order order, CsvWriter file) throws IOException {
         var shipment = order.handover().shipment();
-        var wanted = order.fulfilment();
-        var address = wanted == null ? null : wanted.address();
+        var fulfilment = order.fulfilment();
+        var address = fulfilment == null ? null : fulfilment.address();
         var offline = order.offlinePayment();
         file.row(
                 order.id(),
@@ -61,7 +61,7 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
                 order.status(),
                 order.reason(),
                 order.customerId(),
-                order.linesLeft().stream()
+                order.remainingLines().stream()
                         .map(line -> line.quantity() + " × " + titleOf(line).en())
                         .collect(Collectors.joining("; ")),
                 order.bottles().count(),
@@ -69,8 +69,8 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
                 order.bill().discount(),
                 order.total(),
                 order.checkout().promoCode(),
-                wanted == null ? null : wanted.type(),
-                wanted == null ? null : wanted.storeId(),
+                fulfilment == null ? null : fulfilment.type(),
+                fulfilment == null ? null : fulfilment.storeId(),
                 address == null ? null : address.recipient(),
                 address == null ? null : address.phone(),
                 address == null ? null : address.postalCode(),
@@ -81,7 +81,7 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
                 order.updatedAt(),
                 order.bill().deliveryCost(),
                 order.hold(),
-                wanted == null ? null : wanted.note(),
+                fulfilment == null ? null : fulfilment.note(),
                 order.handover().packedAt(),
                 shipment == null ? null : String.join("; ", shipment.trackingNumbers()),
                 order.isRefunded(),

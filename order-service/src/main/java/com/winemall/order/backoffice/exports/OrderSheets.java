@@ -141,10 +141,10 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
     }
 
     private void order(Order order) throws IOException {
-        var words = file.words();
+        var texts = file.texts();
         var shipment = order.handover().shipment();
-        var wanted = order.fulfilment();
-        var address = wanted == null ? null : wanted.address();
+        var fulfilment = order.fulfilment();
+        var address = fulfilment == null ? null : fulfilment.address();
         var offline = order.offlinePayment();
         long vat = new IncludedVat(vatPercent(order)).add(order.total());
         file.row(
@@ -153,25 +153,25 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
                 status(order),
                 file.buyer(order.customerId()),
                 file.names().email(order.customerId()),
-                order.linesLeft().stream()
-                        .map(it -> it.quantity() + " × " + words.of(OrderFile.titleOf(it)))
+                order.remainingLines().stream()
+                        .map(it -> it.quantity() + " × " + texts.of(OrderFile.titleOf(it)))
                         .collect(Collectors.joining("; ")),
                 order.bottles().count(),
-                wanted == null ? null : words.of(wanted.type()),
-                wanted == null ? null : store(wanted),
+                fulfilment == null ? null : texts.of(fulfilment.type()),
+                fulfilment == null ? null : store(fulfilment),
                 address == null ? null : address.recipient(),
                 address == null ? null : address.phone(),
                 address == null ? null : address.postalCode(),
                 address == null ? null : address.street(),
                 address == null ? null : address.town(),
                 address == null ? null : address.country(),
-                wanted == null ? null : wanted.note(),
+                fulfilment == null ? null : fulfilment.note(),
                 shipment == null ? null : shipment.carrier(),
                 shipment == null ? null : String.join("; ", shipment.trackingNumbers()),
                 order.handover().boxId() == null ? null : order.handover().boxId().number(),
                 order.handover().packedAt(),
-                order.hold() == null ? null : words.of(order.hold()),
-                order.reason() == null ? null : words.of(order.reason()),
+                order.hold() == null ? null : texts.of(order.hold()),
+                order.reason() == null ? null : texts.of(order.reason()),
                 file.money(order.bill().subtotal()),
                 file.money(order.bill().discount()),
                 order.checkout().promoCode(),
@@ -180,14 +180,14 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
                 file.money(vat),
                 file.money(order.total()),
                 vatPercent(order),
-                offline == null ? null : words.of(offline.method()),
+                offline == null ? null : texts.of(offline.method()),
                 offline == null ? null : file.money(offline.received()),
                 order.id());
     }
 
     private void lines(Order order) throws IOException {
         var vat = new IncludedVat(vatPercent(order));
-        for (var line : order.linesLeft()) {
+        for (var line : order.remainingLines()) {
             line(order, line, line.price(), vat.add(line.price()));
         }
         long delivery = order.bill().deliveryCost();
@@ -205,7 +205,7 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
                 status(order),
                 file.buyer(order.customerId()),
                 line == null ? null : file.names().sku(line.productId()),
-                line == null ? file.words().delivery() : file.words().of(OrderFile.titleOf(line)),
+                line == null ? file.texts().delivery() : file.texts().of(OrderFile.titleOf(line)),
                 line == null ? null : line.quantity(),
                 line == null ? null : line.bottles().count(),
                 line == null ? null : file.money(line.unitPrice()),
@@ -219,16 +219,16 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
 
     private String status(Order order) {
         return order.isRefunded()
-                ? file.words().of("cell.refunded")
-                : file.words().of(order.status());
+                ? file.texts().of("cell.refunded")
+                : file.texts().of(order.status());
     }
 
     /// Returns null for a delivery.
-    private @Nullable String store(Fulfilment wanted) {
-        var id = wanted.storeId();
+    private @Nullable String store(Fulfilment fulfilment) {
+        var id = fulfilment.storeId();
         return file.shop().pickup().allStores().stream()
                 .filter(it -> id != null && it.id().equals(id.value()))
-                .map(it -> file.words().of(it.name()))
+                .map(it -> file.texts().of(it.name()))
                 .findAny()
                 .orElse(null);
     }

@@ -56,7 +56,7 @@ class StaffOrderController {
     }
 
     /// OpenAPI allows only one operation per HTTP method and path, so this method shares its
-    /// operation with [OrderController#own].
+    /// operation with [OrderController#listOwn].
     ///
     /// @param newestFirst whether to sort newest first; requires `scope=all`
     @Operation(

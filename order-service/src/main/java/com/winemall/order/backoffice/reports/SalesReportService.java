@@ -43,7 +43,7 @@ class SalesReportService {
     }
 
     /// @param limit the most rows of each list
-    SalesReport of(Scope scope, LookupCache names, int limit) {
+    SalesReport of(Scope scope, LookupCache lookupCache, int limit) {
         var tally = new SalesTally(settings.get().zone());
         scope.ledger().batches().forEach(batch -> batch.forEach(tally::add));
         var from =
@@ -59,10 +59,10 @@ class SalesReportService {
                 until,
                 scope.sale(),
                 tally.total,
-                wines(tally, names, limit),
+                wines(tally, lookupCache, limit),
                 tally.withoutWine.getOrDefault(AmountBreakdown.NoWine.DELIVERY, SalesFigures.ZERO),
                 tally.withoutWine.getOrDefault(AmountBreakdown.NoWine.OTHER, SalesFigures.ZERO),
-                customers(tally, names, limit),
+                customers(tally, lookupCache, limit),
                 earnings(tally, limit),
                 tally.outsideSales,
                 best(tally.byMethod, tally.byMethod.size()).stream()
@@ -73,9 +73,9 @@ class SalesReportService {
                         tally.byWine.size(), tally.byCustomer.size(), tally.bySale.size()));
     }
 
-    private static List<WineSales> wines(SalesTally tally, LookupCache names, int limit) {
+    private static List<WineSales> wines(SalesTally tally, LookupCache lookupCache, int limit) {
         var best = best(tally.byWine, limit);
-        names.lookUpSkus(best.stream().map(Map.Entry::getKey));
+        lookupCache.lookUpSkus(best.stream().map(Map.Entry::getKey));
         return best.stream()
                 .map(it -> {
                     var title = Objects.requireNonNull(tally.titles.get(it.getKey()));
@@ -84,21 +84,21 @@ class SalesReportService {
                             title.en(),
                             title.ko(),
                             title,
-                            names.sku(it.getKey()),
+                            lookupCache.sku(it.getKey()),
                             it.getValue());
                 })
                 .toList();
     }
 
-    private static List<CustomerSales> customers(SalesTally tally, LookupCache names, int limit) {
+    private static List<CustomerSales> customers(SalesTally tally, LookupCache lookupCache, int limit) {
         var best = best(tally.byCustomer, limit);
-        names.lookUpBuyers(best.stream().map(Map.Entry::getKey));
+        lookupCache.lookUpBuyers(best.stream().map(Map.Entry::getKey));
         return best.stream()
                 .map(it ->
                         new CustomerSales(
                                 it.getKey(),
-                                names.name(it.getKey()),
-                                names.email(it.getKey()),
+                                lookupCache.name(it.getKey()),
+                                lookupCache.email(it.getKey()),
                                 it.getValue()))
                 .toList();
     }

@@ -40,19 +40,19 @@ record SalesSheets(SalesReport report, Ledger ledger, StaffWorkbook file) {
             List.of(ORDERS, QUANTITY, BOTTLES, DISCOUNT, PAID, RETURNED, NET, VAT, GROSS);
 
     void write() throws IOException {
-        var words = file.words();
+        var texts = file.texts();
         var ledgerSheets = new LedgerSheets(ledger, file);
         sheet("sheet.total", FIRST_DAY, LAST_DAY, RELEASE, CURRENCY);
         row(
                 report.total(),
                 report.from(),
                 report.until(),
-                report.sale() == null ? words.of("cell.allOrders") : report.sale().name(),
+                report.sale() == null ? texts.of("cell.allOrders") : report.sale().name(),
                 file.currency());
 
         sheet("sheet.byWine", SKU, WINE);
         for (var it : report.wines()) {
-            row(it.figures(), it.sku(), words.of(it.title()));
+            row(it.figures(), it.sku(), texts.of(it.title()));
         }
         rowUnlessEmpty(
                 report.delivery(), null, ledgerSheets.nameOf(AmountBreakdown.NoWine.DELIVERY));
@@ -69,14 +69,14 @@ record SalesSheets(SalesReport report, Ledger ledger, StaffWorkbook file) {
                     it.figures(),
                     it.sale().name(),
                     it.sale().allocation()
-                            ? words.of("cell.allocation")
-                            : words.of("cell.release"));
+                            ? texts.of("cell.allocation")
+                            : texts.of("cell.release"));
         }
-        rowUnlessEmpty(report.outsideSales(), words.of("cell.otherOrders"), null);
+        rowUnlessEmpty(report.outsideSales(), texts.of("cell.otherOrders"), null);
 
         sheet("sheet.byMethod", PAYMENT_METHOD);
         for (var it : report.methods()) {
-            row(it.figures(), words.of(it.method()));
+            row(it.figures(), texts.of(it.method()));
         }
 
         sheet("sheet.byDay", DAY);

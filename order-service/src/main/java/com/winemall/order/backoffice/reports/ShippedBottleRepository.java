@@ -60,12 +60,12 @@ class ShippedBottleRepository {
     }
 
     /// @param days the date range, bounded at both ends
-    /// @param home the country of the parcels whose orders have no address
-    List<Row> on(DateRange days, String home) {
+    /// @param shopCountry the country of the parcels whose orders have no address
+    List<Row> on(DateRange days, String shopCountry) {
         return jdbc.sql(BY_COUNTRY_AND_WINE)
                 .param("start", utc(Objects.requireNonNull(days.start())))
                 .param("end", utc(Objects.requireNonNull(days.end())))
-                .param("home", home)
+                .param("home", shopCountry)
                 .param("test", mode.get().test())
                 .query(RecordMapper.of(Row.class))
                 .list();

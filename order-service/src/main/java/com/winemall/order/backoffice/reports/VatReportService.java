@@ -44,9 +44,9 @@ class VatReportService {
     }
 
     VatReport of(LocalDate from, LocalDate until, DateRange days, Ledger ledger) {
-        var home = settings.get().law().country();
-        var rates = rates(ledger, home);
-        var wines = wines(days, home);
+        var shopCountry = settings.get().law().country();
+        var rates = rates(ledger, shopCountry);
+        var wines = wines(days, shopCountry);
         return new VatReport(
                 from,
                 until,
@@ -56,11 +56,11 @@ class VatReportService {
                 wines);
     }
 
-    private static List<VatAtRate> rates(Ledger ledger, String home) {
+    private static List<VatAtRate> rates(Ledger ledger, String shopCountry) {
         Map<VatAtRate, VatAmounts> sums = new TreeMap<>(BY_COUNTRY_AND_RATE);
         for (var batch : ledger.batches()) {
             for (var booking : batch) {
-                var row = rowOf(booking, home);
+                var row = rowOf(booking, shopCountry);
                 sums.merge(row, row.amounts(), VatAmounts::plus);
             }
         }
@@ -75,16 +75,16 @@ class VatReportService {
                 .toList();
     }
 
-    private static VatAtRate rowOf(Booking booking, String home) {
+    private static VatAtRate rowOf(Booking booking, String shopCountry) {
         return new VatAtRate(
-                booking.taxingCountry(home),
+                booking.taxingCountry(shopCountry),
                 booking.vatPercent(),
                 booking.isExport(),
                 new VatAmounts(booking.amount() - booking.vat(), booking.vat(), booking.amount()));
     }
 
-    private List<WineShipments> wines(DateRange days, String home) {
-        var rows = shipped.on(days, home);
+    private List<WineShipments> wines(DateRange days, String shopCountry) {
+        var rows = shipped.on(days, shopCountry);
         var bottleMl = sizes.of(rows.stream().map(ShippedBottleRepository.Row::wine).toList());
         return rows.stream()
                 .map(it ->

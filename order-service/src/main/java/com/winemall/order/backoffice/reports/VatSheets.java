@@ -52,7 +52,7 @@ record VatSheets(VatReport report, Ledger ledger, StaffWorkbook file) {
             file.row(
                     it.country(),
                     it.vatPercent(),
-                    file.words().export(it.export()),
+                    file.texts().export(it.export()),
                     file.money(it.amounts().net()),
                     file.money(it.amounts().vat()),
                     file.money(it.amounts().gross()));
@@ -90,7 +90,7 @@ record VatSheets(VatReport report, Ledger ledger, StaffWorkbook file) {
             file.row(
                     it.country(),
                     file.names().sku(it.productId()),
-                    file.words().of(it.title()),
+                    file.texts().of(it.title()),
                     it.sent().bottles(),
                     it.sent().litres(),
                     it.refunded().bottles(),

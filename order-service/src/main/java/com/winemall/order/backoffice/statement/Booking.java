@@ -45,8 +45,8 @@ public record Booking(
 
     /// Returns the country whose VAT is booked, or to which the order is exported. A parcel abroad
     /// has the VAT of the shop's country unless its zone had another.
-    public String taxingCountry(String home) {
-        return hasZoneVat && country != null ? country : home;
+    public String taxingCountry(String shopCountry) {
+        return hasZoneVat && country != null ? country : shopCountry;
     }
 
     public enum Kind {

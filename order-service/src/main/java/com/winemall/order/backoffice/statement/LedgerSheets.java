@@ -70,9 +70,9 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         file.currency(),
                         it.orderId(),
                         it.reference(),
-                        file.words().of(it.method()),
+                        file.texts().of(it.method()),
                         it.country(),
-                        file.words().export(it.isExport()));
+                        file.texts().export(it.isExport()));
                 sums.merge(it.kind(), new Sum(it.amount(), it.vat()), Sum::plus);
             }
         }
@@ -83,7 +83,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                 sum(nameOf(kind), sums.getOrDefault(kind, Sum.ZERO));
             }
         }
-        sum(file.words().of("cell.total"), sums.values().stream().reduce(Sum.ZERO, Sum::plus));
+        sum(file.texts().of("cell.total"), sums.values().stream().reduce(Sum.ZERO, Sum::plus));
     }
 
     private void sum(String name, Sum sum) throws IOException {
@@ -103,9 +103,9 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
         for (var it : recorded) {
             file.row(
                     it.at(),
-                    file.words().of("recorded." + it.kind()),
+                    file.texts().of("recorded." + it.kind()),
                     it.orderId().number(),
-                    it.means() == null ? it.note() : file.words().of("means." + it.means()),
+                    it.means() == null ? it.note() : file.texts().of("means." + it.means()),
                     file.money(it.amount()),
                     file.currency(),
                     it.recordedBy(),
@@ -171,26 +171,26 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                 booking.vatPercent(),
                 booking.orderId(),
                 booking.country(),
-                file.words().export(booking.isExport()));
+                file.texts().export(booking.isExport()));
     }
 
     public String nameOf(AmountBreakdown.Subject subject) {
         return switch (subject) {
-            case Wine wine -> file.words().of(wine.title());
-            case NoWine.DELIVERY -> file.words().delivery();
-            case NoWine.OTHER -> file.words().of("cell.otherAmounts");
+            case Wine wine -> file.texts().of(wine.title());
+            case NoWine.DELIVERY -> file.texts().delivery();
+            case NoWine.OTHER -> file.texts().of("cell.otherAmounts");
         };
     }
 
     private String nameOf(Kind kind) {
         return switch (kind) {
-            case PAYMENT -> file.words().of("cell.payment");
-            case CORRECTION -> file.words().of("cell.correction");
-            case REFUND -> file.words().of("cell.refund");
-            case REFUND_BY_STAFF -> file.words().of("cell.refundPaidByStaff");
-            case CHARGEBACK -> file.words().of("cell.chargeback");
-            case REVERSAL -> file.words().of("cell.reversal");
-            case REBOOKING -> file.words().of("cell.rebooking");
+            case PAYMENT -> file.texts().of("cell.payment");
+            case CORRECTION -> file.texts().of("cell.correction");
+            case REFUND -> file.texts().of("cell.refund");
+            case REFUND_BY_STAFF -> file.texts().of("cell.refundPaidByStaff");
+            case CHARGEBACK -> file.texts().of("cell.chargeback");
+            case REVERSAL -> file.texts().of("cell.reversal");
+            case REBOOKING -> file.texts().of("cell.rebooking");
         };
     }
 

@@ -18,19 +18,19 @@ record PaidBill(AmountBreakdown payment, List<AmountBreakdown> refunds) {
         int withWines = 0;
         for (var adjustment : order.adjustments()) {
             if (adjustment.amount() > 0) {
-                var taken =
+                var removed =
                         AmountBreakdown.of(adjustment.before())
                                 .minus(AmountBreakdown.of(adjustment.after()));
-                refunds.add(taken.minus(taken.inProportion(taken.total() - adjustment.amount())));
+                refunds.add(removed.minus(removed.inProportion(removed.total() - adjustment.amount())));
                 if (adjustment.before().bottles().count() > 0) {
                     withWines = refunds.size();
                 }
             }
         }
         if (order.isEnded()) {
-            var rest = refunds.stream().reduce(payment, AmountBreakdown::minus);
+            var remaining = refunds.stream().reduce(payment, AmountBreakdown::minus);
             // It comes before the later refunds of the delivery, which may have the same amount.
-            refunds.add(withWines, rest.minus(AmountBreakdown.of(DELIVERY, 0, order.keptForBox())));
+            refunds.add(withWines, remaining.minus(AmountBreakdown.of(DELIVERY, 0, order.keptForBox())));
         }
         return new PaidBill(payment, refunds);
     }

@@ -44,26 +44,26 @@ record PaidOrder(
     /// them. Whatever happens to the order later only adds to this list.
     List<Booking> bookings() {
         var paidBill = PaidBill.of(this);
-        var kept = paidBill.payment();
+        var retained = paidBill.payment();
         var destinations = destinations().iterator();
         var to = destinations.next();
         List<Booking> bookings = new ArrayList<>();
         if (paidAt != null) {
-            bookings.add(booking(paidAt, Kind.PAYMENT, to, NONE, kept));
+            bookings.add(booking(paidAt, Kind.PAYMENT, to, NONE, retained));
         }
         var splits = new ReturnSplitter(paidBill);
         for (var entry : entries) {
             switch (entry) {
                 case Returned money -> {
-                    var after = kept.plus(splits.of(money, kept));
-                    bookings.add(booking(money.at(), money.kind(), to, kept, after));
-                    kept = after;
+                    var after = retained.plus(splits.of(money, retained));
+                    bookings.add(booking(money.at(), money.kind(), to, retained, after));
+                    retained = after;
                 }
                 case Moved moved -> {
                     to = destinations.next();
                     if (moved.isRebooked()) {
-                        bookings.add(booking(moved.at(), Kind.REVERSAL, moved.from(), kept, NONE));
-                        bookings.add(booking(moved.at(), Kind.REBOOKING, to, NONE, kept));
+                        bookings.add(booking(moved.at(), Kind.REVERSAL, moved.from(), retained, NONE));
+                        bookings.add(booking(moved.at(), Kind.REBOOKING, to, NONE, retained));
                     }
                 }
             }

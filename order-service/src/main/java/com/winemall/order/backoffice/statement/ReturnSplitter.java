@@ -11,7 +11,7 @@ final class ReturnSplitter {
 
     private final AmountBreakdown payment;
     private final List<AmountBreakdown> due;
-    private final List<AmountBreakdown> made = new ArrayList<>();
+    private final List<AmountBreakdown> completed = new ArrayList<>();
     private AmountBreakdown corrected = AmountBreakdown.NONE;
 
     ReturnSplitter(PaidBill bill) {
@@ -20,44 +20,44 @@ final class ReturnSplitter {
     }
 
     /// Returns by how much this money changes what the shop has retained so far.
-    AmountBreakdown of(Returned money, AmountBreakdown kept) {
+    AmountBreakdown of(Returned money, AmountBreakdown retained) {
         if (money.kind() == Kind.CORRECTION) {
-            corrected = kept;
-            return kept.withTotal(money.amount()).negated();
+            corrected = retained;
+            return retained.withTotal(money.amount()).negated();
         }
         if (money.kind() == Kind.PAYMENT) {
             return paidAgain(-money.amount());
         }
         if (money.amount() > 0) {
-            made.addFirst(returned(money, kept));
-            return made.getFirst().negated();
+            completed.addFirst(returned(money, retained));
+            return completed.getFirst().negated();
         }
         // A refund has failed after all, or a lost dispute was won.
         due.addFirst(
-                take(made, -money.amount()).orElseGet(() -> payment.inProportion(-money.amount())));
+                take(completed, -money.amount()).orElseGet(() -> payment.inProportion(-money.amount())));
         return due.getFirst();
     }
 
     /// The last of an order's money takes all its units with it. Otherwise a refund is known by its
     /// amount, and a chargeback of a part lowers everything in proportion.
-    private AmountBreakdown returned(Returned money, AmountBreakdown kept) {
+    private AmountBreakdown returned(Returned money, AmountBreakdown retained) {
         var refund =
                 money.kind() == Kind.CHARGEBACK
                         ? Optional.<AmountBreakdown>empty()
                         : take(due, money.amount());
-        return money.amount() >= kept.total()
-                ? kept.withTotal(money.amount())
-                : refund.orElseGet(() -> kept.inProportion(money.amount()));
+        return money.amount() >= retained.total()
+                ? retained.withTotal(money.amount())
+                : refund.orElseGet(() -> retained.inProportion(money.amount()));
     }
 
     /// Returns what a correction reversed, without the refunds that were set off since. These are
     /// the oldest ones that are due, and they are removed.
     private AmountBreakdown paidAgain(long amount) {
-        var rest = corrected;
-        while (rest.total() > amount && !due.isEmpty()) {
-            rest = rest.minus(due.removeFirst());
+        var remaining = corrected;
+        while (remaining.total() > amount && !due.isEmpty()) {
+            remaining = remaining.minus(due.removeFirst());
         }
-        return rest.withTotal(amount);
+        return remaining.withTotal(amount);
     }
 
     /// Removes and returns the first split with this total.

@@ -39,9 +39,9 @@ class DepartureLookupController implements DepartureLookupApi {
         var changed = orders.findAll(ids);
         var adjusted = adjustments.of(ids).stream().collect(groupingBy(Adjustment::orderId));
         for (var order : changed) {
-            var gone = new DepartedUnits(order, adjusted.getOrDefault(order.id(), List.of()));
-            boolean hasLeft = order.status().hasLeft();
-            gone.at(body.at())
+            var departed = new DepartedUnits(order, adjusted.getOrDefault(order.id(), List.of()));
+            boolean hasLeft = order.status().isDispatched();
+            departed.at(body.at())
                     .forEach((wine, units) ->
                             departures.add(
                                     new Departure(

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Repository;
 class DepartureRepository {
 
     /// A message that has not arrived after this time is a matter for the audit.
-    private static final Duration UNDER_WAY_MAX = Duration.ofDays(1);
+    private static final Duration IN_FLIGHT_MAX = Duration.ofDays(1);
 
     private final JdbcClient jdbc;
 
@@ -28,7 +28,7 @@ class DepartureRepository {
     }
 
     /// Returns the orders that were handed over, taken back or adjusted.
-    Set<OrderId> changedOrders(DepartureLookup wanted) {
+    Set<OrderId> changedOrders(DepartureLookup lookup) {
         return jdbc.sql(
                         """
                         select id
@@ -40,22 +40,22 @@ class DepartureRepository {
                           and exists (select from jsonb_array_elements(lines) line
                                       where line ->> 'productId' = any(:wines::text[]))
                         """)
-                .param("since", utc(wanted.at().minus(UNDER_WAY_MAX)))
-                .param("wines", texts(wanted.productIds(), UUID::toString))
+                .param("since", utc(lookup.at().minus(IN_FLIGHT_MAX)))
+                .param("wines", texts(lookup.productIds(), UUID::toString))
                 .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
                 .set();
     }
 
-    List<Departure> writeOffsOfSales(DepartureLookup wanted) {
+    List<Departure> writeOffsOfSales(DepartureLookup lookup) {
         return jdbc.sql(
                         """
                         select id, product_id, written_off as units, false as handed_over
                         from sale
                         where written_off_at between :since and :at and product_id = any(:wines::uuid[])
                         """)
-                .param("since", utc(wanted.at().minus(UNDER_WAY_MAX)))
-                .param("at", utc(wanted.at()))
-                .param("wines", texts(wanted.productIds(), UUID::toString))
+                .param("since", utc(lookup.at().minus(IN_FLIGHT_MAX)))
+                .param("at", utc(lookup.at()))
+                .param("wines", texts(lookup.productIds(), UUID::toString))
                 .query(RecordMapper.of(Departure.class))
                 .list();
     }

@@ -69,7 +69,7 @@ public enum ColumnHeading {
         this.width = width;
     }
 
-    XlsxWriter.Column column(WorkbookTexts words) {
-        return new XlsxWriter.Column(words.of("heading." + name()), width);
+    XlsxWriter.Column column(WorkbookTexts texts) {
+        return new XlsxWriter.Column(texts.of("heading." + name()), width);
     }
 }

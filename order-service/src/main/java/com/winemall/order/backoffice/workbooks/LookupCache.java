@@ -21,7 +21,7 @@ public final class LookupCache {
     private final boolean maySeeBuyers;
 
     private final Map<CustomerId, Optional<User>> buyers = new HashMap<>();
-    private final Map<ProductId, Optional<String>> numbers = new HashMap<>();
+    private final Map<ProductId, Optional<String>> skuByProduct = new HashMap<>();
 
     /// @param maySeeBuyers false for cellar staff, who may not read users from user-service
     LookupCache(UserClient users, SkuClient skus, String authorization, boolean maySeeBuyers) {
@@ -41,9 +41,9 @@ public final class LookupCache {
 
     /// @throws ProblemException `SERVICE_UNAVAILABLE` if product-service does not respond
     public void lookUpSkus(Stream<ProductId> ids) {
-        var missing = ids.filter(it -> !numbers.containsKey(it)).distinct().toList();
+        var missing = ids.filter(it -> !skuByProduct.containsKey(it)).distinct().toList();
         var found = skus.of(missing, authorization);
-        missing.forEach(it -> numbers.put(it, Optional.ofNullable(found.get(it))));
+        missing.forEach(it -> skuByProduct.put(it, Optional.ofNullable(found.get(it))));
     }
 
     /// Returns null for a former customer, and if the caller may not see buyers.
@@ -57,7 +57,7 @@ public final class LookupCache {
     }
 
     public @Nullable String sku(ProductId id) {
-        return numbers.getOrDefault(id, Optional.empty()).orElse(null);
+        return skuByProduct.getOrDefault(id, Optional.empty()).orElse(null);
     }
 
     boolean isFormerCustomer(CustomerId id) {

@@ -13,19 +13,19 @@ public final class StaffWorkbook {
 
     private final XlsxWriter file;
     private final ShopSettings shop;
-    private final WorkbookTexts words;
-    private final LookupCache names;
+    private final WorkbookTexts texts;
+    private final LookupCache lookupCache;
 
-    StaffWorkbook(XlsxWriter file, ShopSettings shop, WorkbookTexts words, LookupCache names) {
+    StaffWorkbook(XlsxWriter file, ShopSettings shop, WorkbookTexts texts, LookupCache lookupCache) {
         this.file = file;
         this.shop = shop;
-        this.words = words;
-        this.names = names;
+        this.texts = texts;
+        this.lookupCache = lookupCache;
     }
 
     /// Begins a sheet whose name has this key in `messages/workbooks.properties`.
     public void sheet(String key, List<ColumnHeading> headings) throws IOException {
-        file.sheet(words.of(key), headings.stream().map(it -> it.column(words)).toList());
+        file.sheet(texts.of(key), headings.stream().map(it -> it.column(texts)).toList());
     }
 
     /// See [XlsxWriter#row].
@@ -44,18 +44,18 @@ public final class StaffWorkbook {
 
     /// Returns the name of a buyer who was looked up, or says that the account was deleted.
     public @Nullable String buyer(CustomerId id) {
-        return names.isFormerCustomer(id) ? words.of("cell.formerCustomer") : names.name(id);
+        return lookupCache.isFormerCustomer(id) ? texts.of("cell.formerCustomer") : lookupCache.name(id);
     }
 
     public ShopSettings shop() {
         return shop;
     }
 
-    public WorkbookTexts words() {
-        return words;
+    public WorkbookTexts texts() {
+        return texts;
     }
 
     public LookupCache names() {
-        return names;
+        return lookupCache;
     }
 }

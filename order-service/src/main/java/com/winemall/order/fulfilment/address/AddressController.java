@@ -1,8 +1,8 @@
 package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.fulfilment.address.AddressHistoryService.EarlierAddress;
-import com.winemall.order.fulfilment.address.AddressSearch.Answer;
+import com.winemall.order.fulfilment.address.AddressHistoryService.RecentAddress;
+import com.winemall.order.fulfilment.address.AddressSearch.SearchResult;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.settings.PostalCodeFormat;
 import com.winemall.starter.web.Caller;
@@ -44,15 +44,15 @@ class AddressController {
                     .filter(it -> !PostalCodeFormat.existsIn(it))
                     .toList();
 
-    private final AddressHistoryService earlier;
+    private final AddressHistoryService addressHistoryService;
     private final Optional<AddressSearch> search;
     private final Supplier<OrderSettings> settings;
 
     AddressController(
-            AddressHistoryService earlier,
+            AddressHistoryService addressHistoryService,
             Optional<AddressSearch> search,
             Supplier<OrderSettings> settings) {
-        this.earlier = earlier;
+        this.addressHistoryService = addressHistoryService;
         this.search = search;
         this.settings = settings;
     }
@@ -65,8 +65,8 @@ class AddressController {
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/addresses")
-    List<EarlierAddress> earlier(Caller caller) {
-        return earlier.of(caller.id());
+    List<RecentAddress> recent(Caller caller) {
+        return addressHistoryService.of(caller.id());
     }
 
     /// @param id the ID from the list of recent addresses
@@ -80,8 +80,8 @@ class AddressController {
     @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/api/addresses/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void forget(Caller caller, @PathVariable UUID id) {
-        if (!earlier.forget(caller.id(), new OrderId(id))) {
+    void remove(Caller caller, @PathVariable UUID id) {
+        if (!addressHistoryService.hide(caller.id(), new OrderId(id))) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "There is no address " + id);
         }
     }
@@ -130,12 +130,12 @@ class AddressController {
                         new ProblemException(
                                 CommonProblem.NOT_FOUND, "This shop has no address search"));
         return switch (directory.find(body.q())) {
-            case Answer.Found(var addresses, var total) -> new FoundAddresses(addresses, total);
-            case Answer.TooVague _ ->
+            case SearchResult.Found(var addresses, var total) -> new FoundAddresses(addresses, total);
+            case SearchResult.TooVague _ ->
                     throw new ProblemException(
                             SEARCH_TOO_VAGUE,
                             "Search for a street and number, or for the name of a building");
-            case Answer.NoAnswer _ ->
+            case SearchResult.Unavailable _ ->
                     throw new ProblemException(SEARCH_UNAVAILABLE, "Enter the address manually");
         };
     }

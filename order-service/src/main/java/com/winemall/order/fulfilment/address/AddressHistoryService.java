@@ -20,25 +20,25 @@ class AddressHistoryService {
     private static final int MAX = 10;
 
     private final OrderRepository orders;
-    private final ForgottenAddressRepository forgotten;
+    private final ForgottenAddressRepository hiddenAddresses;
 
-    AddressHistoryService(OrderRepository orders, ForgottenAddressRepository forgotten) {
+    AddressHistoryService(OrderRepository orders, ForgottenAddressRepository hiddenAddresses) {
         this.orders = orders;
-        this.forgotten = forgotten;
+        this.hiddenAddresses = hiddenAddresses;
     }
 
     /// Returns each address once, beginning with the one that was used last.
-    List<EarlierAddress> of(CustomerId customer) {
+    List<RecentAddress> of(CustomerId customer) {
         var hidden =
-                forgotten.findByCustomerId(customer.value()).stream()
+                hiddenAddresses.findByCustomerId(customer.value()).stream()
                         .map(ForgottenAddress::orderId)
                         .collect(Collectors.toSet());
-        Map<Fulfilment.Address, EarlierAddress> newest = new LinkedHashMap<>();
+        Map<Fulfilment.Address, RecentAddress> newest = new LinkedHashMap<>();
         for (var delivery : orders.deliveriesOf(customer)) {
             if (!hidden.contains(delivery.orderId())) {
                 newest.putIfAbsent(
                         delivery.address(),
-                        new EarlierAddress(
+                        new RecentAddress(
                                 delivery.orderId(), delivery.address(), delivery.note()));
             }
         }
@@ -49,18 +49,18 @@ class AddressHistoryService {
     ///
     /// @return false if the customer has no such order with an address
     @Transactional
-    boolean forget(CustomerId customer, OrderId order) {
+    boolean hide(CustomerId customer, OrderId order) {
         var deliveries = orders.deliveriesOf(customer);
-        var named =
+        var delivery =
                 deliveries.stream().filter(it -> it.orderId().equals(order)).findAny().orElse(null);
-        if (named == null) {
+        if (delivery == null) {
             return false;
         }
         // The foreign key locks each order, and all transactions lock orders in the order of their
         // ids.
         deliveries.reversed().stream()
-                .filter(it -> it.address().equals(named.address()))
-                .forEach(it -> forgotten.add(it.orderId().value(), customer.value()));
+                .filter(it -> it.address().equals(delivery.address()))
+                .forEach(it -> hiddenAddresses.add(it.orderId().value(), customer.value()));
         return true;
     }
 
@@ -69,5 +69,5 @@ class AddressHistoryService {
     /// @param id the ID of the most recent order with this address
     /// @param address the delivery address
     /// @param note the delivery instructions on that order
-    record EarlierAddress(OrderId id, Fulfilment.Address address, @Nullable String note) {}
+    record RecentAddress(OrderId id, Fulfilment.Address address, @Nullable String note) {}
 }

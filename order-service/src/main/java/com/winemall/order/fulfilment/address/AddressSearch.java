@@ -9,19 +9,19 @@ interface AddressSearch {
     /// Two letters (ISO 3166-1).
     String country();
 
-    Answer find(String words);
+    SearchResult find(String query);
 
-    sealed interface Answer {
+    sealed interface SearchResult {
 
         /// @param addresses the best matches; empty if there are none
         /// @param total the total number of matches
-        record Found(List<FoundAddress> addresses, int total) implements Answer {}
+        record Found(List<FoundAddress> addresses, int total) implements SearchResult {}
 
         /// The directory rejects the query, for example because it names a whole province or has
         /// only digits.
-        record TooVague() implements Answer {}
+        record TooVague() implements SearchResult {}
 
-        record NoAnswer() implements Answer {}
+        record Unavailable() implements SearchResult {}
     }
 
     /// An address search result.

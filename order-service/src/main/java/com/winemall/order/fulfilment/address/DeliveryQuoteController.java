@@ -84,21 +84,21 @@ class DeliveryQuoteController {
                 export);
     }
 
-    private boolean isExport(DeliveryQuery place) {
+    private boolean isExport(DeliveryQuery query) {
         var current = settings.get();
         var today = current.dayOf(clock.instant());
-        return current.vatRateAt(place.countryIn(current), place.postalCodeOrEmpty(), today)
+        return current.vatRateAt(query.countryIn(current), query.postalCodeOrEmpty(), today)
                 .isExport();
     }
 
-    private DeliveryRate rateAt(DeliveryQuery place) {
+    private DeliveryRate rateAt(DeliveryQuery query) {
         var current = settings.get();
         if (!current.fulfilment().delivery()) {
             throw NewFulfilment.notOffered(Fulfilment.Type.DELIVERY);
         }
         return current.fulfilment()
                 .tariff()
-                .rateAt(place.countryIn(current), place.postalCodeOrEmpty())
+                .rateAt(query.countryIn(current), query.postalCodeOrEmpty())
                 .orElseThrow(NewFulfilment::countryNotServed);
     }
 

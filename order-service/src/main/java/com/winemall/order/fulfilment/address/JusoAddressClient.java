@@ -30,13 +30,13 @@ class JusoAddressClient implements AddressSearch {
 
     /// The address service rejects queries with these characters and words, because it treats them
     /// as SQL injection.
-    private static final Pattern REFUSED =
+    private static final Pattern FORBIDDEN_TERMS =
             Pattern.compile(
                     "(?i)[%=<>\\[\\]]|\\b(or|select|insert|delete|update|create|drop|exec|union|fetch|declare|truncate)\\b");
 
     /// The error codes for queries that are empty, too short, too long, only digits, or match too
     /// much.
-    private static final Set<String> BAD_WORDS =
+    private static final Set<String> INVALID_QUERY_CODES =
             Set.of("E0005", "E0006", "E0008", "E0009", "E0010", "E0011", "E0012", "E0013", "E0015");
 
     private final RestClient http;
@@ -65,25 +65,25 @@ class JusoAddressClient implements AddressSearch {
     }
 
     @Override
-    public Answer find(String words) {
+    public SearchResult find(String query) {
         try {
             var body =
                     http.get()
-                            .uri(SEARCH, key, REFUSED.matcher(words).replaceAll(" ").strip())
+                            .uri(SEARCH, key, FORBIDDEN_TERMS.matcher(query).replaceAll(" ").strip())
                             .retrieve()
                             .body(byte[].class);
             return body == null
                     ? failed("no body")
-                    : answer(JsonMapper.shared().readTree(body).path("results"));
+                    : resultOf(JsonMapper.shared().readTree(body).path("results"));
         } catch (RestClientException | JacksonException e) {
             return failed(e.getClass().getSimpleName());
         }
     }
 
-    private static Answer answer(JsonNode results) {
+    private static SearchResult resultOf(JsonNode results) {
         var code = results.path("common").path("errorCode").asString("no error code");
         if (!code.equals("0")) {
-            return BAD_WORDS.contains(code) ? new Answer.TooVague() : failed(code);
+            return INVALID_QUERY_CODES.contains(code) ? new SearchResult.TooVague() : failed(code);
         }
         var addresses =
                 results.path("juso")
@@ -95,12 +95,12 @@ class JusoAddressClient implements AddressSearch {
                                         it.path("engAddr").asString(null),
                                         it.path("jibunAddr").asString(null)))
                         .toList();
-        return new Answer.Found(
+        return new SearchResult.Found(
                 addresses, results.path("common").path("totalCount").asInt(addresses.size()));
     }
 
-    private static Answer failed(String reason) {
+    private static SearchResult failed(String reason) {
         log.atWarn().addKeyValue("reason", reason).log("address search failed");
-        return new Answer.NoAnswer();
+        return new SearchResult.Unavailable();
     }
 }

@@ -32,12 +32,12 @@ class SampleAddressSearch implements AddressSearch {
     }
 
     @Override
-    public Answer find(String words) {
-        var found = SAMPLES.stream().filter(it -> has(it, words)).toList();
-        return new Answer.Found(found, found.size());
+    public SearchResult find(String query) {
+        var found = SAMPLES.stream().filter(it -> matches(it, query)).toList();
+        return new SearchResult.Found(found, found.size());
     }
 
-    private static boolean has(FoundAddress address, String words) {
+    private static boolean matches(FoundAddress address, String query) {
         var text =
                 String.join(
                         " ",
@@ -45,7 +45,7 @@ class SampleAddressSearch implements AddressSearch {
                         address.line1(),
                         address.latin(),
                         address.landLot());
-        return BLANKS.splitAsStream(words.toLowerCase(Locale.ROOT))
+        return BLANKS.splitAsStream(query.toLowerCase(Locale.ROOT))
                 .allMatch(text.toLowerCase(Locale.ROOT)::contains);
     }
 }

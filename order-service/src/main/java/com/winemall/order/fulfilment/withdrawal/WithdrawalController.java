@@ -60,19 +60,19 @@ class WithdrawalController {
     private static final Problem NOT_WITHDRAWABLE =
             new Problem("NOT_WITHDRAWABLE", 409, "The wine cannot be returned");
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final WithdrawalRepository withdrawals;
     private final OrderRepository orders;
     private final CurrentSettings settings;
     private final ShopCalendar calendar;
 
     WithdrawalController(
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             WithdrawalRepository withdrawals,
             OrderRepository orders,
             CurrentSettings settings,
             ShopCalendar calendar) {
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.withdrawals = withdrawals;
         this.orders = orders;
         this.settings = settings;
@@ -118,8 +118,8 @@ class WithdrawalController {
     @PostMapping("/api/orders/{id}/withdrawals")
     @ResponseStatus(HttpStatus.CREATED)
     Withdrawal request(Caller caller, @PathVariable UUID id, @Valid @RequestBody Bottles body) {
-        return done(
-                batches.change(
+        return withdrawalOrThrow(
+                orderChanges.change(
                         new OrderId(id),
                         order -> order.customerId().equals(caller.id()),
                         it ->
@@ -140,13 +140,13 @@ class WithdrawalController {
             description = "Lists all customers' returns, oldest first.")
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/withdrawals")
-    PageOf<Withdrawal> all(
+    PageOf<Withdrawal> list(
             @RequestParam(defaultValue = "REQUESTED") Status status,
             @RequestParam(defaultValue = "false") boolean awaited,
             @Valid Paging paging) {
-        var wanted = awaited ? null : status;
-        var page = withdrawals.page(wanted, paging.after(), paging.offset(), paging.size());
-        return PageOf.of(page, paging, withdrawals.count(wanted, paging.countLimit()));
+        var statusFilter = awaited ? null : status;
+        var page = withdrawals.page(statusFilter, paging.after(), paging.offset(), paging.size());
+        return PageOf.of(page, paging, withdrawals.count(statusFilter, paging.countLimit()));
     }
 
     /// @param id the return ID
@@ -166,8 +166,8 @@ class WithdrawalController {
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/withdrawals/{id}/receipt")
-    Withdrawal takeBack(@PathVariable UUID id, @Valid @RequestBody WithdrawalReceipt body) {
-        return done(byStaff(id, it -> it.receive(id, body.toReceipt())));
+    Withdrawal receive(@PathVariable UUID id, @Valid @RequestBody WithdrawalReceipt body) {
+        return withdrawalOrThrow(changeAsStaff(id, it -> it.receive(id, body.toReceipt())));
     }
 
     /// @param id the return ID
@@ -181,8 +181,8 @@ class WithdrawalController {
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/withdrawals/{id}/refusal")
-    Withdrawal refuse(@PathVariable UUID id, @Valid @RequestBody WithdrawalRefusal body) {
-        return done(byStaff(id, it -> it.refuse(id, body.message().strip())));
+    Withdrawal reject(@PathVariable UUID id, @Valid @RequestBody WithdrawalRejection body) {
+        return withdrawalOrThrow(changeAsStaff(id, it -> it.reject(id, body.message().strip())));
     }
 
     /// @param id the return ID
@@ -205,20 +205,20 @@ class WithdrawalController {
                 it ->
                         isOwn.test(it.order())
                                 ? it.withdrawals().end(id)
-                                : it.withdrawals().refuse(id, null);
-        done(orderOf(id).flatMap(order -> batches.change(order, mayEnd, rule)));
+                                : it.withdrawals().reject(id, null);
+        withdrawalOrThrow(orderOf(id).flatMap(order -> orderChanges.change(order, mayEnd, rule)));
     }
 
-    private Optional<Outcome> byStaff(UUID id, Function<WithdrawalRules, Outcome> rule) {
+    private Optional<Outcome> changeAsStaff(UUID id, Function<WithdrawalRules, Outcome> rule) {
         return orderOf(id)
-                .flatMap(order -> batches.change(order, it -> rule.apply(it.withdrawals())));
+                .flatMap(order -> orderChanges.change(order, it -> rule.apply(it.withdrawals())));
     }
 
     private Optional<OrderId> orderOf(UUID withdrawal) {
         return withdrawals.find(withdrawal).map(Withdrawal::orderId);
     }
 
-    private static Withdrawal done(Optional<Outcome> outcome) {
+    private static Withdrawal withdrawalOrThrow(Optional<Outcome> outcome) {
         return switch (outcome.orElseThrow(
                 () ->
                         new ProblemException(
@@ -250,7 +250,7 @@ class WithdrawalController {
     /// A request to decline a return.
     ///
     /// @param message the explanation sent to the customer
-    record WithdrawalRefusal(@NotBlank @Size(max = 500) String message) implements StrictBody {}
+    record WithdrawalRejection(@NotBlank @Size(max = 500) String message) implements StrictBody {}
 
     /// A request to receive returned items.
     ///

@@ -1,7 +1,7 @@
 package com.winemall.order.invoices.document;
 
 import static com.winemall.order.invoices.document.InvoiceTexts.FRANCE;
-import static com.winemall.order.invoices.document.InvoiceTexts.given;
+import static com.winemall.order.invoices.document.InvoiceTexts.nonBlank;
 import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.FREEEXPORT;
 import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.STANDARDRATE;
 import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.TAXEXEMPT;
@@ -102,7 +102,7 @@ final class FacturX {
         invoice.lines().forEach(line -> xml.addItem(item(line)));
         xml.addNotes(texts.mentions().stream().map(FacturX::note).toList());
         texts.advancePayment().ifPresent(xml::addGeneralNote);
-        given(invoice.closingText()).ifPresent(xml::addGeneralNote);
+        nonBlank(invoice.closingText()).ifPresent(xml::addGeneralNote);
         settle(xml);
         return xml;
     }
@@ -166,7 +166,7 @@ final class FacturX {
         return switch (invoice.tax().category()) {
             case STANDARD -> STANDARDRATE;
             case ZERO_RATE -> ZEROTAXPRODUCTS;
-            case EXPORT -> given(invoice.seller().vatNumber()).isPresent() ? FREEEXPORT : TAXEXEMPT;
+            case EXPORT -> nonBlank(invoice.seller().vatNumber()).isPresent() ? FREEEXPORT : TAXEXEMPT;
             case NO_RATE -> TAXEXEMPT;
         };
     }
@@ -174,20 +174,20 @@ final class FacturX {
     private TradeParty seller() {
         var seller = invoice.seller();
         var party = new TradeParty().setName(seller.name()).setCountry(seller.country());
-        given(seller.address()).ifPresent(it -> party.setStreet(it.replaceAll("\\R+", ", ")));
-        given(seller.email()).ifPresent(party::setEmail);
+        nonBlank(seller.address()).ifPresent(it -> party.setStreet(it.replaceAll("\\R+", ", ")));
+        nonBlank(seller.email()).ifPresent(party::setEmail);
         party.setContact(
                 new Contact(
-                        given(seller.representative()).orElse(null),
-                        given(seller.phone()).orElse(null),
-                        given(seller.email()).orElse(null)));
+                        nonBlank(seller.representative()).orElse(null),
+                        nonBlank(seller.phone()).orElse(null),
+                        nonBlank(seller.email()).orElse(null)));
         party.setLegalOrganisation(
                 registration(texts.sellerSiren(), seller.businessNumber())
                         .orElseGet(LegalOrganisation::new)
                         .setTradingBusinessName(invoice.letterhead().shopName()));
-        given(seller.vatNumber()).ifPresent(it -> party.setVATID(withPrefix(it, seller.country())));
+        nonBlank(seller.vatNumber()).ifPresent(it -> party.setVATID(withPrefix(it, seller.country())));
         if (party.getVATID() == null) {
-            given(seller.businessNumber()).ifPresent(party::setTaxID);
+            nonBlank(seller.businessNumber()).ifPresent(party::setTaxID);
         }
         return party;
     }
@@ -195,13 +195,13 @@ final class FacturX {
     private TradeParty buyer() {
         var buyer = invoice.buyer();
         var party = at(buyer.address(), texts.buyerCountry());
-        party.setName(given(buyer.company()).orElse(buyer.name()));
-        if (given(buyer.company()).isPresent()) {
-            given(buyer.name()).ifPresent(it -> party.setContact(new Contact().setName(it)));
+        party.setName(nonBlank(buyer.company()).orElse(buyer.name()));
+        if (nonBlank(buyer.company()).isPresent()) {
+            nonBlank(buyer.name()).ifPresent(it -> party.setContact(new Contact().setName(it)));
         }
         registration(texts.buyerSiren(), buyer.businessNumber())
                 .ifPresent(party::setLegalOrganisation);
-        given(buyer.vatNumber())
+        nonBlank(buyer.vatNumber())
                 .ifPresent(it -> party.setVATID(withPrefix(it, party.getCountry())));
         texts.buyerSiren()
                 .ifPresent(it ->
@@ -211,17 +211,17 @@ final class FacturX {
 
     private TradeParty recipient() {
         var party = at(invoice.delivery().address(), texts.deliveryCountry());
-        given(invoice.delivery().name()).ifPresent(party::setName);
+        nonBlank(invoice.delivery().name()).ifPresent(party::setName);
         return party;
     }
 
     private static TradeParty at(Invoice.@Nullable Address address, String country) {
         var party = new TradeParty().setCountry(country);
         if (address != null) {
-            given(address.line1()).ifPresent(party::setStreet);
-            given(address.line2()).ifPresent(party::setAdditionalAddress);
-            given(address.postalCode()).ifPresent(party::setZIP);
-            given(address.town()).ifPresent(party::setLocation);
+            nonBlank(address.line1()).ifPresent(party::setStreet);
+            nonBlank(address.line2()).ifPresent(party::setAdditionalAddress);
+            nonBlank(address.postalCode()).ifPresent(party::setZIP);
+            nonBlank(address.town()).ifPresent(party::setLocation);
         }
         return party;
     }
@@ -229,7 +229,7 @@ final class FacturX {
     private static Optional<LegalOrganisation> registration(
             Optional<String> siren, @Nullable String businessNumber) {
         return siren.map(it -> new LegalOrganisation(it, SIREN))
-                .or(() -> given(businessNumber).map(LegalOrganisation::new));
+                .or(() -> nonBlank(businessNumber).map(LegalOrganisation::new));
     }
 
     /// A VAT number has to begin with its country (BR-CO-09), which people leave out at home.

@@ -1,6 +1,6 @@
 package com.winemall.order.invoices.document;
 
-import static com.winemall.order.invoices.document.InvoiceTexts.given;
+import static com.winemall.order.invoices.document.InvoiceTexts.nonBlank;
 import static java.util.stream.Collectors.joining;
 
 import com.samskivert.mustache.Escapers;
@@ -91,7 +91,7 @@ final class InvoiceHtml {
                         party(
                                 "party.seller",
                                 linesOf(seller.name()),
-                                given(seller.representative())
+                                nonBlank(seller.representative())
                                         .map(it -> texts.get("party.representative", it))
                                         .stream(),
                                 linesOf(seller.address()),
@@ -102,14 +102,14 @@ final class InvoiceHtml {
                                 number("party.vatNumber", seller.vatNumber())),
                         party(
                                 "party.buyer",
-                                given(buyer.company()).stream(),
-                                given(buyer.name()).stream(),
+                                nonBlank(buyer.company()).stream(),
+                                nonBlank(buyer.name()).stream(),
                                 linesOf(buyer.address()),
                                 businessNumber(buyer.businessNumber(), texts.buyerSiren()),
                                 number("party.vatNumber", buyer.vatNumber())),
                         party(
                                 delivery.pickUp() ? "party.pickUp" : "party.delivery",
-                                given(delivery.name()).stream(),
+                                nonBlank(delivery.name()).stream(),
                                 linesOf(delivery.address())))
                 .flatMap(Optional::stream)
                 .toList();
@@ -126,34 +126,34 @@ final class InvoiceHtml {
                 : Optional.of(new Party(texts.get(key), lines.removeFirst(), lines));
     }
 
-    private Stream<String> businessNumber(@Nullable String typed, Optional<String> siren) {
-        return number("party.businessNumber", given(typed).or(() -> siren).orElse(null));
+    private Stream<String> businessNumber(@Nullable String entered, Optional<String> siren) {
+        return number("party.businessNumber", nonBlank(entered).or(() -> siren).orElse(null));
     }
 
     /// A line does not break within the number.
     private Stream<String> number(String key, @Nullable String value) {
-        return given(value).map(it -> texts.get(key, it.replace(' ', '\u00a0'))).stream();
+        return nonBlank(value).map(it -> texts.get(key, it.replace(' ', '\u00a0'))).stream();
     }
 
     private Stream<String> linesOf(Invoice.@Nullable Address address) {
         if (address == null) {
             return Stream.empty();
         }
-        var code = given(address.postalCode()).orElse("");
-        var town = given(address.town()).orElse("");
+        var code = nonBlank(address.postalCode()).orElse("");
+        var town = nonBlank(address.town()).orElse("");
         var place =
                 PostalCodes.followTheTownIn(address.country())
                         ? town + " " + code
                         : code + " " + town;
         return Stream.concat(
                 Stream.of(address.line1(), address.line2(), place)
-                        .flatMap(it -> given(it).stream()),
+                        .flatMap(it -> nonBlank(it).stream()),
                 country(address.country()));
     }
 
     /// Only the merchant's texts may have several lines. A customer could otherwise fill pages.
     private static Stream<String> linesOf(@Nullable String text) {
-        return given(text).stream().flatMap(String::lines).filter(it -> !it.isBlank());
+        return nonBlank(text).stream().flatMap(String::lines).filter(it -> !it.isBlank());
     }
 
     /// Countries are named only if the sale crosses a border.

@@ -167,8 +167,8 @@ record InvoiceTexts(Invoice invoice) {
 
     private boolean isBuyerABusiness() {
         var buyer = invoice.buyer();
-        return given(buyer.company()).or(() -> given(buyer.vatNumber())).isPresent()
-                || given(buyer.businessNumber()).isPresent();
+        return nonBlank(buyer.company()).or(() -> nonBlank(buyer.vatNumber())).isPresent()
+                || nonBlank(buyer.businessNumber()).isPresent();
     }
 
     Optional<String> sellerSiren() {
@@ -193,7 +193,7 @@ record InvoiceTexts(Invoice invoice) {
     }
 
     /// Returns empty for a particular that is absent or blank.
-    static Optional<String> given(@Nullable String text) {
+    static Optional<String> nonBlank(@Nullable String text) {
         return Optional.of(Objects.requireNonNullElse(text, "").strip())
                 .filter(it -> !it.isEmpty());
     }

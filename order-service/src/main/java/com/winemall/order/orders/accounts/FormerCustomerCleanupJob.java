@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.user.Contact;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.FormerCustomerListener;
@@ -65,10 +65,10 @@ class FormerCustomerCleanupJob {
                       and payment.captured_at is null)
             limit :max
             """;
-    private static final int ERASED_AT_ONCE = 500;
+    private static final int ERASE_BATCH_SIZE = 500;
 
     private final JdbcClient jdbc;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final AccountDeletionJob deletions;
     private final FormerContactRepository contacts;
     private final RaisedLimitRepository limits;
@@ -80,7 +80,7 @@ class FormerCustomerCleanupJob {
 
     FormerCustomerCleanupJob(
             JdbcClient jdbc,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             AccountDeletionJob deletions,
             FormerContactRepository contacts,
             RaisedLimitRepository limits,
@@ -90,7 +90,7 @@ class FormerCustomerCleanupJob {
             RetentionPeriods retention,
             Clock clock) {
         this.jdbc = jdbc;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.deletions = deletions;
         this.contacts = contacts;
         this.limits = limits;
@@ -101,21 +101,21 @@ class FormerCustomerCleanupJob {
         this.clock = clock;
     }
 
-    void handle(List<CustomerLeft> left) {
-        add(left);
-        var customers = left.stream().map(customer -> customer.customerId().value()).toList();
+    void handle(List<CustomerDeleted> deletedAccounts) {
+        add(deletedAccounts);
+        var customers = deletedAccounts.stream().map(customer -> customer.customerId().value()).toList();
         cancel(
                 jdbc.sql(OPEN_ORDERS + "and customer_id = any(:customers::uuid[])")
                         .param("customers", texts(customers, id -> id)));
         deletions.add(customers);
         contacts.deleteSettled();
-        var ids = left.stream().map(CustomerLeft::customerId).toList();
+        var ids = deletedAccounts.stream().map(CustomerDeleted::customerId).toList();
         limits.remove(ids);
         eraser.erase(ids);
-        listeners.forEach(it -> it.customersLeft(ids));
+        listeners.forEach(it -> it.customersDeleted(ids));
     }
 
-    private void add(List<CustomerLeft> left) {
+    private void add(List<CustomerDeleted> deletedAccounts) {
         jdbc.sql(
                         """
                         insert into former_customer (customer_id, left_at, email, name, locale)
@@ -125,17 +125,17 @@ class FormerCustomerCleanupJob {
                         order by id
                         on conflict (customer_id) do nothing
                         """)
-                .param("ids", texts(left, CustomerLeft::customerId))
-                .param("ats", texts(left, CustomerLeft::at))
-                .param("emails", ofContacts(left, Contact::email))
-                .param("names", ofContacts(left, Contact::name))
-                .param("locales", ofContacts(left, Contact::locale))
+                .param("ids", texts(deletedAccounts, CustomerDeleted::customerId))
+                .param("ats", texts(deletedAccounts, CustomerDeleted::at))
+                .param("emails", ofContacts(deletedAccounts, Contact::email))
+                .param("names", ofContacts(deletedAccounts, Contact::name))
+                .param("locales", ofContacts(deletedAccounts, Contact::locale))
                 .update();
     }
 
     private static @Nullable String[] ofContacts(
-            List<CustomerLeft> left, Function<Contact, String> field) {
-        return texts(left, it -> it.contact() == null ? null : field.apply(it.contact()));
+            List<CustomerDeleted> deletedAccounts, Function<Contact, String> field) {
+        return texts(deletedAccounts, it -> it.contact() == null ? null : field.apply(it.contact()));
     }
 
     /// Cancels the orders that could not be cancelled when their accounts were deleted, because a
@@ -146,7 +146,7 @@ class FormerCustomerCleanupJob {
     }
 
     private void cancel(JdbcClient.StatementSpec orders) {
-        batches.changeAll(ids(orders), batch -> batch.all().forEach(LockedOrder::customerLeft));
+        orderChanges.changeAll(ids(orders), batch -> batch.all().forEach(LockedOrder::customerDeleted));
     }
 
     private static Set<OrderId> ids(JdbcClient.StatementSpec orders) {
@@ -174,10 +174,10 @@ class FormerCustomerCleanupJob {
                     ids(
                             jdbc.sql(WITH_PERSONAL_DATA)
                                     .param("before", before)
-                                    .param("max", ERASED_AT_ONCE));
-            batches.changeAll(due, batch -> batch.all().forEach(LockedOrder::erasePersonalData));
+                                    .param("max", ERASE_BATCH_SIZE));
+            orderChanges.changeAll(due, batch -> batch.all().forEach(LockedOrder::erasePersonalData));
             logErased(due.size());
-        } while (due.size() == ERASED_AT_ONCE);
+        } while (due.size() == ERASE_BATCH_SIZE);
     }
 
     private static void logErased(int changed) {

@@ -4,7 +4,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.order.orders.changes.StaffInvolvementRepository;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
@@ -33,7 +33,7 @@ class UserEventListener extends BatchListener<UserEvent> {
 
     @Override
     public boolean listensFor(Class<? extends Message> type) {
-        return type == CustomerLeft.class || type == CustomerChanged.class;
+        return type == CustomerDeleted.class || type == CustomerChanged.class;
     }
 
     @Override
@@ -41,9 +41,9 @@ class UserEventListener extends BatchListener<UserEvent> {
         var changes = only(CustomerChanged.class, events);
         blocks.record(changes);
         involvement.addAccounts(changes);
-        var left = only(CustomerLeft.class, events);
-        if (!left.isEmpty()) {
-            formerCustomers.handle(left);
+        var deletedAccounts = only(CustomerDeleted.class, events);
+        if (!deletedAccounts.isEmpty()) {
+            formerCustomers.handle(deletedAccounts);
         }
     }
 }

@@ -10,12 +10,12 @@ import org.springframework.stereotype.Component;
 class AdjustmentRetryJob implements PollingJob {
 
     private final AdjustmentRepository adjustments;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final Clock clock;
 
-    AdjustmentRetryJob(AdjustmentRepository adjustments, OrderChangeService batches, Clock clock) {
+    AdjustmentRetryJob(AdjustmentRepository adjustments, OrderChangeService orderChanges, Clock clock) {
         this.adjustments = adjustments;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.clock = clock;
     }
 
@@ -32,7 +32,7 @@ class AdjustmentRetryJob implements PollingJob {
     @Override
     public int handleDue(int max) {
         var due = adjustments.dueOrders(clock.instant(), max);
-        batches.changeAll(due, batch -> batch.all().forEach(it -> it.adjustments().handleDue()));
+        orderChanges.changeAll(due, batch -> batch.all().forEach(it -> it.adjustments().handleDue()));
         return due.size();
     }
 }

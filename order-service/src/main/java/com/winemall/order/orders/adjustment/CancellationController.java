@@ -47,17 +47,17 @@ import org.springframework.web.bind.annotation.RestController;
 class CancellationController {
 
     private final CancelOrderHandler cancelling;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderRepository orders;
     private final IdempotencyService idempotency;
 
     CancellationController(
             CancelOrderHandler cancelling,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             OrderRepository orders,
             IdempotencyService idempotency) {
         this.cancelling = cancelling;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.orders = orders;
         this.idempotency = idempotency;
     }
@@ -120,7 +120,7 @@ class CancellationController {
                 cancelling.handle(new OrderId(id), mayCancel(caller), it -> body.of(it, caller));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case CancellationOutcome.Done(var order) -> accepted(caller, order);
-            case CancellationOutcome.Already(var order) -> accepted(caller, order);
+            case CancellationOutcome.AlreadyCancelled(var order) -> accepted(caller, order);
             case CancellationOutcome.NotPossible(var order, var detail) ->
                     throw notCancellable(order, detail);
         };
@@ -129,7 +129,7 @@ class CancellationController {
     private ResponseEntity<?> cancelLines(Caller caller, UUID id, Cancellation body) {
         var lines = RequestedLine.toOrderLines(body.lines());
         var outcome =
-                batches.change(
+                orderChanges.change(
                         new OrderId(id),
                         mayCancel(caller),
                         it -> it.adjustments().cancel(lines, body.of(it.order(), caller)));
@@ -154,7 +154,7 @@ class CancellationController {
     }
 
     private static ProblemException notCancellable(Order order, String detail) {
-        return OrderProblem.refused(OrderProblem.NOT_CANCELLABLE, detail, order);
+        return OrderProblem.rejected(OrderProblem.NOT_CANCELLABLE, detail, order);
     }
 
     /// A request to cancel all or part of an order.

@@ -30,10 +30,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class QuoteController {
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
 
-    QuoteController(OrderChangeService batches) {
-        this.batches = batches;
+    QuoteController(OrderChangeService orderChanges) {
+        this.orderChanges = orderChanges;
     }
 
     /// @param id the order ID
@@ -52,7 +52,7 @@ class QuoteController {
     QuoteView quote(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewQuote body) {
         var lines = RequestedLine.toOrderLines(body.lines());
         Predicate<Order> isOwn = order -> order.customerId().equals(caller.id());
-        return batches.change(
+        return orderChanges.change(
                         new OrderId(id),
                         isOwn.or(_ -> caller.isStaff()),
                         it ->

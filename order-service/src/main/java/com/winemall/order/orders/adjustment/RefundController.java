@@ -57,19 +57,19 @@ class RefundController {
     private static final Problem REFUND_TOO_LARGE =
             new Problem("REFUND_TOO_LARGE", 422, "The refund exceeds the refundable amount");
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final AdjustmentRepository adjustments;
     private final RefundRepository refunds;
     private final OrderRepository orders;
     private final IdempotencyService idempotency;
 
     RefundController(
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             AdjustmentRepository adjustments,
             RefundRepository refunds,
             OrderRepository orders,
             IdempotencyService idempotency) {
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.adjustments = adjustments;
         this.refunds = refunds;
         this.orders = orders;
@@ -120,7 +120,7 @@ class RefundController {
         if (body.lines() == null && body.amount() == null) {
             throw ProblemException.invalid("amount", "or lines are needed");
         }
-        if (body.namesItsSubject() && body.amount() == null) {
+        if (body.hasSubject() && body.amount() == null) {
             throw ProblemException.invalid("amount", "is needed with forProductId and forDelivery");
         }
         if (body.forProductId() != null && Boolean.TRUE.equals(body.forDelivery())) {
@@ -130,7 +130,7 @@ class RefundController {
     }
 
     private ResponseEntity<?> refund(Caller caller, UUID id, NewRefund body) {
-        var wanted =
+        var request =
                 new AdjustOrder(
                         RequestedLine.toOrderLines(body.lines()),
                         body.amount(),
@@ -140,13 +140,13 @@ class RefundController {
                         body.amountFor(),
                         Boolean.TRUE.equals(body.besideWithdrawals()),
                         body.withdrawalReason());
-        var outcome = batches.change(new OrderId(id), it -> it.adjustments().refund(wanted));
+        var outcome = orderChanges.change(new OrderId(id), it -> it.adjustments().refund(request));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Adjusted(_, var adjustment) ->
                     ResponseEntity.created(URI.create("/api/orders/" + id + "/refunds"))
                             .body(viewOf(new OrderId(id), adjustment, caller));
             case Outcome.NotPossible(var order, var detail) ->
-                    throw OrderProblem.refused(NOT_REFUNDABLE, detail, order);
+                    throw OrderProblem.rejected(NOT_REFUNDABLE, detail, order);
             case Outcome.TooMuch(var detail) ->
                     throw new ProblemException(REFUND_TOO_LARGE, detail);
 
@@ -224,7 +224,7 @@ class RefundController {
             @Nullable WithdrawalReason withdrawalReason)
             implements StrictBody {
 
-        boolean namesItsSubject() {
+        boolean hasSubject() {
             return !(amountFor() instanceof AmountFor.WholeOrder);
         }
 

@@ -50,17 +50,17 @@ class ReplacementController {
                     "NO_STOCK_TO_REPLACE", 409, "There are too few bottles for the replacement");
 
     private final StockClient stock;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderRepository orders;
     private final IdempotencyService idempotency;
 
     ReplacementController(
             StockClient stock,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             OrderRepository orders,
             IdempotencyService idempotency) {
         this.stock = stock;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.orders = orders;
         this.idempotency = idempotency;
     }
@@ -108,7 +108,7 @@ class ReplacementController {
     private ResponseEntity<?> place(
             UUID id, List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
         var outcome =
-                batches.change(
+                orderChanges.change(
                         new OrderId(id), it -> it.replacements().place(lines, by, unclaimed));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Placed(var replacement) ->
@@ -121,7 +121,7 @@ class ReplacementController {
                             "If a sale has unsold bottles, lower its quantity first. Otherwise refund the bottles",
                             Map.of("productId", wine, "available", available));
             case Outcome.NotPossible(var order, var detail) ->
-                    throw OrderProblem.refused(NOT_REPLACEABLE, detail, order);
+                    throw OrderProblem.rejected(NOT_REPLACEABLE, detail, order);
         };
     }
 

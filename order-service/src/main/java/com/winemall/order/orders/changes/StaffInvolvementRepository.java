@@ -21,7 +21,7 @@ import org.springframework.stereotype.Repository;
 public class StaffInvolvementRepository implements RetentionPolicyProvider {
 
     /// This is far longer than a ballot runs after its list has closed.
-    private static final Duration KEPT_FOR = Duration.ofDays(365);
+    private static final Duration RETENTION = Duration.ofDays(365);
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -70,6 +70,6 @@ public class StaffInvolvementRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.forTable("staff_involvement", "at < :before", KEPT_FOR).rarely());
+                RetentionPolicy.forTable("staff_involvement", "at < :before", RETENTION).rarely());
     }
 }

@@ -23,19 +23,19 @@ import org.springframework.stereotype.Component;
 class ExtendPaymentHandler {
 
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderChildRepository<PaymentExtension> extensions;
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
 
     ExtendPaymentHandler(
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             OrderChildRepository<PaymentExtension> extensions,
             OrderWatcherRegistry watchers,
             ResponseTimeoutPolicy timeouts) {
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.extensions = extensions;
         this.watchers = watchers;
         this.timeouts = timeouts;
@@ -43,19 +43,19 @@ class ExtendPaymentHandler {
 
     /// @return empty if there is no such order, or it belongs to another customer
     Optional<Outcome> handle(OrderId id, CustomerId customer) {
-        return batches.change(
+        return orderChanges.change(
                         id,
                         order -> order.customerId().equals(customer),
                         it -> it.extension().request())
-                .map(it -> it instanceof Outcome.Unanswered(var order) ? awaitReply(order) : it);
+                .map(it -> it instanceof Outcome.ReplyPending(var order) ? awaitReply(order) : it);
     }
 
     /// Sets the later deadline to pay or to collect that staff have chosen.
     ///
     /// @return empty if there is no such order
     Optional<Outcome> extendTo(OrderId id, Instant later) {
-        return batches.change(id, it -> it.deadlines().extendTo(later))
-                .map(it -> it instanceof Outcome.Unanswered(var order) ? awaitReply(order) : it);
+        return orderChanges.change(id, it -> it.deadlines().extendTo(later))
+                .map(it -> it instanceof Outcome.ReplyPending(var order) ? awaitReply(order) : it);
     }
 
     private Outcome awaitReply(Order before) {
@@ -69,8 +69,8 @@ class ExtendPaymentHandler {
             return new Outcome.WrongStatus(order);
         }
         var extension = extensions.of(Set.of(id)).iterator().next();
-        return extension.status() == PaymentExtension.Status.REFUSED
-                ? new Outcome.OthersWait(order)
-                : new Outcome.Unanswered(order);
+        return extension.status() == PaymentExtension.Status.REJECTED
+                ? new Outcome.OthersWaiting(order)
+                : new Outcome.ReplyPending(order);
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.extension;
 
-import static com.winemall.order.orders.web.OrderProblem.refused;
+import static com.winemall.order.orders.web.OrderProblem.rejected;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderRepository;
@@ -66,7 +66,7 @@ class PaymentExtensionController {
     @PostMapping("/api/orders/{id}/payment-extensions")
     OrderView extend(Caller caller, @PathVariable UUID id) {
         longHolds.requireConfirmedAddress(OrderAccess.asCustomer(orders, caller, id), caller);
-        return answer(id, extending.handle(new OrderId(id), caller.id()), caller);
+        return toView(id, extending.handle(new OrderId(id), caller.id()), caller);
     }
 
     /// @param id the order ID
@@ -95,34 +95,34 @@ class PaymentExtensionController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody NewDeadline body) {
         longHolds.requireConfirmedAddress(
                 OrderAccess.asCustomerOrStaff(orders, caller, id), caller);
-        return answer(
+        return toView(
                 id,
                 extending.extendTo(new OrderId(id), body.until().truncatedTo(ChronoUnit.SECONDS)),
                 caller);
     }
 
-    private static OrderView answer(UUID id, Optional<Outcome> outcome, Caller caller) {
+    private static OrderView toView(UUID id, Optional<Outcome> outcome, Caller caller) {
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Extended(var order) -> OrderView.of(order, caller);
             case Outcome.OutOfRange(var earliest, var latest) ->
                     throw ProblemException.invalid(
                             "until", "must be between " + earliest + " and " + latest);
-            case Outcome.OthersWait(var order) ->
-                    throw refused(
+            case Outcome.OthersWaiting(var order) ->
+                    throw rejected(
                             OrderProblem.OTHERS_WAIT,
                             "Other customers are waiting for this wine. Pay by " + order.paymentDueAt(),
                             order);
             case Outcome.LimitReached(var order) ->
-                    throw refused(
+                    throw rejected(
                             OrderProblem.EXTENSION_LIMIT_REACHED,
                             "The deadline was extended ten times. Pay by " + order.paymentDueAt(),
                             order);
             case Outcome.WrongStatus(var order) ->
-                    throw refused(
+                    throw rejected(
                             OrderProblem.WRONG_STATUS,
                             "The order has no deadline that can be extended",
                             order);
-            case Outcome.Unanswered _ ->
+            case Outcome.ReplyPending _ ->
                     throw new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
                             "product-service has not replied yet; the deadline moves when it does");

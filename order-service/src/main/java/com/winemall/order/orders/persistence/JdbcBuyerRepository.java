@@ -50,7 +50,7 @@ class JdbcBuyerRepository implements BuyerRepository {
     }
 
     @Override
-    public Set<CustomerId> whoBoughtBefore(Instant time, Collection<CustomerId> among) {
+    public Set<CustomerId> findBuyersBefore(Instant time, Collection<CustomerId> among) {
         return spending(
                         "customer_id = any(:ids::uuid[]) and captured_at < :time and hold is null",
                         "")
@@ -61,7 +61,7 @@ class JdbcBuyerRepository implements BuyerRepository {
     }
 
     @Override
-    public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
+    public Set<CustomerId> findDeleted(Collection<CustomerId> among) {
         return jdbc.sql(
                         "select customer_id from former_customer where customer_id = any(:ids::uuid[])")
                 .param("ids", texts(among, CustomerId::value))
@@ -135,7 +135,7 @@ class JdbcBuyerRepository implements BuyerRepository {
     }
 
     /// Recalculates the rows of `customer_spending` for the customers of these orders.
-    void rankCustomersOf(Collection<OrderId> orders) {
+    void updateSpendingFor(Collection<OrderId> orders) {
         jdbc.sql(
                         """
                         with changed as (

@@ -208,7 +208,7 @@ class JdbcOrderListRepository implements OrderListRepository {
     }
 
     @Override
-    public List<Order> readyUnder(String pickupCode) {
+    public List<Order> findByPickupCode(String pickupCode) {
         return jdbc.sql(
                         SELECT
                                 + """
@@ -257,7 +257,7 @@ class JdbcOrderListRepository implements OrderListRepository {
     }
 
     @Override
-    public List<Order> sentUnder(Set<String> numbers, Instant since) {
+    public List<Order> findByTrackingNumbers(Set<String> numbers, Instant since) {
         return jdbc.sql(
                         SELECT
                                 + """
@@ -272,7 +272,7 @@ class JdbcOrderListRepository implements OrderListRepository {
     }
 
     @Override
-    public Map<String, List<OrderId>> named(Set<String> names) {
+    public Map<String, List<OrderId>> findIdsByIdOrNumber(Set<String> names) {
         return jdbc
                 .sql(
                         """

@@ -167,7 +167,7 @@ class JdbcOrderRepository implements OrderRepository {
     }
 
     @Override
-    public Set<OrderId> waitingIn(Collection<StoreId> stores) {
+    public Set<OrderId> awaitingPickupIn(Collection<StoreId> stores) {
         if (stores.isEmpty()) {
             return Set.of();
         }
@@ -206,11 +206,11 @@ class JdbcOrderRepository implements OrderRepository {
                         """)
                 .param("customer", customer.value())
                 .query((row, _) -> {
-                    var wanted = Objects.requireNonNull(OrderRowMapper.fulfilment(row));
+                    var fulfilment = Objects.requireNonNull(OrderRowMapper.fulfilment(row));
                     return new Delivery(
                             new OrderId(row.getObject("id", UUID.class)),
-                            Objects.requireNonNull(wanted.address()),
-                            wanted.note());
+                            Objects.requireNonNull(fulfilment.address()),
+                            fulfilment.note());
                 })
                 .list();
     }
@@ -231,10 +231,10 @@ class JdbcOrderRepository implements OrderRepository {
                 .param("customers", texts(customers, CustomerId::value))
                 .query(row -> {
                     var customer = new CustomerId(row.getObject("customer", UUID.class));
-                    var wanted = Objects.requireNonNull(OrderRowMapper.fulfilment(row));
+                    var fulfilment = Objects.requireNonNull(OrderRowMapper.fulfilment(row));
                     addresses
                             .computeIfAbsent(customer, _ -> new ArrayList<>())
-                            .add(Objects.requireNonNull(wanted.address()));
+                            .add(Objects.requireNonNull(fulfilment.address()));
                 });
         return addresses;
     }

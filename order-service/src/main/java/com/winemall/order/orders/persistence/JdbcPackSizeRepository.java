@@ -76,7 +76,7 @@ class JdbcPackSizeRepository implements PackSizeRepository, ChannelListener {
     }
 
     @Override
-    public void received(String notice) {
+    public void received(String payload) {
         resync();
     }
 

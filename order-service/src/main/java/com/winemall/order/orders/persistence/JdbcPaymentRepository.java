@@ -29,7 +29,7 @@ class JdbcPaymentRepository implements PaymentRepository {
     }
 
     @Override
-    public boolean rememberReference(Charge charge) {
+    public boolean storeReference(Charge charge) {
         return jdbc.sql(
 """
 update payment
@@ -100,7 +100,7 @@ select exists (select 1 from payment
     }
 
     @Override
-    public void askNow(OrderId order, Instant now) {
+    public void retryNow(OrderId order, Instant now) {
         jdbc.sql(
                         """
                         update payment
@@ -114,7 +114,7 @@ select exists (select 1 from payment
 
     /// An offline payment that closes an earlier attempt counts as RETURNING.
     @Override
-    public List<UnderWay> underWay() {
+    public List<UnderWay> countInFlight() {
         return jdbc.sql(
                         """
                         select case method when 'PROVIDER' then status else 'RETURNING' end as status,

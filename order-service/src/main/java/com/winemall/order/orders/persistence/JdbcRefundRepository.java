@@ -98,7 +98,7 @@ class JdbcRefundRepository implements RefundRepository {
     }
 
     @Override
-    public void lookNow(OrderId order, Instant now) {
+    public void pollNow(OrderId order, Instant now) {
         jdbc.sql(
 """
 update refund
@@ -154,11 +154,11 @@ returning %s
     }
 
     @Override
-    public List<Waiting> waiting() {
+    public List<OpenRefunds> countOpenByState() {
         return jdbc.sql(
                         "select state, count(*) as refunds, min(since) as oldest from refund where %s group by state"
                                 .formatted(OPEN))
-                .query(RecordMapper.of(Waiting.class))
+                .query(RecordMapper.of(OpenRefunds.class))
                 .list();
     }
 }

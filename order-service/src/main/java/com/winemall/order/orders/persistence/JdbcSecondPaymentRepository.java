@@ -36,7 +36,7 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
                             """)
                     .param("order", payment.orderId().value())
                     .param("amount", payment.amount())
-                    .param("left", payment.isLeft())
+                    .param("left", payment.isUnrefunded())
                     .param("at", utc(payment.foundAt()))
                     .update();
         }

@@ -60,7 +60,7 @@ class OrderProjectionJob implements PollingJob {
         }
         var orders = read.stream().map(ChangeNumberRepository.Change::orderId).distinct().toList();
         addTitles(orders);
-        buyers.rankCustomersOf(orders);
+        buyers.updateSpendingFor(orders);
         jdbc.sql("update projection_cursor set change_number = ?")
                 .param(read.getLast().number())
                 .update();

@@ -12,7 +12,7 @@ class PackSizeRepair {
 
     /// The one missing item is `PACK_SIZE` and the number of bottles.
     @Bean
-    Resync correctPackSize(JdbcPackSizeRepository readModel, TransactionOperations transaction) {
+    Resync correctPackSize(JdbcPackSizeRepository packSizeRepository, TransactionOperations transaction) {
         return new Resync(
                 "pack-size",
                 gap -> {
@@ -22,7 +22,7 @@ class PackSizeRepair {
                     var event =
                             new PackSizeChanged(
                                     new ProductId(gap.id()), gap.sourceVersion(), bottles);
-                    transaction.executeWithoutResult(_ -> readModel.replace(event));
+                    transaction.executeWithoutResult(_ -> packSizeRepository.replace(event));
                 });
     }
 }

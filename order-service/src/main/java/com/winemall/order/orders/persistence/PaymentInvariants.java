@@ -49,7 +49,7 @@ class PaymentInvariants {
     }
 
     @Bean
-    Invariant ordersBeingPaidHaveAPaymentUnderWay() {
+    Invariant payingOrdersHaveAPaymentInFlight() {
         return new Invariant(
                 AuditRule.PAYING_ORDER_HAS_PAYMENT,
                 """

@@ -123,8 +123,8 @@ class CustomerOrderController {
                 ResponseEntity.accepted()
                         .location(URI.create("/api/orders/" + order.id()))
                         .body(OrderView.forStaff(order));
-        var earlier = newOrders.placeOnce(staff, request, body, order, accepted);
-        return earlier == null ? accepted : earlier;
+        var replayed = newOrders.placeOnce(staff, request, body, order, accepted);
+        return replayed == null ? accepted : replayed;
     }
 
     /// Checks that the customer may order. Staff cannot vouch for the age of a customer on the

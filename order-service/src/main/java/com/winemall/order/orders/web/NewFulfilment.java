@@ -34,10 +34,10 @@ public record NewFulfilment(
 
     /// @param path the path of this object in the request's body, ending with a dot; empty if this
     ///   object is the body
-    /// @param home the shop's country
+    /// @param shopCountry the shop's country
     /// @throws ProblemException if the request is incomplete, or the shop does not offer this
     ///   fulfilment, does not send to the place, or has no such store
-    public Fulfilment resolve(FulfilmentSettings settings, String home, String path) {
+    public Fulfilment resolve(FulfilmentSettings settings, String shopCountry, String path) {
         if ((type == Fulfilment.Type.DELIVERY) != (address != null)) {
             throw ProblemException.invalid(
                     path + "address", "must be given for DELIVERY, and only then");
@@ -52,7 +52,7 @@ public record NewFulfilment(
             throw notOffered(type);
         }
         if (address != null) {
-            var delivery = address.delivery(note, settings.tariff(), home, path);
+            var delivery = address.delivery(note, settings.tariff(), shopCountry, path);
             if (!settings.reaches(delivery)) {
                 throw countryNotServed();
             }
@@ -79,7 +79,7 @@ public record NewFulfilment(
                 "The shop does not deliver to this country or postal code. Choose another address");
     }
 
-    public static ProblemException tooCheap() {
+    public static ProblemException belowMinimumCharge() {
         return new ProblemException(
                 OrderProblem.FULFILMENT_NOT_POSSIBLE,
                 "Without the delivery cost, the amount is too small to charge. Cancel the order, and place it again");
@@ -111,25 +111,25 @@ public record NewFulfilment(
                     String country) {
 
         /// @throws ProblemException if the phone number or the postal code is not valid
-        public Fulfilment delivery(@Nullable String note, Tariff tariff, String home, String path) {
-            var to = country == null ? home : country;
-            List<InvalidField> faults = new ArrayList<>();
-            if (!PhoneNumbers.isValidFrom(to, phone) && !PhoneNumbers.isValidFrom(home, phone)) {
-                faults.add(
+        public Fulfilment delivery(@Nullable String note, Tariff tariff, String shopCountry, String path) {
+            var to = country == null ? shopCountry : country;
+            List<InvalidField> errors = new ArrayList<>();
+            if (!PhoneNumbers.isValidFrom(to, phone) && !PhoneNumbers.isValidFrom(shopCountry, phone)) {
+                errors.add(
                         new InvalidField(
                                 path + "address.phone",
                                 "must be a phone number, with + and its country code if it is foreign"));
             }
             var code = tariff.validPostalCode(to, normal(postalCode == null ? "" : postalCode));
             if (code.isEmpty()) {
-                faults.add(
+                errors.add(
                         new InvalidField(
                                 path + "address.postalCode",
                                 "must be a postal code of %s: %s"
                                         .formatted(to, PostalCodeFormat.of(to).example())));
             }
-            if (!faults.isEmpty()) {
-                throw ProblemException.invalid(faults);
+            if (!errors.isEmpty()) {
+                throw ProblemException.invalid(errors);
             }
             var address =
                     new Fulfilment.Address(

@@ -64,7 +64,7 @@ class NewOrderService {
         var terms = placedBy == null ? termsVersions.resolve(body.termsVersion()) : null;
         var coupon = body.promoCode() == null ? null : new PromoCode(body.promoCode());
         var current = settings.get();
-        var wanted = body.fulfilment();
+        var fulfilment = body.fulfilment();
         return Order.placed(
                 new OrderId(ids.next()),
                 customer,
@@ -72,9 +72,9 @@ class NewOrderService {
                 Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
                 new Checkout(
                         coupon, terms, body.confirmedAge(), tracing.sampledTraceparent(), placedBy),
-                wanted == null
+                fulfilment == null
                         ? null
-                        : wanted.resolve(
+                        : fulfilment.resolve(
                                 current.fulfilment(), current.law().country(), "fulfilment."),
                 current.times(),
                 clock.instant());
@@ -96,15 +96,15 @@ class NewOrderService {
             dataLossGate.requireCoupons();
         }
         var key = idempotency.keyOf(caller, request);
-        var answer =
+        var response =
                 key == null
                         ? null
                         : idempotency.stored(key, idempotency.fingerprint(request, body), accepted);
-        return switch (placing.handle(new PlaceOrder(order, answer))) {
+        return switch (placing.handle(new PlaceOrder(order, response))) {
             case PlaceOrder.Outcome.Placed _ -> null;
-            case PlaceOrder.Outcome.Repeated(var earlier) ->
-                    idempotency.replay(earlier, idempotency.fingerprint(request, body));
-            case PlaceOrder.Outcome.Refusal refusal -> throw OrderProblem.of(refusal);
+            case PlaceOrder.Outcome.Replayed(var stored) ->
+                    idempotency.replay(stored, idempotency.fingerprint(request, body));
+            case PlaceOrder.Outcome.Rejection rejection -> throw OrderProblem.of(rejection);
         };
     }
 }

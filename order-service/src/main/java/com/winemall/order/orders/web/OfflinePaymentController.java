@@ -46,42 +46,42 @@ import org.springframework.web.bind.annotation.RestController;
 class OfflinePaymentController {
 
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
-    private final PaymentMethodPolicy offered;
+    private final PaymentMethodPolicy paymentMethodPolicy;
     private final OrderLimitPolicy limits;
     private final LongHoldPolicy longHolds;
     private final TermsVersionResolver termsVersions;
     private final DataLossGate dataLossGate;
     private final PayerListener payers;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final Supplier<OrderSettings> settings;
 
     OfflinePaymentController(
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             OrderWatcherRegistry watchers,
             ResponseTimeoutPolicy timeouts,
-            PaymentMethodPolicy offered,
+            PaymentMethodPolicy paymentMethodPolicy,
             OrderLimitPolicy limits,
             LongHoldPolicy longHolds,
             TermsVersionResolver termsVersions,
             DataLossGate dataLossGate,
             PayerListener payers,
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             Supplier<OrderSettings> settings) {
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.watchers = watchers;
         this.timeouts = timeouts;
-        this.offered = offered;
+        this.paymentMethodPolicy = paymentMethodPolicy;
         this.limits = limits;
         this.longHolds = longHolds;
         this.termsVersions = termsVersions;
         this.dataLossGate = dataLossGate;
         this.payers = payers;
-        this.shop = shop;
+        this.currentSettings = currentSettings;
         this.settings = settings;
     }
 
@@ -131,7 +131,7 @@ class OfflinePaymentController {
                 .filter(mayChoose.and(it -> it.offlinePayment() == null))
                 .ifPresent(it -> longHolds.requireConfirmedAddress(it, caller));
         var order =
-                batches.change(new OrderId(id), mayChoose, it -> apply(it, choice, caller))
+                orderChanges.change(new OrderId(id), mayChoose, it -> apply(it, choice, caller))
                         .orElseThrow(() -> OrderProblem.notFound(id));
         if (isOwn(order, caller)) {
             payers.paying(order, caller.mailbox());
@@ -147,7 +147,7 @@ class OfflinePaymentController {
         var current = settings.get();
         return new Choice(
                 body.method(),
-                shop.get().paymentMethods().timeFor(body.method()),
+                currentSettings.get().paymentMethods().timeFor(body.method()),
                 PickupCodeGenerator.next(),
                 body.fulfilment() == null
                         ? null
@@ -164,18 +164,18 @@ class OfflinePaymentController {
     private Order apply(LockedOrder locked, Choice choice, Caller caller) {
         var order = locked.order();
         if (isOwn(order, caller)) {
-            offered.require(choice.method(), order, caller.groups());
-            limits.refuseOfflinePayment(order)
-                    .ifPresent(refusal -> {
-                        throw OrderProblem.of(refusal);
+            paymentMethodPolicy.require(choice.method(), order, caller.groups());
+            limits.checkOfflinePayment(order)
+                    .ifPresent(rejection -> {
+                        throw OrderProblem.of(rejection);
                     });
         } else {
-            offered.requireForStaff(choice.method(), order);
+            paymentMethodPolicy.requireForStaff(choice.method(), order);
         }
         locked.offlinePayment()
                 .choose(choice)
-                .ifPresent(refusal -> {
-                    throw OrderProblem.of(refusal);
+                .ifPresent(rejection -> {
+                    throw OrderProblem.of(rejection);
                 });
         return order;
     }

@@ -127,25 +127,25 @@ class OrderController {
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {
             var accepted = accepted(order, null);
-            var earlier = newOrders.placeOnce(caller, request, body, order, accepted);
-            if (earlier != null) {
-                return timeout == null ? earlier : awaitDecision(earlier, timeout);
+            var replayed = newOrders.placeOnce(caller, request, body, order, accepted);
+            if (replayed != null) {
+                return timeout == null ? replayed : awaitDecision(replayed, timeout);
             }
             return timeout == null ? accepted : accepted(watch.await(timeout, order), timeout);
         }
     }
 
     private static ResponseEntity<OrderView> accepted(Order order, @Nullable Duration timeout) {
-        var answer = ResponseEntity.accepted().location(URI.create("/api/orders/" + order.id()));
+        var builder = ResponseEntity.accepted().location(URI.create("/api/orders/" + order.id()));
         if (timeout != null) {
-            answer.header("Preference-Applied", "wait=" + timeout.toSeconds());
+            builder.header("Preference-Applied", "wait=" + timeout.toSeconds());
         }
-        return answer.body(OrderView.of(order));
+        return builder.body(OrderView.of(order));
     }
 
     /// A retry with `Prefer: wait` also waits for the saga's decision.
-    private ResponseEntity<?> awaitDecision(ResponseEntity<?> earlier, Duration timeout) {
-        var location = Objects.requireNonNull(earlier.getHeaders().getLocation()).getPath();
+    private ResponseEntity<?> awaitDecision(ResponseEntity<?> replayed, Duration timeout) {
+        var location = Objects.requireNonNull(replayed.getHeaders().getLocation()).getPath();
         var id = new OrderId(UUID.fromString(location.substring(location.lastIndexOf('/') + 1)));
         try (var watch = watchers.watch(id)) {
             var order = orders.find(id).orElseThrow();
@@ -158,7 +158,7 @@ class OrderController {
     /// @param status the order status to filter by
     @RolesAllowed("CUSTOMER")
     @GetMapping
-    PageOf<OrderView> own(
+    PageOf<OrderView> listOwn(
             Caller caller,
             @RequestParam(required = false) @Nullable OrderStatus status,
             @Valid Paging paging) {
@@ -191,7 +191,7 @@ class OrderController {
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/{id}")
-    OrderView one(Caller caller, @PathVariable UUID id) {
+    OrderView find(Caller caller, @PathVariable UUID id) {
         return OrderView.of(OrderAccess.asCustomerOrStaff(orders, caller, id), caller);
     }
 }

@@ -92,15 +92,15 @@ public interface OrderProblem {
         return new ProblemException(ORDER_NOT_FOUND, "There is no order " + id);
     }
 
-    static ProblemException of(PlaceOrder.Outcome.Refusal refusal) {
-        return switch (refusal) {
+    static ProblemException of(PlaceOrder.Outcome.Rejection rejection) {
+        return switch (rejection) {
             case PlaceOrder.Outcome.TooManyBackordered(int backordered, int max) ->
                     new ProblemException(
                             BACKORDER_LIMIT_REACHED,
                             "A customer can backorder %d bottles or cases of a wine, and you have backordered %d"
                                     .formatted(max, backordered),
                             Map.of("max", max, "backordered", backordered));
-            case PlaceOrder.Outcome.Closed(var holiday) -> holiday.refusal();
+            case PlaceOrder.Outcome.OnHoliday(var holiday) -> holiday.rejection();
             case PlaceOrder.Outcome.InProgress _ -> IdempotencyService.inProgress();
             case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
                     new ProblemException(
@@ -117,49 +117,49 @@ public interface OrderProblem {
         };
     }
 
-    static ProblemException of(PayOrder.Outcome.Refusal refusal) {
-        var order = refusal.order();
-        return switch (refusal) {
+    static ProblemException of(PayOrder.Outcome.Rejection rejection) {
+        var order = rejection.order();
+        return switch (rejection) {
             case PayOrder.Outcome.Unavailable _ ->
-                    refused(
+                    rejected(
                             PAYMENT_UNAVAILABLE,
                             "The payment provider did not respond. Try again in a moment; an order is never charged twice",
                             order);
             case PayOrder.Outcome.WindowClosed _ ->
-                    refused(
+                    rejected(
                             PAYMENT_WINDOW_CLOSED,
                             "The order could be paid until " + order.paymentDueAt(),
                             order);
             case PayOrder.Outcome.AddressMissing _ ->
-                    refused(
+                    rejected(
                             FULFILMENT_MISSING,
                             "Set the delivery address first: PUT /api/orders/{id}/fulfilment",
                             order);
-            case PayOrder.Outcome.TotalRose _ ->
-                    refused(TOTAL_ROSE, "The total is now " + order.total(), order);
-            case PayOrder.Outcome.PickupNeeded _ ->
-                    refused(
+            case PayOrder.Outcome.TotalIncreased _ ->
+                    rejected(TOTAL_ROSE, "The total is now " + order.total(), order);
+            case PayOrder.Outcome.PickupRequired _ ->
+                    rejected(
                             FULFILMENT_NOT_POSSIBLE,
                             "An order that is paid at pick-up has to be collected in a store",
                             order);
             case PayOrder.Outcome.MethodIsFixed _ ->
-                    refused(
+                    rejected(
                             PAYMENT_METHOD_NOT_OFFERED,
                             "The payment method was changed too often",
                             order);
-            case PayOrder.Outcome.TooCheap _ -> NewFulfilment.tooCheap();
+            case PayOrder.Outcome.BelowMinimumCharge _ -> NewFulfilment.belowMinimumCharge();
             case PayOrder.Outcome.NotPayable _ -> {
-                var why = order.reason() == null ? "" : ", because of " + order.reason();
-                yield refused(NOT_PAYABLE, "The order is " + order.status() + why, order);
+                var cause = order.reason() == null ? "" : ", because of " + order.reason();
+                yield rejected(NOT_PAYABLE, "The order is " + order.status() + cause, order);
             }
         };
     }
 
     static ProblemException wrongStatus(Order order) {
-        return refused(WRONG_STATUS, "The order is " + order.status(), order);
+        return rejected(WRONG_STATUS, "The order is " + order.status(), order);
     }
 
-    static ProblemException refused(Problem problem, String detail, Order order) {
+    static ProblemException rejected(Problem problem, String detail, Order order) {
         return new ProblemException(problem, detail, Map.of("orderStatus", order.status()));
     }
 }

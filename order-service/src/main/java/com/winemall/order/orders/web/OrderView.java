@@ -137,14 +137,14 @@ public record OrderView(
         return view(order, true, true);
     }
 
-    private static OrderView view(Order order, boolean forStaff, boolean showsBooks) {
+    private static OrderView view(Order order, boolean forStaff, boolean showsLedger) {
         var byStaff = order.reason() == CancelReason.OPERATOR ? order.cancellation() : null;
         var placedBy = order.checkout().placedBy();
         return new OrderView(
                 order.id(),
                 order.status(),
                 order.reason(),
-                order.linesLeft().stream().map(LineView::of).toList(),
+                order.remainingLines().stream().map(LineView::of).toList(),
                 order.billing().basis().hasRefundedUnits() ? BoughtLine.allOf(order) : null,
                 order.checkout().promoCode(),
                 order.bill().subtotal(),
@@ -154,10 +154,10 @@ public record OrderView(
                 order.billing().keptForBox() == 0 ? null : order.billing().keptForBox(),
                 order.paymentDueAt(),
                 order.grace().endsAt(),
-                OfflinePaymentView.of(order, showsBooks),
+                OfflinePaymentView.of(order, showsLedger),
                 order.position(),
                 order.saleId(),
-                order.billing().bottlesToKeep() == 0 ? null : order.billing().bottlesToKeep(),
+                order.billing().minimumBottlesRemaining() == 0 ? null : order.billing().minimumBottlesRemaining(),
                 ShipmentView.of(order.handover().shipment()),
                 order.fulfilment(),
                 PickupView.of(order.handover().pickup()),
@@ -202,7 +202,7 @@ public record OrderView(
             @Nullable OrderId reinstates,
             @Nullable OrderId reinstatedAs) {
 
-        static @Nullable OfflinePaymentView of(Order order, boolean showsBooks) {
+        static @Nullable OfflinePaymentView of(Order order, boolean showsLedger) {
             var offline = order.offlinePayment();
             return offline == null
                     ? null
@@ -211,8 +211,8 @@ public record OrderView(
                             offline.received(),
                             order.offline().moneyMissing(),
                             order.offline().surplus(),
-                            showsBooks ? offline.entries() : null,
-                            (showsBooks && order.isInDoubt()) ? true : null,
+                            showsLedger ? offline.entries() : null,
+                            (showsLedger && order.isInDoubt()) ? true : null,
                             order.offline().reinstates(),
                             order.offline().reinstatedAs());
         }

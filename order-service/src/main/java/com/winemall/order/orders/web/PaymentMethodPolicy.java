@@ -33,14 +33,14 @@ public class PaymentMethodPolicy {
 
     /// Returns the methods for an order outside a sale.
     public Set<PaymentMethod> ofShop(Set<CustomerGroupId> groups) {
-        return settings.get().paymentMethodsFor(groups, List.of(), provider.isSetUp());
+        return settings.get().paymentMethodsFor(groups, List.of(), provider.isConfigured());
     }
 
     /// Ignores whether the order is to be collected, because the customer can still change that.
     ///
     /// @param groups the customer's groups
     public Set<PaymentMethod> of(Order order, Set<CustomerGroupId> groups) {
-        return settings.get().paymentMethodsFor(groups, methodsOfSale(order), provider.isSetUp());
+        return settings.get().paymentMethodsFor(groups, methodsOfSale(order), provider.isConfigured());
     }
 
     /// @throws ProblemException `PAYMENT_METHOD_NOT_OFFERED`
@@ -67,7 +67,7 @@ public class PaymentMethodPolicy {
                         .flatMap(it -> it.groupIds().stream())
                         .map(CustomerGroupId::new)
                         .collect(Collectors.toSet());
-        requireAmong(shop.paymentMethodsFor(groups, ofSale, provider.isSetUp()), method);
+        requireAmong(shop.paymentMethodsFor(groups, ofSale, provider.isConfigured()), method);
     }
 
     private List<OfferedMethod> methodsOfSale(Order order) {

@@ -10,10 +10,10 @@ final class PhoneNumbers {
 
     /// @param country the ISO 3166-1 alpha-2 code of the country dialled from. Numbers in
     ///   international format are valid from any country
-    static boolean isValidFrom(String country, String typed) {
+    static boolean isValidFrom(String country, String input) {
         var numbers = PhoneNumberUtil.getInstance();
         try {
-            return numbers.isValidNumber(numbers.parse(typed, country));
+            return numbers.isValidNumber(numbers.parse(input, country));
         } catch (NumberParseException _) {
             return false;
         }

@@ -28,7 +28,7 @@ final class Preference {
         if (!matcher.find()) {
             return null;
         }
-        var wanted = Duration.ofSeconds(Long.parseLong(matcher.group(1)));
-        return wanted.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wanted;
+        var requested = Duration.ofSeconds(Long.parseLong(matcher.group(1)));
+        return requested.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : requested;
     }
 }

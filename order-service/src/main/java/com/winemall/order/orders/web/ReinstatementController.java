@@ -45,33 +45,33 @@ class ReinstatementController {
             new Problem("NO_STOCK_TO_REINSTATE", 409, "Too few bottles are free for the order");
 
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
     private final StockClient stock;
     private final BuyerRepository buyers;
     private final DataLossGate dataLossGate;
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final Clock clock;
 
     ReinstatementController(
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             OrderWatcherRegistry watchers,
             ResponseTimeoutPolicy timeouts,
             StockClient stock,
             BuyerRepository buyers,
             DataLossGate dataLossGate,
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             Clock clock) {
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.watchers = watchers;
         this.timeouts = timeouts;
         this.stock = stock;
         this.buyers = buyers;
         this.dataLossGate = dataLossGate;
-        this.shop = shop;
+        this.currentSettings = currentSettings;
         this.clock = clock;
     }
 
@@ -105,17 +105,17 @@ class ReinstatementController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody Reinstatement body) {
         var lapsed = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
         requireOrdering(lapsed);
-        var forSale = stock.forSale(lapsed.linesLeft().stream().map(LineItem::productId).toList());
-        var late = body.payment() == null ? null : body.payment().by(caller);
+        var forSale = stock.forSale(lapsed.remainingLines().stream().map(LineItem::productId).toList());
+        var latePayment = body.payment() == null ? null : body.payment().by(caller);
         var by = new Order.Staff(caller.id(), caller.name());
-        var account = lapsed.offlinePayment();
+        var ledger = lapsed.offlinePayment();
         var within =
-                shop.get()
+                currentSettings.get()
                         .paymentMethods()
-                        .timeFor(account == null ? PaymentMethod.TRANSFER : account.method());
+                        .timeFor(ledger == null ? PaymentMethod.TRANSFER : ledger.method());
         var outcome =
-                batches.change(
-                        lapsed.id(), it -> it.reinstatement().place(late, by, within, forSale));
+                orderChanges.change(
+                        lapsed.id(), it -> it.reinstatement().place(latePayment, by, within, forSale));
         return switch (outcome.orElseThrow()) {
             case Outcome.Placed(var successor) -> OrderView.forStaff(awaitSaga(successor));
             case Outcome.OutOfStock(var wine, int available) ->
@@ -124,7 +124,7 @@ class ReinstatementController {
                             "Other customers or a sale have the bottles now, or the wine is off sale. Nothing was recorded. Record the payment, and refund it",
                             Map.of("productId", wine, "available", available));
             case Outcome.NotPossible(var order, var detail) ->
-                    throw OrderProblem.refused(NOT_REINSTATABLE, detail, order);
+                    throw OrderProblem.rejected(NOT_REINSTATABLE, detail, order);
         };
     }
 
@@ -134,21 +134,21 @@ class ReinstatementController {
             dataLossGate.requireCoupons();
         }
         var customer = lapsed.customerId();
-        if (!buyers.whoLeft(List.of(customer)).isEmpty()
+        if (!buyers.findDeleted(List.of(customer)).isEmpty()
                 || buyers.wasBlockedSince(customer, clock.instant())) {
-            throw OrderProblem.refused(
+            throw OrderProblem.rejected(
                     NOT_REINSTATABLE, "The customer's account is deleted or blocked", lapsed);
         }
     }
 
     private Order awaitSaga(Order successor) {
-        if (isUnderWay(successor)) {
-            watchers.await(successor, it -> !isUnderWay(it), timeouts.payment());
+        if (isInProgress(successor)) {
+            watchers.await(successor, it -> !isInProgress(it), timeouts.payment());
         }
         return orders.find(successor.id()).orElseThrow();
     }
 
-    private static boolean isUnderWay(Order order) {
+    private static boolean isInProgress(Order order) {
         return order.status() == OrderStatus.PENDING || order.status() == OrderStatus.PAYING;
     }
 

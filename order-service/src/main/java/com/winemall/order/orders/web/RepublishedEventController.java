@@ -12,16 +12,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RepublishedEventController implements RepublishedEventApi {
 
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
 
-    RepublishedEventController(OrderChangeService batches) {
-        this.batches = batches;
+    RepublishedEventController(OrderChangeService orderChanges) {
+        this.orderChanges = orderChanges;
     }
 
     @RolesAllowed("ADMIN")
     @Override
     public List<RepublishedEvent> events(UUID id) {
-        return batches
+        return orderChanges
                 .change(new OrderId(id), order -> order.republishing().events())
                 .orElse(List.of())
                 .stream()

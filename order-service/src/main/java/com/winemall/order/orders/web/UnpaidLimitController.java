@@ -40,14 +40,14 @@ class UnpaidLimitController {
 
     private static final Logger log = LoggerFactory.getLogger(UnpaidLimitController.class);
 
-    private final RaisedLimitRepository raised;
+    private final RaisedLimitRepository raisedLimits;
     private final OrderLimitPolicy limits;
     private final UserClient users;
     private final Clock clock;
 
     UnpaidLimitController(
-            RaisedLimitRepository raised, OrderLimitPolicy limits, UserClient users, Clock clock) {
-        this.raised = raised;
+            RaisedLimitRepository raisedLimits, OrderLimitPolicy limits, UserClient users, Clock clock) {
+        this.raisedLimits = raisedLimits;
         this.limits = limits;
         this.users = users;
         this.clock = clock;
@@ -65,7 +65,7 @@ class UnpaidLimitController {
     @GetMapping
     UnpaidLimit find(@PathVariable UUID id) {
         return new UnpaidLimit(
-                limits.unpaidBottlesMax(), raised.of(new CustomerId(id)).orElse(null));
+                limits.unpaidBottlesMax(), raisedLimits.of(new CustomerId(id)).orElse(null));
     }
 
     /// @param id the customer ID
@@ -91,7 +91,7 @@ class UnpaidLimitController {
             throw new ProblemException(
                     OrderProblem.CUSTOMER_NOT_FOUND, "There is no customer " + customer);
         }
-        raised.set(customer, new RaisedLimit(body.bottlesMax(), caller.name(), clock.instant()));
+        raisedLimits.set(customer, new RaisedLimit(body.bottlesMax(), caller.name(), clock.instant()));
         log.atInfo()
                 .addKeyValue("customerId", id)
                 .addKeyValue("callerId", caller.id())
@@ -111,7 +111,7 @@ class UnpaidLimitController {
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset(Caller caller, @PathVariable UUID id) {
-        raised.remove(List.of(new CustomerId(id)));
+        raisedLimits.remove(List.of(new CustomerId(id)));
         log.atInfo()
                 .addKeyValue("customerId", id)
                 .addKeyValue("callerId", caller.id())

@@ -34,13 +34,13 @@ class DisputeController {
             new Problem("NOT_DISPUTED", 409, "The order has no open dispute");
 
     private final DisputeRepository disputes;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final RefundTrigger refunds;
 
     DisputeController(
-            DisputeRepository disputes, OrderChangeService batches, RefundTrigger refunds) {
+            DisputeRepository disputes, OrderChangeService orderChanges, RefundTrigger refunds) {
         this.disputes = disputes;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.refunds = refunds;
     }
 
@@ -56,7 +56,7 @@ class DisputeController {
     @GetMapping("/api/payments/disputes")
     PageOf<DisputeRepository.OfOrder> list(
             @RequestParam(required = false) @Nullable UUID orderId, @Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return PageOf.of(
                 disputes.list(orderId, paging.offset(), paging.size()),
                 paging,
@@ -81,11 +81,11 @@ class DisputeController {
         }
         var order = new OrderId(orderId);
         var decided =
-                batches.change(order, it -> it.disputes().decide(body.status(), caller.name()));
+                orderChanges.change(order, it -> it.disputes().decide(body.status(), caller.name()));
         if (!decided.orElse(false)) {
             throw new ProblemException(NOT_DISPUTED, "It is decided, or was never disputed");
         }
-        refunds.lookNow(order);
+        refunds.pollNow(order);
     }
 
     /// The outcome of a payment dispute.

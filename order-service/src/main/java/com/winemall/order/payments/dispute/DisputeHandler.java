@@ -14,17 +14,17 @@ import org.springframework.stereotype.Component;
 public class DisputeHandler {
 
     private final DisputeRepository disputes;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
 
-    DisputeHandler(DisputeRepository disputes, OrderChangeService batches) {
+    DisputeHandler(DisputeRepository disputes, OrderChangeService orderChanges) {
         this.disputes = disputes;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
     }
 
     /// @param reported the disputes of the order's payment, as the provider has just listed them
     public void update(OrderId order, List<Dispute> reported) {
         if (!reported.isEmpty()) {
-            batches.changeAll(Set.of(order), batch -> batch.get(order).disputes().update(reported));
+            orderChanges.changeAll(Set.of(order), batch -> batch.get(order).disputes().update(reported));
         }
     }
 

@@ -19,13 +19,13 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Calls the REST interface of a payment provider. It throws nothing: each request has a [Reply].
+/// Calls the REST interface of a payment provider. It throws nothing: each request has a [Response].
 public final class ProviderClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
     private static final byte[] NO_BODY = {};
 
-    private static final int NO_ANSWER = 0;
+    private static final int NO_RESPONSE = 0;
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
@@ -44,36 +44,36 @@ public final class ProviderClient {
         this.guard = guard;
     }
 
-    public Reply send(Function<RestClient, RestClient.RequestHeadersSpec<?>> request) {
+    public Response send(Function<RestClient, RestClient.RequestHeadersSpec<?>> request) {
         Supplier<byte @Nullable []> call = () -> request.apply(http).retrieve().body(byte[].class);
         try {
             var body = guard.call(call);
-            return new Reply(OK, json(body == null ? NO_BODY : body));
+            return new Response(OK, json(body == null ? NO_BODY : body));
         } catch (RestClientResponseException e) {
             int status = e.getStatusCode().value();
             if (status == UNAUTHORIZED || status == FORBIDDEN) {
-                guard.keyRefused(status);
+                guard.keyRejected(status);
             }
-            return new Reply(status, json(e.getResponseBodyAsByteArray()));
+            return new Response(status, json(e.getResponseBodyAsByteArray()));
         } catch (ResourceAccessException e) {
             boolean sent =
                     !e.contains(ConnectException.class)
                             && !e.contains(HttpConnectTimeoutException.class);
-            return withoutAnswer(sent, e.getMostSpecificCause());
+            return withoutResponse(sent, e.getMostSpecificCause());
         } catch (RestClientException e) {
             // The time limit has passed, or the connection was lost, in the middle of the body.
-            return withoutAnswer(true, e.getMostSpecificCause());
+            return withoutResponse(true, e.getMostSpecificCause());
         } catch (BulkheadFullException | CallNotPermittedException e) {
-            return withoutAnswer(false, e);
+            return withoutResponse(false, e);
         }
     }
 
     /// Creates the result of a request that got no response. A request that was never sent had no
     /// effect, so it is reported as a 503.
-    private Reply withoutAnswer(boolean sent, Throwable cause) {
+    private Response withoutResponse(boolean sent, Throwable cause) {
         var code = cause.getClass().getSimpleName();
-        return new Reply(
-                sent ? NO_ANSWER : SERVICE_UNAVAILABLE, json.createObjectNode().put("code", code));
+        return new Response(
+                sent ? NO_RESPONSE : SERVICE_UNAVAILABLE, json.createObjectNode().put("code", code));
     }
 
     private JsonNode json(byte[] body) {
@@ -87,16 +87,16 @@ public final class ProviderClient {
     /// @param status the HTTP status: 200 for any success, 503 also if the request was not sent,
     ///   and 0 if there was no response
     /// @param body the null node if it is not JSON
-    public record Reply(int status, JsonNode body) {
+    public record Response(int status, JsonNode body) {
 
-        public boolean isDone() {
+        public boolean isSuccessful() {
             return status == OK;
         }
 
         /// Returns whether the request had no effect, and may succeed if it is retried later. That
         /// includes an invalid API key, which is not the customer's fault and which an operator can
         /// correct.
-        public boolean isNotDone() {
+        public boolean isRetryable() {
             return switch (status) {
                 case UNAUTHORIZED, FORBIDDEN, TOO_EARLY, TOO_MANY_REQUESTS, SERVICE_UNAVAILABLE ->
                         true;
@@ -104,13 +104,13 @@ public final class ProviderClient {
             };
         }
 
-        public boolean isKeyRefused() {
+        public boolean isKeyRejected() {
             return status == UNAUTHORIZED || status == FORBIDDEN;
         }
 
         /// Whether the same request would be rejected again.
-        public boolean isRefused() {
-            return status >= 400 && status < 500 && status != REQUEST_TIMEOUT && !isNotDone();
+        public boolean isRejected() {
+            return status >= 400 && status < 500 && status != REQUEST_TIMEOUT && !isRetryable();
         }
 
         public String code() {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.order.payments.http.ProviderClient;
-import com.winemall.order.payments.http.ProviderClient.Reply;
+import com.winemall.order.payments.http.ProviderClient.Response;
 import java.io.IOException;
 import java.util.Map;
 import org.springframework.http.HttpHeaders;
@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// The REST interface of PortOne, version 2, and what its responses mean.
 final class PortOneClient {
 
-    private final ProviderClient http;
+    private final ProviderClient providerClient;
     private final String storeId;
     private final JsonMapper json = JsonMapper.builder().build();
 
@@ -31,7 +31,7 @@ final class PortOneClient {
             String storeId,
             String apiSecret) {
         this.storeId = storeId;
-        this.http =
+        this.providerClient =
                 new ProviderClient(
                         builder.defaultHeader(HttpHeaders.AUTHORIZATION, "PortOne " + apiSecret)
                                 .defaultStatusHandler(
@@ -60,14 +60,14 @@ final class PortOneClient {
         return order.toString().replace("-", "");
     }
 
-    Reply payment(OrderId order) {
+    Response payment(OrderId order) {
         var id = paymentId(order);
-        return http.send(it -> it.get().uri("/payments/{id}?storeId={storeId}", id, storeId));
+        return providerClient.send(it -> it.get().uri("/payments/{id}?storeId={storeId}", id, storeId));
     }
 
     /// @param key the idempotency key, unique within the payment and reused on retries
-    Reply post(String id, String operation, String key, Object body) {
-        return http.send(it ->
+    Response post(String id, String operation, String key, Object body) {
+        return providerClient.send(it ->
                 it.post()
                         .uri("/payments/{id}/{operation}", id, operation)
                         .header("Idempotency-Key", "\"" + id + "-" + key + "\"")
@@ -76,32 +76,32 @@ final class PortOneClient {
     }
 
     /// Returns one page of the payments and refunds of a period.
-    Reply events(Map<String, Object> query) {
-        return http.send(it ->
+    Response events(Map<String, Object> query) {
+        return providerClient.send(it ->
                 it.get()
                         .uri(
                                 "/payment-events-by-cursor?requestBody={query}",
                                 json.writeValueAsString(query)));
     }
 
-    static boolean isUnknownPayment(Reply reply) {
-        return type(reply).equals("PAYMENT_NOT_FOUND");
+    static boolean isUnknownPayment(Response response) {
+        return type(response).equals("PAYMENT_NOT_FOUND");
     }
 
     /// Returns whether PortOne is still processing a request with the same idempotency key.
-    static boolean isUnderWay(Reply reply) {
-        return type(reply).equals("IDEMPOTENCY_OUTSTANDING_REQUEST");
+    static boolean isInProgress(Response response) {
+        return type(response).equals("IDEMPOTENCY_OUTSTANDING_REQUEST");
     }
 
-    static String type(Reply reply) {
-        return reply.body().path("type").asString("");
+    static String type(Response response) {
+        return response.body().path("type").asString("");
     }
 
     /// Returns the bank's message for the customer if the bank rejected the request, and otherwise
     /// PortOne's error type or status.
-    static String reason(Reply reply) {
-        var body = reply.body();
+    static String reason(Response response) {
+        var body = response.body();
         return body.path("pgMessage")
-                .asString(body.path("type").asString(body.path("status").asString(reply.code())));
+                .asString(body.path("type").asString(body.path("status").asString(response.code())));
     }
 }

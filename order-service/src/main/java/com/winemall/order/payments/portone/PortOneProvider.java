@@ -1,6 +1,6 @@
 package com.winemall.order.payments.portone;
 
-import static com.winemall.order.payments.portone.PortOneClient.isUnderWay;
+import static com.winemall.order.payments.portone.PortOneClient.isInProgress;
 import static com.winemall.order.payments.portone.PortOneClient.isUnknownPayment;
 import static com.winemall.order.payments.portone.PortOneClient.reason;
 
@@ -43,7 +43,7 @@ class PortOneProvider implements PaymentProvider {
 
     private static final int EVENTS_MAX = 1000;
 
-    private final PortOneClient http;
+    private final PortOneClient portOneClient;
     private final WebhookSigner signatures;
     private final String storeId;
     private final Map<String, String> window = new HashMap<>();
@@ -73,7 +73,7 @@ class PortOneProvider implements PaymentProvider {
                         WEBHOOK_TOLERANCE,
                         clock);
         var apiSecret = require("api-secret", Secret.valueOf(settings.apiSecret()));
-        this.http = new PortOneClient(builder, settings, guard, storeId, apiSecret);
+        this.portOneClient = new PortOneClient(builder, settings, guard, storeId, apiSecret);
     }
 
     private static String require(String setting, @Nullable String value) {
@@ -85,7 +85,7 @@ class PortOneProvider implements PaymentProvider {
 
     /// Sends the browser to a page of the shop, because only a script can open PortOne's window.
     @Override
-    public Begun begin(Charge charge, URI returnTo) {
+    public BeginResponse begin(Charge charge, URI returnTo) {
         var parameters = new HashMap<>(window);
         parameters.put("currency", mode.get().currency());
         parameters.put("paymentId", PortOneClient.paymentId(charge.orderId()));
@@ -102,10 +102,10 @@ class PortOneProvider implements PaymentProvider {
     public Authorization authorize(Charge charge, PaymentToken token) {
         var id = PortOneClient.paymentId(charge.orderId());
         if (token.value().equals(id)) {
-            return lookedUp(charge, new Declined("nothing was paid"));
+            return findAuthorization(charge, new Declined("nothing was paid"));
         }
-        var reply =
-                http.post(
+        var response =
+                portOneClient.post(
                         id,
                         "confirm",
                         "confirm-" + charge.attempt(),
@@ -120,23 +120,23 @@ class PortOneProvider implements PaymentProvider {
                                 charge.amount(),
                                 "isTest",
                                 mode.get().test()));
-        if (reply.isDone()) {
-            return lookedUp(charge, new Unknown("confirmed, and not listed as paid yet"));
+        if (response.isSuccessful()) {
+            return findAuthorization(charge, new Unknown("confirmed, and not listed as paid yet"));
         }
-        if (reply.isNotDone()) {
-            return new NotDone(reason(reply));
+        if (response.isRetryable()) {
+            return new NotProcessed(reason(response));
         }
         // PortOne also rejects a confirmation if an earlier one has already charged the customer,
         // so the payment is looked up.
-        return reply.isRefused() && !isUnderWay(reply)
-                ? lookedUp(charge, new Declined(reason(reply)))
-                : new Unknown(reason(reply));
+        return response.isRejected() && !isInProgress(response)
+                ? findAuthorization(charge, new Declined(reason(response)))
+                : new Unknown(reason(response));
     }
 
-    private Authorization lookedUp(Charge charge, Authorization withoutMoney) {
+    private Authorization findAuthorization(Charge charge, Authorization withoutMoney) {
         return switch (find(charge)) {
-            case Intent intent -> intent.answerTo(charge, mode.get()).orElse(withoutMoney);
-            case NotKnown _ -> withoutMoney;
+            case Intent intent -> intent.authorizationFor(charge, mode.get()).orElse(withoutMoney);
+            case IntentNotFound _ -> withoutMoney;
             case Unknown unknown -> unknown;
         };
     }
@@ -153,7 +153,7 @@ class PortOneProvider implements PaymentProvider {
         return switch (find(charge)) {
             case Intent intent ->
                     intent.money() == Money.CAPTURED ? new AlreadyCaptured() : new Released();
-            case NotKnown _ -> new Released();
+            case IntentNotFound _ -> new Released();
             case Unknown unknown -> unknown;
         };
     }
@@ -162,45 +162,45 @@ class PortOneProvider implements PaymentProvider {
     /// replays its response to an idempotency key for three hours, so the key includes the amount
     /// that is left.
     @Override
-    public RefundAnswer refund(Charge charge, RefundRequest request) {
-        var reply =
-                http.post(
+    public RefundResponse refund(Charge charge, RefundRequest request) {
+        var response =
+                portOneClient.post(
                         Objects.requireNonNull(charge.reference()),
                         "cancel",
-                        request.name() + "-" + request.left(),
+                        request.name() + "-" + request.refundableAmount(),
                         Map.of(
                                 "storeId",
                                 storeId,
                                 "amount",
                                 request.amount(),
                                 "currentCancellableAmount",
-                                request.left(),
+                                request.refundableAmount(),
                                 "reason",
                                 PortOneResponseMapper.REFUND + request.name()));
-        if (reply.isDone()) {
-            return PortOneResponseMapper.answer(reply.body().path("cancellation"));
+        if (response.isSuccessful()) {
+            return PortOneResponseMapper.refundResponse(response.body().path("cancellation"));
         }
-        if (!reply.isRefused() || isUnderWay(reply)) {
-            return new Unknown(reason(reply));
+        if (!response.isRejected() || isInProgress(response)) {
+            return new Unknown(reason(response));
         }
-        return switch (PortOneClient.type(reply)) {
+        return switch (PortOneClient.type(response)) {
             // The payment has changed meanwhile. The retry looks it up first, and sees the change.
             case "CANCELLABLE_AMOUNT_CONSISTENCY_BROKEN", "PAYMENT_ALREADY_CANCELLED" ->
-                    new Unknown(reason(reply));
+                    new Unknown(reason(response));
             // The payment company may be busy, or lack the money until its next settlement.
-            case "PG_PROVIDER" -> new RefundRefused(reason(reply));
-            default -> new RefundFailed(reason(reply));
+            case "PG_PROVIDER" -> new RefundRejected(reason(response));
+            default -> new RefundFailed(reason(response));
         };
     }
 
     @Override
-    public Found find(Charge charge) {
-        var reply = http.payment(charge.orderId());
-        return isUnknownPayment(reply)
-                ? new NotKnown()
-                : PortOneResponseMapper.intent(reply.body())
-                        .map(Found.class::cast)
-                        .orElseGet(() -> new Unknown(reason(reply)));
+    public IntentLookup find(Charge charge) {
+        var response = portOneClient.payment(charge.orderId());
+        return isUnknownPayment(response)
+                ? new IntentNotFound()
+                : PortOneResponseMapper.intent(response.body())
+                        .map(IntentLookup.class::cast)
+                        .orElseGet(() -> new Unknown(reason(response)));
     }
 
     @Override
@@ -213,11 +213,11 @@ class PortOneProvider implements PaymentProvider {
         if (cursor != null) {
             query.put("cursor", cursor);
         }
-        var reply = http.events(query);
-        if (!reply.isDone()) {
-            throw new LedgerUnavailableException(reason(reply), reply.isKeyRefused());
+        var response = portOneClient.events(query);
+        if (!response.isSuccessful()) {
+            throw new LedgerUnavailableException(reason(response), response.isKeyRejected());
         }
-        var items = reply.body().path("items").valueStream().toList();
+        var items = response.body().path("items").valueStream().toList();
         return new LedgerPage(
                 items.stream()
                         .map(item -> item.path("paymentEvent"))
@@ -243,30 +243,30 @@ class PortOneProvider implements PaymentProvider {
                     // looked up.
                     return switch (find(new Charge(order, amount, 1, null))) {
                         case Intent it -> it.entry(order);
-                        case NotKnown _ -> new LedgerEntry(order, Money.NONE, 0, 0, mode.get());
+                        case IntentNotFound _ -> new LedgerEntry(order, Money.NONE, 0, 0, mode.get());
                         case Unknown(var reason) -> throw new LedgerUnavailableException(reason);
                     };
                 });
     }
 
     @Override
-    public Notice read(Map<String, String> headers, byte[] body) {
+    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
         if (!signatures.areValid(headers::get, body)) {
             return new BadSignature();
         }
         try {
             var webhook = json.readTree(body);
             return PortOneResponseMapper.orderId(webhook.path("data"))
-                    .<Notice>map(order ->
+                    .<ProviderNotification>map(order ->
                             switch (webhook.path("type").asString("")) {
                                 case "Transaction.Paid" ->
-                                        new About(
+                                        new PaymentUpdated(
                                                 order,
                                                 new PaymentToken(PortOneClient.paymentId(order)));
                                 // This needs its own notice, because the record of a partly
                                 // cancelled payment lists no disputes.
                                 case "Transaction.DisputeCreated" -> new DisputeOpened(order);
-                                default -> new About(order, null);
+                                default -> new PaymentUpdated(order, null);
                             })
                     .orElseGet(Irrelevant::new);
         } catch (JacksonException _) {

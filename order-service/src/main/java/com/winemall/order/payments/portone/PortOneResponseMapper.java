@@ -6,7 +6,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
@@ -66,18 +66,18 @@ final class PortOneResponseMapper {
 
     /// Returns the refunds by their names. PortOne does not keep these names unique. If one occurs
     /// twice, the cancellation that did not fail counts.
-    private static Map<String, RefundAnswer> refunds(JsonNode payment) {
+    private static Map<String, RefundResponse> refunds(JsonNode payment) {
         return payment.path("cancellations")
                 .valueStream()
                 .filter(it -> it.path("reason").asString("").startsWith(REFUND))
                 .collect(
                         Collectors.toMap(
                                 it -> it.path("reason").asString().substring(REFUND.length()),
-                                PortOneResponseMapper::answer,
+                                PortOneResponseMapper::refundResponse,
                                 (one, other) -> one instanceof RefundFailed ? other : one));
     }
 
-    static RefundAnswer answer(JsonNode cancellation) {
+    static RefundResponse refundResponse(JsonNode cancellation) {
         return switch (cancellation.path("status").asString("")) {
             case "SUCCEEDED" -> new Refunded();
             case "FAILED" -> new RefundFailed("the payment company has not cancelled it");

@@ -1,14 +1,14 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.audit.order.Doubts;
-import com.winemall.audit.order.DoubtsApi;
+import com.winemall.audit.order.OrderFindings;
+import com.winemall.audit.order.OrderFindingsApi;
 import jakarta.annotation.security.RolesAllowed;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-class FindingsController implements DoubtsApi {
+class FindingsController implements OrderFindingsApi {
 
     private final OrderInDoubtService inDoubt;
 
@@ -19,7 +19,7 @@ class FindingsController implements DoubtsApi {
     @RolesAllowed({"ADMIN", "AUDITOR"})
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    public void replace(Doubts doubts) {
+    public void replace(OrderFindings doubts) {
         inDoubt.replace(doubts);
     }
 }

@@ -17,7 +17,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
@@ -136,18 +136,18 @@ class LedgerReconciler implements Comparison {
         var found = differences(now.minus(window), now);
         List<OrderId> settled = new ArrayList<>();
         var deadline = clock.instant().plus(recheckTime);
-        for (var known : before) {
-            var order = known.orderId();
+        for (var existing : before) {
+            var order = existing.orderId();
             if (clock.instant().isAfter(deadline)) {
-                found.putIfAbsent(order, known);
+                found.putIfAbsent(order, existing);
             } else if (!found.containsKey(order)) {
-                confirm(order, known.reference(), null)
-                        .or(() -> payments.find(order).filter(this::hasJustChanged).map(_ -> known))
+                confirm(order, existing.reference(), null)
+                        .or(() -> payments.find(order).filter(this::hasJustChanged).map(_ -> existing))
                         .ifPresentOrElse(it -> found.put(order, it), () -> settled.add(order));
             }
         }
         differences.store(found.values(), settled, now);
-        inDoubt.holdThoseThatDiffer();
+        inDoubt.holdOrdersWithDifferences();
         return found.values();
     }
 
@@ -173,19 +173,19 @@ class LedgerReconciler implements Comparison {
         Map<OrderId, PaymentDifference> found = new LinkedHashMap<>();
         for (var start = from; start.isBefore(until); start = start.plus(SLICE)) {
             var end = start.plus(SLICE);
-            var theirs = entries(start.minus(MARGIN), end.plus(MARGIN));
-            var ours = new HashMap<>(payments.changed(start, end));
-            ours.putAll(payments.of(theirs.keySet()));
-            ours.values().removeIf(Payment::isOffline);
-            theirs.forEach((order, entry) -> {
-                if (PaymentDifference.between(order, ours.remove(order), entry, mode.get())
+            var providerEntries = entries(start.minus(MARGIN), end.plus(MARGIN));
+            var shopPayments = new HashMap<>(payments.changed(start, end));
+            shopPayments.putAll(payments.of(providerEntries.keySet()));
+            shopPayments.values().removeIf(Payment::isOffline);
+            providerEntries.forEach((order, entry) -> {
+                if (PaymentDifference.between(order, shopPayments.remove(order), entry, mode.get())
                         .isPresent()) {
                     confirm(order, entry.reference(), entry).ifPresent(it -> found.put(order, it));
                 }
             });
             // The remaining payments have changed in this service, but are not in this part of the
             // ledger.
-            ours.keySet()
+            shopPayments.keySet()
                     .forEach(order ->
                             confirm(order, /* reference= */ null, /* entry= */ null)
                                     .ifPresent(it -> found.put(order, it)));
@@ -265,7 +265,7 @@ class LedgerReconciler implements Comparison {
         var reference = differences.of(order).map(PaymentDifference::reference).orElse(null);
         var payment = payments.find(order).orElse(null);
         boolean mayHaveMoney =
-                provider.isSetUp()
+                provider.isConfigured()
                         || reference != null
                         || (payment != null && !payment.isOffline() && payment.amount() > 0);
         return mayHaveMoney ? find(chargeOf(order, payment, reference)) : Optional.empty();
@@ -280,7 +280,7 @@ class LedgerReconciler implements Comparison {
     private Optional<Intent> find(Charge charge) {
         return switch (provider.find(charge)) {
             case Intent intent -> Optional.of(intent);
-            case NotKnown _ -> Optional.empty();
+            case IntentNotFound _ -> Optional.empty();
             case Unknown(var reason) -> throw new LedgerUnavailableException(reason);
         };
     }

@@ -1,6 +1,6 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.audit.order.Doubts;
+import com.winemall.audit.order.OrderFindings;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
@@ -18,26 +18,26 @@ class OrderInDoubtService {
 
     private final ShippingStop shippingStop;
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final PaymentDifferenceRepository differences;
     private final RefundTrigger refunds;
 
     OrderInDoubtService(
             ShippingStop shippingStop,
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             PaymentDifferenceRepository differences,
             RefundTrigger refunds) {
         this.shippingStop = shippingStop;
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.differences = differences;
         this.refunds = refunds;
     }
 
     /// Does not wait for the audit, so it also protects a shop whose order-orchestrator is down.
-    public void holdThoseThatDiffer() {
-        batches.changeAll(
+    public void holdOrdersWithDifferences() {
+        orderChanges.changeAll(
                 differences.open(),
                 batch -> batch.all().forEach(it -> it.holds().setInDoubt(true)));
     }
@@ -45,19 +45,19 @@ class OrderInDoubtService {
     /// Applies the state of the audit. All other orders are released, and their refunds go on. The
     /// holds begin in the same commit in which the stop after a data loss ends. Orders that do not
     /// exist are ignored.
-    public void replace(Doubts doubts) {
+    public void replace(OrderFindings doubts) {
         shippingStop.recordAudit(doubts.audited());
         differences.setAcknowledged(doubts.accepted());
         Set<OrderId> held = new HashSet<>(doubts.held());
         held.addAll(differences.open());
         Set<OrderId> concerned = new HashSet<>(orders.inDoubt());
         concerned.addAll(held);
-        batches.changeAll(
+        orderChanges.changeAll(
                 concerned,
                 batch ->
                         batch.all()
                                 .forEach(it ->
                                         it.holds().setInDoubt(held.contains(it.order().id()))));
-        concerned.stream().filter(it -> !held.contains(it)).forEach(refunds::lookNow);
+        concerned.stream().filter(it -> !held.contains(it)).forEach(refunds::pollNow);
     }
 }

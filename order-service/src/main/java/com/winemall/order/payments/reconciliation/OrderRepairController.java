@@ -1,7 +1,7 @@
 package com.winemall.order.payments.reconciliation;
 
 import com.winemall.audit.RepairService;
-import com.winemall.audit.order.KnownOrder;
+import com.winemall.audit.order.OrderSnapshot;
 import com.winemall.audit.order.OrderRepairApi;
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.OrderId;
@@ -32,17 +32,17 @@ class OrderRepairController implements OrderRepairApi {
 
     private final LedgerReconciler ledger;
     private final PaymentProvider provider;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final OrderRecoveryService lostOrders;
 
     OrderRepairController(
             LedgerReconciler ledger,
             PaymentProvider provider,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             OrderRecoveryService lostOrders) {
         this.ledger = ledger;
         this.provider = provider;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.lostOrders = lostOrders;
     }
 
@@ -51,7 +51,7 @@ class OrderRepairController implements OrderRepairApi {
     public OrderAndMoney find(UUID id) {
         var intent = intentOf(id);
         return new OrderAndMoney(
-                batches.change(new OrderId(id), it -> known(it, intent)).orElse(null),
+                orderChanges.change(new OrderId(id), it -> describe(it, intent)).orElse(null),
                 intent == null ? 0 : intent.atProvider());
     }
 
@@ -61,7 +61,7 @@ class OrderRepairController implements OrderRepairApi {
     public void keep(UUID id, KeepOrder body) {
         var intent = intentOf(id);
         var isKept =
-                batches.change(
+                orderChanges.change(
                         new OrderId(id),
                         it -> it.repairs().keep(intent, body.refunded(), body.restocked()));
         if (!isKept.orElse(false)) {
@@ -79,7 +79,7 @@ class OrderRepairController implements OrderRepairApi {
         if (customer == null) {
             returnDirectly(order, intent);
         } else if (!lostOrders.cancel(order, customer, body.lines(), intent, body.message())
-                && !batches.change(order, it -> it.repairs().end(intent, body.message()))
+                && !orderChanges.change(order, it -> it.repairs().end(intent, body.message()))
                         .orElseThrow()) {
             throw RepairService.outdated();
         }
@@ -93,14 +93,14 @@ class OrderRepairController implements OrderRepairApi {
         }
         var charge = new Charge(order, intent.amount(), 1, intent.reference());
         long left = intent.atProvider();
-        Object answer =
+        Object response =
                 intent.money() == Money.AUTHORIZED
                         ? provider.release(charge)
                         : provider.refund(charge, new RefundRequest("rest", left, left));
-        if (!(answer instanceof Released
-                || answer instanceof Refunded
-                || answer instanceof RefundPending)) {
-            throw unavailable(answer.toString());
+        if (!(response instanceof Released
+                || response instanceof Refunded
+                || response instanceof RefundPending)) {
+            throw unavailable(response.toString());
         }
     }
 
@@ -112,26 +112,26 @@ class OrderRepairController implements OrderRepairApi {
         }
     }
 
-    private static ProblemException unavailable(String answer) {
+    private static ProblemException unavailable(String response) {
         return new ProblemException(
                 CommonProblem.SERVICE_UNAVAILABLE,
-                "The request to the payment provider failed: " + answer);
+                "The request to the payment provider failed: " + response);
     }
 
-    private static KnownOrder known(LockedOrder locked, @Nullable Intent intent) {
+    private static OrderSnapshot describe(LockedOrder locked, @Nullable Intent intent) {
         var order = locked.order();
         var rules = locked.repairs();
         var lines = order.lines();
         var keeping =
                 switch (rules.keeping(intent)) {
-                    case NOT_POSSIBLE -> KnownOrder.Keeping.NOT_POSSIBLE;
-                    case AS_IT_IS -> KnownOrder.Keeping.AS_IT_IS;
-                    case ACCEPT_PAYMENT -> KnownOrder.Keeping.ACCEPT_PAYMENT;
-                    case RECORD_REFUND -> KnownOrder.Keeping.RECORD_REFUND;
+                    case NOT_POSSIBLE -> OrderSnapshot.Keeping.NOT_POSSIBLE;
+                    case AS_IT_IS -> OrderSnapshot.Keeping.AS_IT_IS;
+                    case ACCEPT_PAYMENT -> OrderSnapshot.Keeping.ACCEPT_PAYMENT;
+                    case RECORD_REFUND -> OrderSnapshot.Keeping.RECORD_REFUND;
                 };
-        return new KnownOrder(
+        return new OrderSnapshot(
                 rules.placed(),
-                order.status().hasLeft(),
+                order.status().isDispatched(),
                 order.reason(),
                 lines.stream()
                         .map(it -> new AdjustedLine(it.productId(), it.quantity(), it.writtenOff()))

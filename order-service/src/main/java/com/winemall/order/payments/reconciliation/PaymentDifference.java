@@ -50,45 +50,45 @@ record PaymentDifference(
     /// A live shop ignores test payments, and a shop in trial mode ignores real ones, because the
     /// provider's keys reach only one kind.
     ///
-    /// @param theirs the provider's ledger entry, or null if there is none
+    /// @param providerEntry the provider's ledger entry, or null if there is none
     /// @param mode the shop's
     static Optional<PaymentDifference> between(
             OrderId orderId,
-            @Nullable Payment ours,
-            @Nullable LedgerEntry theirs,
+            @Nullable Payment payment,
+            @Nullable LedgerEntry providerEntry,
             PaymentMode mode) {
-        if (ours != null && ours.isOffline()) {
+        if (payment != null && payment.isOffline()) {
             // Any money at the provider is a second payment of this order.
-            return between(orderId, null, theirs, mode);
+            return between(orderId, null, providerEntry, mode);
         }
-        if (ours != null && ours.test() != mode.test()) {
+        if (payment != null && payment.test() != mode.test()) {
             return Optional.empty();
         }
         var entry =
-                theirs == null || theirs.mode().test() != mode.test()
+                providerEntry == null || providerEntry.mode().test() != mode.test()
                         ? new LedgerEntry(orderId, Money.NONE, 0, 0, mode)
-                        : theirs;
+                        : providerEntry;
         boolean hasMoney = entry.money() == Money.AUTHORIZED || entry.money() == Money.CAPTURED;
-        if (ours == null) {
+        if (payment == null) {
             return hasMoney
                     ? Optional.of(difference(Kind.UNKNOWN_HERE, null, entry))
                     : Optional.empty();
         }
         if (hasMoney && !entry.mode().equals(mode)) {
-            return Optional.of(difference(Kind.CURRENCY_DIFFERS, ours, entry));
+            return Optional.of(difference(Kind.CURRENCY_DIFFERS, payment, entry));
         }
-        return agree(ours, entry)
+        return agree(payment, entry)
                 ? Optional.empty()
-                : Optional.of(difference(kind(ours, entry), ours, entry));
+                : Optional.of(difference(kind(payment, entry), payment, entry));
     }
 
     private static PaymentDifference difference(
-            Kind kind, @Nullable Payment ours, LedgerEntry entry) {
+            Kind kind, @Nullable Payment payment, LedgerEntry entry) {
         return new PaymentDifference(
                 entry.orderId(),
                 kind,
-                ours == null ? null : ours.status(),
-                ours == null ? 0 : ours.amount(),
+                payment == null ? null : payment.status(),
+                payment == null ? 0 : payment.amount(),
                 entry.money(),
                 entry.amount(),
                 entry.reference());
@@ -96,10 +96,10 @@ record PaymentDifference(
 
     /// Returns whether both records agree. It allows for steps that the provider has taken and that
     /// this service has not stored yet.
-    private static boolean agree(Payment ours, LedgerEntry entry) {
+    private static boolean agree(Payment payment, LedgerEntry entry) {
         var money = entry.money();
-        boolean sameAmount = entry.amount() == ours.amount();
-        return switch (ours.status()) {
+        boolean sameAmount = entry.amount() == payment.amount();
+        return switch (payment.status()) {
             // The request to the provider is still in progress.
             case AUTHORIZING, RETURNING -> true;
             // An abandoned authorisation may have arrived late; it is released when the order
@@ -108,11 +108,11 @@ record PaymentDifference(
             case AUTHORIZED ->
                     sameAmount
                             && money
-                                    == (ours.capturedAt() == null
+                                    == (payment.capturedAt() == null
                                             ? Money.AUTHORIZED
                                             : Money.CAPTURED);
             case CAPTURING -> sameAmount && money != Money.NONE;
-            case CAPTURED -> sameAmount && capturedAlike(ours, entry);
+            case CAPTURED -> sameAmount && capturedAlike(payment, entry);
             // If nothing was charged, some providers have no intent to close, and report no money.
             case RETURNED -> money == Money.RETURNED || money == Money.NONE;
         };
@@ -120,44 +120,44 @@ record PaymentDifference(
 
     /// Compares a captured payment. The provider may have refunded less than this service has,
     /// because a refund may still be pending. It reports RETURNED once everything is refunded.
-    private static boolean capturedAlike(Payment ours, LedgerEntry entry) {
-        return entry.refunded() <= ours.refunded()
+    private static boolean capturedAlike(Payment payment, LedgerEntry entry) {
+        return entry.refunded() <= payment.refunded()
                 && (entry.money() == Money.CAPTURED
-                        || (entry.money() == Money.RETURNED && entry.refunded() == ours.amount()));
+                        || (entry.money() == Money.RETURNED && entry.refunded() == payment.amount()));
     }
 
-    private static Kind kind(Payment ours, LedgerEntry entry) {
+    private static Kind kind(Payment payment, LedgerEntry entry) {
         return switch (entry.money()) {
             case NONE -> Kind.MONEY_MISSING;
             case RETURNED -> Kind.MONEY_RETURNED;
             case AUTHORIZED, CAPTURED ->
-                    switch (ours.status()) {
+                    switch (payment.status()) {
                         case AUTHORIZING, FAILED, RETURNING, RETURNED -> Kind.MONEY_LEFT;
                         case AUTHORIZED, CAPTURING, CAPTURED ->
-                                entry.amount() == ours.amount()
-                                        ? kindOfSameAmount(ours, entry)
+                                entry.amount() == payment.amount()
+                                        ? kindOfSameAmount(payment, entry)
                                         : Kind.AMOUNT_DIFFERS;
                     };
         };
     }
 
-    private static Kind kindOfSameAmount(Payment ours, LedgerEntry entry) {
+    private static Kind kindOfSameAmount(Payment payment, LedgerEntry entry) {
         if (entry.money() == Money.AUTHORIZED) {
             return Kind.MONEY_MISSING;
         }
-        return ours.capturedAt() == null ? Kind.MONEY_LEFT : Kind.MONEY_RETURNED;
+        return payment.capturedAt() == null ? Kind.MONEY_LEFT : Kind.MONEY_RETURNED;
     }
 
     @Override
     public String toString() {
-        var ours =
+        var shopSide =
                 status == null
                         ? "no payment"
                         : "a payment of %d that is %s".formatted(amount, status);
-        var theirs =
+        var providerSide =
                 providerStatus == Money.NONE
                         ? "no money"
                         : "%d as %s".formatted(providerAmount, providerStatus);
-        return "%s has %s in the shop, and the provider has %s".formatted(orderId, ours, theirs);
+        return "%s has %s in the shop, and the provider has %s".formatted(orderId, shopSide, providerSide);
     }
 }

@@ -36,11 +36,11 @@ class OpenRefundController {
             new Problem("REFUND_NOT_FAILED", 409, "The refund has not failed");
 
     private final RefundRepository refunds;
-    private final RefundJob calls;
+    private final RefundJob refundJob;
 
-    OpenRefundController(RefundRepository refunds, RefundJob calls) {
+    OpenRefundController(RefundRepository refunds, RefundJob refundJob) {
         this.refunds = refunds;
-        this.calls = calls;
+        this.refundJob = refundJob;
     }
 
     /// @param state the refund state to filter by
@@ -51,7 +51,7 @@ class OpenRefundController {
     @GetMapping
     PageOf<Refund> list(
             @RequestParam(required = false) @Nullable RefundState state, @Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return PageOf.of(
                 refunds.open(state, paging.offset(), paging.size()),
                 paging,
@@ -66,7 +66,7 @@ class OpenRefundController {
     @ProblemCodes({"403 OWN_ORDER", "404 REFUND_NOT_FOUND", "409 REFUND_NOT_FAILED"})
     @PostMapping("/{id}/retry")
     Refund retry(@PathVariable UUID id) {
-        return calls.change(find(id), rules -> rules.retry(id)).orElseThrow(() -> notFailed(id));
+        return refundJob.change(find(id), rules -> rules.retry(id)).orElseThrow(() -> notFailed(id));
     }
 
     /// @param id the refund ID
@@ -81,8 +81,8 @@ class OpenRefundController {
     @ProblemCodes({"403 OWN_ORDER", "404 REFUND_NOT_FOUND", "409 REFUND_NOT_FAILED"})
     @PostMapping("/{id}/settlement")
     Refund settle(Caller caller, @PathVariable UUID id, @Valid @RequestBody Settlement body) {
-        var words = body.settlement().strip();
-        return calls.change(find(id), rules -> rules.settle(id, words, caller.name()))
+        var settlement = body.settlement().strip();
+        return refundJob.change(find(id), rules -> rules.settle(id, settlement, caller.name()))
                 .orElseThrow(() -> notFailed(id));
     }
 

@@ -17,16 +17,16 @@ import org.springframework.stereotype.Component;
 class RefundGauges {
 
     private final Clock clock;
-    private final Supplier<List<RefundRepository.Waiting>> latest;
+    private final Supplier<List<RefundRepository.OpenRefunds>> latest;
 
     RefundGauges(RefundRepository refunds, Clock clock, GaugePoller gauges, MeterRegistry meters) {
-        this.latest = gauges.poll(GaugePoller.INTERVAL, List.of(), refunds::waiting);
+        this.latest = gauges.poll(GaugePoller.INTERVAL, List.of(), refunds::countOpenByState);
         this.clock = clock;
         for (var state : RefundState.values()) {
             if (!state.isPaid()) {
                 Gauge.builder(
                                 "winemall.payment.refunds",
-                                () -> of(state, RefundRepository.Waiting::refunds))
+                                () -> of(state, RefundRepository.OpenRefunds::refunds))
                         .description("refunds that customers wait for")
                         .tag("state", state.name())
                         .register(meters);
@@ -39,11 +39,11 @@ class RefundGauges {
         }
     }
 
-    private double of(RefundState state, ToDoubleFunction<RefundRepository.Waiting> value) {
+    private double of(RefundState state, ToDoubleFunction<RefundRepository.OpenRefunds> value) {
         return latest.get().stream().filter(it -> it.state() == state).mapToDouble(value).sum();
     }
 
-    private double age(RefundRepository.Waiting waiting) {
+    private double age(RefundRepository.OpenRefunds waiting) {
         return Duration.between(waiting.oldest(), clock.instant()).toSeconds();
     }
 }

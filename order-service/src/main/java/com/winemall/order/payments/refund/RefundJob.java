@@ -36,7 +36,7 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
 
     private final RefundRepository refunds;
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final PaymentRepository payments;
     private final Supplier<RefundSteps> steps;
     private final Clock clock;
@@ -44,7 +44,7 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
     RefundJob(
             RefundRepository refunds,
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             PaymentRepository payments,
             PaymentProvider provider,
             DisputeHandler disputes,
@@ -53,7 +53,7 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
         super("refunds", CALLS_MAX, Refund.LEASE, clock);
         this.refunds = refunds;
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.payments = payments;
         this.steps = () -> new RefundSteps(provider, mode.get(), disputes::updateAndList);
         this.clock = clock;
@@ -61,14 +61,14 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
 
     @Override
     public void stored(OrderBatch batch) {
-        if (!batch.refundCalls().isEmpty()) {
-            callAfterCommit(batch.refundCalls());
+        if (!batch.requestedRefunds().isEmpty()) {
+            callAfterCommit(batch.requestedRefunds());
         }
     }
 
     @Override
-    public void lookNow(OrderId order) {
-        refunds.lookNow(order, clock.instant());
+    public void pollNow(OrderId order) {
+        refunds.pollNow(order, clock.instant());
     }
 
     @Override
@@ -89,20 +89,20 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
     @Override
     protected void call(Refund refund) {
         var order = orders.find(refund.orderId()).orElseThrow();
-        var answer =
+        var response =
                 steps.get()
                         .next(
                                 refund,
                                 payments.find(order.id()).orElseThrow(),
                                 () -> refunds.of(Set.of(order.id())),
                                 order.isInDoubt());
-        change(refund, rules -> rules.answered(refund, answer));
+        change(refund, rules -> rules.applyResponse(refund, response));
     }
 
     /// @return the refund after the change; empty if the rule did not apply
     Optional<Refund> change(Refund before, Function<RefundRules, Optional<Refund>> rule) {
         var changed =
-                batches.change(before.orderId(), it -> rule.apply(it.refunds())).orElseThrow();
+                orderChanges.change(before.orderId(), it -> rule.apply(it.refunds())).orElseThrow();
         changed.ifPresent(after -> log(before, after));
         return changed;
     }

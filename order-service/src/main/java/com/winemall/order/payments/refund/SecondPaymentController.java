@@ -29,7 +29,7 @@ class SecondPaymentController {
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/second-payments")
     PageOf<SecondPaymentRepository.SecondPaymentView> list(@Valid Paging paging) {
-        paging.refuseAfter();
+        paging.rejectAfter();
         return PageOf.of(payments.list(paging.offset(), paging.size()), paging, payments::count);
     }
 }

@@ -7,7 +7,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.order.payments.http.ProviderClient;
-import com.winemall.order.payments.http.ProviderClient.Reply;
+import com.winemall.order.payments.http.ProviderClient.Response;
 import com.winemall.settings.Providers;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.starter.secret.WebhookSigner;
@@ -47,7 +47,7 @@ class SimulatorProvider implements PaymentProvider {
                     "winemall.payments.provider.webhook-secret",
                     "whsec_dGhlc2UgcGF5bWVudHMgYXJlIGZvciB0aGUgbG9jYWwgbWFsbCBvbmx5");
 
-    private final ProviderClient http;
+    private final ProviderClient providerClient;
     private final Supplier<PaymentMode> mode;
     private final @Nullable WebhookSigner signatures;
     private final JsonMapper json = JsonMapper.builder().build();
@@ -59,7 +59,7 @@ class SimulatorProvider implements PaymentProvider {
             ProviderGuard guard,
             Environment environment,
             Clock clock) {
-        this.http = new ProviderClient(builder, settings.url(), guard);
+        this.providerClient = new ProviderClient(builder, settings.url(), guard);
         this.mode = mode;
         this.signatures =
                 settings.webhookSecret() == null
@@ -73,7 +73,7 @@ class SimulatorProvider implements PaymentProvider {
     }
 
     @Override
-    public Begun begin(Charge charge, URI returnTo) {
+    public BeginResponse begin(Charge charge, URI returnTo) {
         var body =
                 Map.of(
                         "orderId",
@@ -84,15 +84,15 @@ class SimulatorProvider implements PaymentProvider {
                         mode.get().currency(),
                         "returnTo",
                         returnTo);
-        var reply =
-                http.send(it ->
+        var response =
+                providerClient.send(it ->
                         it.post()
                                 .uri("/payment-sessions")
                                 .contentType(MediaType.APPLICATION_JSON)
                                 .body(body));
-        return reply.isDone()
-                ? new PaymentPage(URI.create(reply.body().path("url").asString()), Map.of())
-                : new NotDone(reply.code());
+        return response.isSuccessful()
+                ? new PaymentPage(URI.create(response.body().path("url").asString()), Map.of())
+                : new NotProcessed(response.code());
     }
 
     @Override
@@ -109,87 +109,87 @@ class SimulatorProvider implements PaymentProvider {
                         mode.get().currency(),
                         "test",
                         mode.get().test());
-        var reply = post(charge, "authorization", charge.key("authorization"), body);
-        if (reply.isDone()) {
+        var response = post(charge, "authorization", charge.key("authorization"), body);
+        if (response.isSuccessful()) {
             var reference = charge.orderId().toString();
-            return money(reply.body()).orElse(Money.AUTHORIZED) == Money.CAPTURED
+            return money(response.body()).orElse(Money.AUTHORIZED) == Money.CAPTURED
                     ? new Charged(reference)
                     : new Authorized(reference);
         }
-        if (reply.isNotDone()) {
-            return new NotDone(reply.code());
+        if (response.isRetryable()) {
+            return new NotProcessed(response.code());
         }
-        return reply.isRefused() ? new Declined(reply.code()) : reply.unknown();
+        return response.isRejected() ? new Declined(response.code()) : response.unknown();
     }
 
     @Override
     public Capture capture(Charge charge) {
         var body = Map.of("amount", charge.amount());
-        var reply = post(charge, "capture", charge.key("capture"), body);
-        if (reply.isDone()) {
+        var response = post(charge, "capture", charge.key("capture"), body);
+        if (response.isSuccessful()) {
             return new Captured();
         }
-        return reply.isRefused() ? new CaptureRefused(reply.code()) : reply.unknown();
+        return response.isRejected() ? new CaptureRejected(response.code()) : response.unknown();
     }
 
     @Override
     public Release release(Charge charge) {
-        var reply = post(charge, "void", charge.key("void"), Map.of());
-        if (reply.isDone()) {
+        var response = post(charge, "void", charge.key("void"), Map.of());
+        if (response.isSuccessful()) {
             return new Released();
         }
-        return reply.status() == CONFLICT ? new AlreadyCaptured() : reply.unknown();
+        return response.status() == CONFLICT ? new AlreadyCaptured() : response.unknown();
     }
 
     @Override
-    public RefundAnswer refund(Charge charge, RefundRequest request) {
+    public RefundResponse refund(Charge charge, RefundRequest request) {
         var body = Map.of("amount", request.amount(), "name", request.name());
-        var reply = post(charge, "refund", charge.key("refund") + "/" + request.name(), body);
-        if (reply.isDone()) {
-            return refunds(reply.body())
+        var response = post(charge, "refund", charge.key("refund") + "/" + request.name(), body);
+        if (response.isSuccessful()) {
+            return refunds(response.body())
                     .getOrDefault(request.name(), new Unknown("a response without the refund"));
         }
-        if (!reply.isRefused()) {
-            return reply.unknown();
+        if (!response.isRejected()) {
+            return response.unknown();
         }
-        return reply.code().equals("TOO_MANY_CANCELLATIONS")
-                ? new RefundFailed(reply.code())
-                : new RefundRefused(reply.code());
+        return response.code().equals("TOO_MANY_CANCELLATIONS")
+                ? new RefundFailed(response.code())
+                : new RefundRejected(response.code());
     }
 
     @Override
-    public Found find(Charge charge) {
-        var reply = http.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
-        if (reply.isDone()) {
-            return intent(reply.body());
+    public IntentLookup find(Charge charge) {
+        var response = providerClient.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
+        if (response.isSuccessful()) {
+            return intent(response.body());
         }
-        return reply.status() == NOT_FOUND ? new NotKnown() : reply.unknown();
+        return response.status() == NOT_FOUND ? new IntentNotFound() : response.unknown();
     }
 
     @Override
     public CardLookup cardOf(Charge charge) {
-        var reply = http.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
-        return reply.isDone()
-                ? new CardFound(reply.body().at("/terms/fingerprint").asStringOpt().orElse(null))
-                : reply.unknown();
+        var response = providerClient.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
+        return response.isSuccessful()
+                ? new CardFound(response.body().at("/terms/fingerprint").asStringOpt().orElse(null))
+                : response.unknown();
     }
 
     @Override
     public LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
-        var reply =
-                http.send(it ->
+        var response =
+                providerClient.send(it ->
                         it.get()
                                 .uri(
                                         "/payment-changes?from={from}&until={until}&cursor={cursor}",
                                         from,
                                         until,
                                         cursor == null ? "" : cursor));
-        if (!reply.isDone()) {
-            throw new LedgerUnavailableException(reply.code());
+        if (!response.isSuccessful()) {
+            throw new LedgerUnavailableException(response.code());
         }
         return new LedgerPage(
-                reply.body().path("content").valueStream().map(this::entry).toList(),
-                reply.body().path("next").asStringOpt().orElse(null));
+                response.body().path("content").valueStream().map(this::entry).toList(),
+                response.body().path("next").asStringOpt().orElse(null));
     }
 
     private LedgerEntry entry(JsonNode intent) {
@@ -202,7 +202,7 @@ class SimulatorProvider implements PaymentProvider {
     }
 
     @Override
-    public Notice read(Map<String, String> headers, byte[] body) {
+    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
         if (signatures == null || !signatures.areValid(headers::get, body)) {
             return new BadSignature();
         }
@@ -210,15 +210,15 @@ class SimulatorProvider implements PaymentProvider {
             var payment = json.readTree(body).path("data");
             var order = new OrderId(UUID.fromString(payment.path("orderId").asString("")));
             var approved = payment.path("paymentKey").asStringOpt().map(PaymentToken::new);
-            return new About(order, approved.orElse(null));
+            return new PaymentUpdated(order, approved.orElse(null));
         } catch (JacksonException | IllegalArgumentException _) {
             return new Irrelevant();
         }
     }
 
-    private Found intent(JsonNode intent) {
+    private IntentLookup intent(JsonNode intent) {
         return money(intent)
-                .<Found>map(money ->
+                .<IntentLookup>map(money ->
                         new Intent(
                                 money,
                                 intent.path("attempt").asInt(0),
@@ -241,7 +241,7 @@ class SimulatorProvider implements PaymentProvider {
                 intent.at("/terms/test").asBoolean(false));
     }
 
-    private static Map<String, RefundAnswer> refunds(JsonNode intent) {
+    private static Map<String, RefundResponse> refunds(JsonNode intent) {
         return intent.at("/aftermath/refunds")
                 .valueStream()
                 .collect(
@@ -266,8 +266,8 @@ class SimulatorProvider implements PaymentProvider {
         };
     }
 
-    private Reply post(Charge charge, String operation, String key, Object body) {
-        return http.send(it ->
+    private Response post(Charge charge, String operation, String key, Object body) {
+        return providerClient.send(it ->
                 it.post()
                         .uri("/payment-intents/{id}/{operation}", charge.orderId(), operation)
                         .header("Idempotency-Key", key)

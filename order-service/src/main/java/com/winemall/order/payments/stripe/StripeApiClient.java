@@ -12,7 +12,7 @@ import com.stripe.model.PaymentIntent;
 import com.stripe.service.V1Services;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.payments.ProviderGuard;
 import io.github.resilience4j.bulkhead.BulkheadFullException;
@@ -60,8 +60,8 @@ final class StripeApiClient {
         try {
             return send(call);
         } catch (CallFailedException e) {
-            if (e.getCause() instanceof StripeException refusal) {
-                var error = refusal.getStripeError();
+            if (e.getCause() instanceof StripeException rejection) {
+                var error = rejection.getStripeError();
                 if (error != null && error.getPaymentIntent() != null) {
                     return error.getPaymentIntent();
                 }
@@ -73,19 +73,19 @@ final class StripeApiClient {
     /// @throws CallFailedException if Stripe rejected the request, or did not respond
     <T> T send(Call<T> call) {
         try {
-            return guard.call(() -> answer(call)).get();
+            return guard.call(() -> execute(call)).get();
         } catch (BulkheadFullException | CallNotPermittedException e) {
             var reason = e.getClass().getSimpleName();
-            throw new CallFailedException(new NotDone(reason), reason, e);
+            throw new CallFailedException(new NotProcessed(reason), reason, e);
         }
     }
 
     /// Sends the request inside the circuit breaker. A rejection is thrown only later, by the
     /// returned supplier, because declined cards must not open the circuit breaker.
-    private <T> Supplier<T> answer(Call<T> call) {
+    private <T> Supplier<T> execute(Call<T> call) {
         try {
-            var answer = call.send(stripe);
-            return () -> answer;
+            var response = call.send(stripe);
+            return () -> response;
         } catch (ApiConnectionException | ApiException e) {
             throw failure(e);
         } catch (StripeException e) {
@@ -100,12 +100,12 @@ final class StripeApiClient {
         var authorization =
                 switch (e) {
                     case ApiConnectionException _ when e.getCause() instanceof ConnectException ->
-                            new NotDone(reason);
+                            new NotProcessed(reason);
                     case ApiConnectionException _, ApiException _ -> new Unknown(reason);
-                    case RateLimitException _ -> new NotDone(reason);
+                    case RateLimitException _ -> new NotProcessed(reason);
                     case AuthenticationException _ -> {
-                        guard.keyRefused(e.getStatusCode());
-                        yield new NotDone(reason);
+                        guard.keyRejected(e.getStatusCode());
+                        yield new NotProcessed(reason);
                     }
                     // Stripe is still processing a request with the same idempotency key.
                     case IdempotencyException _ -> new Unknown(reason);
@@ -137,7 +137,7 @@ final class StripeApiClient {
             return reason().equals("resource_missing");
         }
 
-        boolean isKeyRefused() {
+        boolean isKeyRejected() {
             return getCause() instanceof AuthenticationException;
         }
 

@@ -6,12 +6,12 @@ import com.stripe.exception.SignatureVerificationException;
 import com.stripe.net.Webhook;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import com.winemall.order.orders.core.provider.PaymentProvider.About;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.Notice;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderNotification;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import java.time.Clock;
 import java.util.List;
@@ -48,12 +48,12 @@ final class StripeEventParser {
 
     /// @param aboutIntent the order lookup by PaymentIntent ID, needed because disputes carry no
     ///   order ID
-    static Notice read(
+    static ProviderNotification read(
             Map<String, String> headers,
             byte[] body,
             String secret,
             Clock clock,
-            Function<String, Notice> aboutIntent) {
+            Function<String, ProviderNotification> aboutIntent) {
         try {
             var text = new String(body, UTF_8);
             var signature = headers.getOrDefault("stripe-signature", "");
@@ -74,7 +74,7 @@ final class StripeEventParser {
                             ? new PaymentToken(object.path("id").asString(""))
                             : null;
             return orderId(object)
-                    .<Notice>map(order -> new About(order, approved))
+                    .<ProviderNotification>map(order -> new PaymentUpdated(order, approved))
                     .orElseGet(Irrelevant::new);
         } catch (SignatureVerificationException _) {
             return new BadSignature();
@@ -134,9 +134,9 @@ final class StripeEventParser {
 
     /// Returns empty if the text is not an order id. The Stripe account may also take payments that
     /// are not from this shop.
-    static Optional<OrderId> orderId(String noted) {
+    static Optional<OrderId> orderId(String text) {
         try {
-            return Optional.of(new OrderId(UUID.fromString(noted)));
+            return Optional.of(new OrderId(UUID.fromString(text)));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

@@ -45,12 +45,12 @@ class StripeProvider implements PaymentProvider {
     private static final String SETTINGS = "winemall.payments.stripe.";
     private static final long EVENTS_MAX = 100;
 
-    private final StripeApiClient calls;
+    private final StripeApiClient client;
     private final String shop;
     private final String publishableKey;
     private final String webhookSecret;
     private final Supplier<PaymentMode> mode;
-    private final CurrentSettings merchant;
+    private final CurrentSettings currentSettings;
     private final Clock clock;
 
     /// @throws InvalidSettingException if a setting without a default is missing, or does not suit
@@ -58,12 +58,12 @@ class StripeProvider implements PaymentProvider {
     StripeProvider(
             StripeSettings settings,
             ShopUrl shop,
-            CurrentSettings merchant,
+            CurrentSettings currentSettings,
             Supplier<PaymentMode> mode,
             ProviderGuard guard,
             Clock clock) {
         this.mode = mode;
-        this.merchant = merchant;
+        this.currentSettings = currentSettings;
         this.clock = clock;
         this.shop =
                 InvalidSettingException.require(
@@ -74,7 +74,7 @@ class StripeProvider implements PaymentProvider {
         requireMode("secret-key", secretKey, mode.get());
         requireMode("publishable-key", publishableKey, mode.get());
         StripeAmounts.requireChargeable(mode.get().currency());
-        this.calls = new StripeApiClient(settings, secretKey, guard);
+        this.client = new StripeApiClient(settings, secretKey, guard);
     }
 
     @Override
@@ -100,7 +100,7 @@ class StripeProvider implements PaymentProvider {
 
     /// Sends the browser to a page of the shop, because only Stripe's script can ask for the card.
     @Override
-    public Begun begin(Charge charge, URI returnTo) {
+    public BeginResponse begin(Charge charge, URI returnTo) {
         return new PaymentPage(
                 URI.create("/pay/" + charge.orderId()),
                 Map.of(
@@ -123,21 +123,21 @@ class StripeProvider implements PaymentProvider {
     }
 
     @Override
-    public Opening open(Charge charge) {
+    public OpenResponse open(Charge charge) {
         try {
             var earlier = charge.reference();
             return new Opened(
-                    earlier != null && isKept(earlier, charge) ? earlier : create(charge));
+                    earlier != null && isReused(earlier, charge) ? earlier : create(charge));
         } catch (StripeApiClient.CallFailedException e) {
-            return new NotDone(e.reason());
+            return new NotProcessed(e.reason());
         }
     }
 
     /// Returns whether the PaymentIntent of an earlier attempt is used again. If it has another
     /// amount, it is cancelled, because the customer may still be approving it at the bank's page,
     /// or the card may be authorised already.
-    private boolean isKept(String id, Charge charge) {
-        var earlier = look(id).orElse(null);
+    private boolean isReused(String id, Charge charge) {
+        var earlier = retrieve(id).orElse(null);
         if (earlier == null) {
             return false;
         }
@@ -152,14 +152,14 @@ class StripeProvider implements PaymentProvider {
                         .setAmount(amountOf(charge))
                         .setCurrency(currency())
                         .setDescription(
-                                merchant.get().look().name() + " " + charge.orderId().number())
+                                currentSettings.get().look().name() + " " + charge.orderId().number())
                         .setCaptureMethod(PaymentIntentCreateParams.CaptureMethod.MANUAL)
                         .addAllowedPaymentMethodType(
                                 PaymentIntentCreateParams.AllowedPaymentMethodType.CARD)
                         .putMetadata(StripeEventParser.ORDER, charge.orderId().toString())
                         .build();
         var key = key(charge.orderId() + "/payment/" + charge.attempt());
-        return calls.send(stripe -> stripe.paymentIntents().create(params, key)).getId();
+        return client.send(stripe -> stripe.paymentIntents().create(params, key)).getId();
     }
 
     /// @param token a payment method of the customer's browser; or the id of a PaymentIntent, if
@@ -170,7 +170,7 @@ class StripeProvider implements PaymentProvider {
             var id = idOf(charge);
             var intent =
                     token.value().startsWith("pi_")
-                            ? calls.send(stripe -> stripe.paymentIntents().retrieve(id))
+                            ? client.send(stripe -> stripe.paymentIntents().retrieve(id))
                             : confirm(id, charge, token.value());
             return intent.getAmount() == amountOf(charge)
                     ? authorization(intent)
@@ -189,7 +189,7 @@ class StripeProvider implements PaymentProvider {
         // Without the key, a retry would send a declined card to the bank again, or restart 3-D
         // Secure. Capturing and cancelling need none, because an intent allows each only once.
         var key = key(id + "/confirm/" + charge.attempt());
-        return calls.intent(stripe -> stripe.paymentIntents().confirm(id, confirmation, key));
+        return client.intent(stripe -> stripe.paymentIntents().confirm(id, confirmation, key));
     }
 
     private static Authorization authorization(PaymentIntent intent) {
@@ -214,10 +214,10 @@ class StripeProvider implements PaymentProvider {
     public Capture capture(Charge charge) {
         try {
             var id = idOf(charge);
-            var intent = calls.intent(stripe -> stripe.paymentIntents().capture(id));
+            var intent = client.intent(stripe -> stripe.paymentIntents().capture(id));
             return switch (intent.getStatus()) {
                 case "succeeded" -> new Captured();
-                case "canceled" -> new CaptureRefused("the authorisation has ended");
+                case "canceled" -> new CaptureRejected("the authorisation has ended");
                 default -> new Unknown(intent.getStatus());
             };
         } catch (StripeApiClient.CallFailedException e) {
@@ -245,11 +245,11 @@ class StripeProvider implements PaymentProvider {
     }
 
     private PaymentIntent cancel(String id) {
-        return calls.intent(stripe -> stripe.paymentIntents().cancel(id));
+        return client.intent(stripe -> stripe.paymentIntents().cancel(id));
     }
 
     @Override
-    public RefundAnswer refund(Charge charge, RefundRequest request) {
+    public RefundResponse refund(Charge charge, RefundRequest request) {
         var params =
                 RefundCreateParams.builder()
                         .setPaymentIntent(idOf(charge))
@@ -259,8 +259,8 @@ class StripeProvider implements PaymentProvider {
                         .build();
         var key = key(charge.orderId() + "/refund/" + request.name());
         try {
-            return StripeResponseMapper.answer(
-                    calls.send(stripe -> stripe.refunds().create(params, key)));
+            return StripeResponseMapper.refundResponse(
+                    client.send(stripe -> stripe.refunds().create(params, key)));
         } catch (StripeApiClient.CallFailedException e) {
             if (!(e.authorization() instanceof Declined)) {
                 return new Unknown(e.reason());
@@ -269,18 +269,18 @@ class StripeProvider implements PaymentProvider {
                 case "charge_not_refundable", "resource_missing" -> new RefundFailed(e.reason());
                 // This includes a payment that is disputed or already refunded. The next attempt
                 // looks the payment up first, and finds that out.
-                default -> new RefundRefused(e.reason());
+                default -> new RefundRejected(e.reason());
             };
         }
     }
 
     @Override
-    public Found find(Charge charge) {
+    public IntentLookup find(Charge charge) {
         try {
             return Optional.ofNullable(charge.reference())
-                    .flatMap(this::look)
+                    .flatMap(this::retrieve)
                     .map(intent -> StripeResponseMapper.intent(intent, disputesOf(intent)))
-                    .orElseGet(NotKnown::new);
+                    .orElseGet(IntentNotFound::new);
         } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());
         }
@@ -291,7 +291,7 @@ class StripeProvider implements PaymentProvider {
         try {
             return new CardFound(
                     Optional.ofNullable(charge.reference())
-                            .flatMap(this::look)
+                            .flatMap(this::retrieve)
                             .map(PaymentIntent::getLatestChargeObject)
                             .map(paid -> paid.getPaymentMethodDetails())
                             .map(method -> method.getCard())
@@ -308,7 +308,7 @@ class StripeProvider implements PaymentProvider {
             return List.of();
         }
         var params = DisputeListParams.builder().setPaymentIntent(intent.getId()).build();
-        return calls.send(stripe -> stripe.disputes().list(params)).getData();
+        return client.send(stripe -> stripe.disputes().list(params)).getData();
     }
 
     private static String idOf(Charge charge) {
@@ -316,11 +316,11 @@ class StripeProvider implements PaymentProvider {
     }
 
     /// @return empty if Stripe does not know it under our keys
-    private Optional<PaymentIntent> look(String id) {
+    private Optional<PaymentIntent> retrieve(String id) {
         var params =
                 PaymentIntentRetrieveParams.builder().addExpand("latest_charge.refunds").build();
         try {
-            return Optional.of(calls.send(stripe -> stripe.paymentIntents().retrieve(id, params)));
+            return Optional.of(client.send(stripe -> stripe.paymentIntents().retrieve(id, params)));
         } catch (StripeApiClient.CallFailedException e) {
             if (e.isMissing()) {
                 return Optional.empty();
@@ -348,7 +348,7 @@ class StripeProvider implements PaymentProvider {
                         .setStartingAfter(cursor)
                         .build();
         try {
-            var events = calls.send(stripe -> stripe.events().list(params));
+            var events = client.send(stripe -> stripe.events().list(params));
             var entries =
                     events.getData().stream()
                             .map(event -> event.getDataObjectDeserializer().getRawJson())
@@ -357,21 +357,21 @@ class StripeProvider implements PaymentProvider {
             return new LedgerPage(
                     entries, events.getHasMore() ? events.getData().getLast().getId() : null);
         } catch (StripeApiClient.CallFailedException e) {
-            throw new LedgerUnavailableException(e.reason(), e.isKeyRefused());
+            throw new LedgerUnavailableException(e.reason(), e.isKeyRejected());
         }
     }
 
     @Override
-    public Notice read(Map<String, String> headers, byte[] body) {
+    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
         return StripeEventParser.read(headers, body, webhookSecret, clock, this::aboutIntent);
     }
 
-    private Notice aboutIntent(String id) {
+    private ProviderNotification aboutIntent(String id) {
         try {
-            return look(id).flatMap(intent ->
+            return retrieve(id).flatMap(intent ->
                             StripeEventParser.orderId(
                                     intent.getMetadata().getOrDefault(StripeEventParser.ORDER, "")))
-                    .<Notice>map(order -> new About(order, null))
+                    .<ProviderNotification>map(order -> new PaymentUpdated(order, null))
                     .orElseGet(Irrelevant::new);
         } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());

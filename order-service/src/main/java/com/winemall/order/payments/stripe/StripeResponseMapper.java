@@ -4,10 +4,10 @@ import com.stripe.model.PaymentIntent;
 import com.stripe.model.Refund;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.Found;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentLookup;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
@@ -27,7 +27,7 @@ final class StripeResponseMapper {
     private StripeResponseMapper() {}
 
     /// @param intent the PaymentIntent, with its latest charge and that charge's refunds expanded
-    static Found intent(PaymentIntent intent, List<com.stripe.model.Dispute> disputes) {
+    static IntentLookup intent(PaymentIntent intent, List<com.stripe.model.Dispute> disputes) {
         var money = StripeEventParser.money(intent.getStatus()).orElse(null);
         if (money == null) {
             return new Unknown(intent.getStatus());
@@ -36,12 +36,12 @@ final class StripeResponseMapper {
         // authorisation as refunded.
         var paid = money == Money.CAPTURED ? intent.getLatestChargeObject() : null;
         long refunded = paid == null ? 0 : paid.getAmountRefunded();
-        Map<String, RefundAnswer> refunds = new HashMap<>();
+        Map<String, RefundResponse> refunds = new HashMap<>();
         if (paid != null) {
             for (var refund : paid.getRefunds().getData()) {
                 var name = refund.getMetadata() == null ? null : refund.getMetadata().get(PART);
                 if (name != null) {
-                    refunds.putIfAbsent(name, answer(refund));
+                    refunds.putIfAbsent(name, refundResponse(refund));
                 }
             }
         }
@@ -57,7 +57,7 @@ final class StripeResponseMapper {
                 disputes.stream().map(StripeResponseMapper::dispute).toList());
     }
 
-    static RefundAnswer answer(Refund refund) {
+    static RefundResponse refundResponse(Refund refund) {
         return switch (refund.getStatus()) {
             case "succeeded" -> new Refunded();
             case "failed", "canceled" ->

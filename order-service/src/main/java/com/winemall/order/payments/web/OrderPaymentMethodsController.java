@@ -31,17 +31,17 @@ import org.springframework.web.bind.annotation.RestController;
 class OrderPaymentMethodsController {
 
     private final OrderRepository orders;
-    private final PaymentMethodPolicy offered;
+    private final PaymentMethodPolicy paymentMethodPolicy;
     private final CurrentSettings settings;
     private final Supplier<OrderSettings> orderSettings;
 
     OrderPaymentMethodsController(
             OrderRepository orders,
-            PaymentMethodPolicy offered,
+            PaymentMethodPolicy paymentMethodPolicy,
             CurrentSettings settings,
             Supplier<OrderSettings> orderSettings) {
         this.orders = orders;
-        this.offered = offered;
+        this.paymentMethodPolicy = paymentMethodPolicy;
         this.settings = settings;
         this.orderSettings = orderSettings;
     }
@@ -58,7 +58,7 @@ class OrderPaymentMethodsController {
     @PermitAll
     @GetMapping("/api/checkout")
     CheckoutOptions checkoutOptions(@Nullable Caller caller) {
-        var methods = offered.ofShop(caller == null ? Set.of() : caller.groups());
+        var methods = paymentMethodPolicy.ofShop(caller == null ? Set.of() : caller.groups());
         return new CheckoutOptions(
                 orderSettings.get().fulfilment().openStores(),
                 methods.stream().map(this::withTime).toList());
@@ -84,7 +84,7 @@ class OrderPaymentMethodsController {
     @GetMapping("/api/orders/{id}/payment-methods")
     OrderPaymentMethods list(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomer(orders, caller, id);
-        var methods = offered.of(order, caller.groups());
+        var methods = paymentMethodPolicy.of(order, caller.groups());
         var withTimes = methods.stream().map(this::withTime).toList();
         var chosen = order.offlinePayment();
         boolean isByTransfer = chosen != null && chosen.method() == PaymentMethod.TRANSFER;

@@ -1,6 +1,6 @@
 package com.winemall.order.payments.web;
 
-import static com.winemall.order.orders.web.OrderProblem.refused;
+import static com.winemall.order.orders.web.OrderProblem.rejected;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.OrderId;
@@ -14,7 +14,7 @@ import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.rules.OrderSettings;
@@ -63,7 +63,7 @@ class PaymentController {
     private final PaymentMethodPolicy methods;
     private final TermsVersionResolver termsVersions;
     private final Supplier<OrderSettings> settings;
-    private final PayOrderHandler paying;
+    private final PayOrderHandler payHandler;
     private final PaymentProvider provider;
     private final DataLossGate dataLossGate;
     private final CheckoutGroupCommitter checkouts;
@@ -74,7 +74,7 @@ class PaymentController {
             PaymentMethodPolicy methods,
             TermsVersionResolver termsVersions,
             Supplier<OrderSettings> settings,
-            PayOrderHandler paying,
+            PayOrderHandler payHandler,
             PaymentProvider provider,
             DataLossGate dataLossGate,
             CheckoutGroupCommitter checkouts,
@@ -83,7 +83,7 @@ class PaymentController {
         this.methods = methods;
         this.termsVersions = termsVersions;
         this.settings = settings;
-        this.paying = paying;
+        this.payHandler = payHandler;
         this.provider = provider;
         this.dataLossGate = dataLossGate;
         this.checkouts = checkouts;
@@ -132,7 +132,7 @@ class PaymentController {
         dataLossGate.requireSelling();
         var terms = termsVersions.resolve(body == null ? null : body.termsVersion());
         var age = body == null ? null : body.confirmedAge();
-        var wanted = resolve(body == null ? null : body.fulfilment());
+        var fulfilment = resolve(body == null ? null : body.fulfilment());
         boolean opensWindow = body != null && Boolean.TRUE.equals(body.opensWindow());
         var checkout =
                 checkouts
@@ -140,15 +140,15 @@ class PaymentController {
                                 new OrderId(id),
                                 caller.id(),
                                 it -> {
-                                    var refusal = it.payment().checkOut(wanted, terms, age);
-                                    if (opensWindow && refusal.isEmpty()) {
+                                    var rejection = it.payment().checkOut(fulfilment, terms, age);
+                                    if (opensWindow && rejection.isEmpty()) {
                                         it.payment().windowOpened();
                                     }
-                                    return new CheckedOut(it.order(), refusal.orElse(null));
+                                    return new CheckedOut(it.order(), rejection.orElse(null));
                                 })
                         .orElseThrow(() -> OrderProblem.notFound(id));
-        if (checkout.refusal() != null) {
-            throw OrderProblem.of(checkout.refusal());
+        if (checkout.rejection() != null) {
+            throw OrderProblem.of(checkout.rejection());
         }
         var order = checkout.order();
         payers.paying(order, caller.mailbox());
@@ -156,15 +156,15 @@ class PaymentController {
         return switch (provider.begin(charge, pageOf(order, request))) {
             case PaymentPage(var url, var parameters) ->
                     new PaymentSession(url, charge.amount(), parameters);
-            case NotDone _ -> throw OrderProblem.of(new Outcome.Unavailable(order));
+            case NotProcessed _ -> throw OrderProblem.of(new Outcome.Unavailable(order));
         };
     }
 
-    private @Nullable Fulfilment resolve(@Nullable NewFulfilment wanted) {
+    private @Nullable Fulfilment resolve(@Nullable NewFulfilment fulfilment) {
         var shop = settings.get();
-        return wanted == null
+        return fulfilment == null
                 ? null
-                : wanted.resolve(shop.fulfilment(), shop.law().country(), "fulfilment.");
+                : fulfilment.resolve(shop.fulfilment(), shop.law().country(), "fulfilment.");
     }
 
     /// The order's page, at the address by which the browser knows the shop.
@@ -226,10 +226,10 @@ class PaymentController {
                         caller.id(),
                         new PaymentToken(body.token()),
                         body.shownTotal());
-        return switch (paying.handle(command)) {
-            case Outcome.Taken(var order) -> {
+        return switch (payHandler.handle(command)) {
+            case Outcome.Accepted(var order) -> {
                 payers.paying(order, caller.mailbox());
-                yield taken(order);
+                yield toResponse(order);
             }
             case Outcome.Declined(var order, var reason) ->
                     throw new ProblemException(
@@ -237,7 +237,7 @@ class PaymentController {
                             "The card was declined: " + reason,
                             Map.of("orderStatus", order.status(), "noMoneyMoved", true));
             case Outcome.Rejected(var order, var reason) ->
-                    throw refused(
+                    throw rejected(
                             OrderProblem.PAYMENT_DECLINED,
                             "The payment does not count: "
                                     + reason
@@ -248,7 +248,7 @@ class PaymentController {
                             OrderProblem.PAYMENT_ACTION_REQUIRED,
                             "Open the url, then pay again with the same token",
                             Map.of("orderStatus", order.status(), "url", url));
-            case Outcome.Refusal refusal -> throw OrderProblem.of(refusal);
+            case Outcome.Rejection rejection -> throw OrderProblem.of(rejection);
             case Outcome.Busy _ ->
                     throw new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
@@ -259,7 +259,7 @@ class PaymentController {
     }
 
     private void requireProvider(Caller caller, UUID id) {
-        if (!provider.isSetUp()) {
+        if (!provider.isConfigured()) {
             throw new ProblemException(
                     OrderProblem.PAYMENTS_NOT_SET_UP,
                     "The merchant has not set up a payment provider, so nothing was charged");
@@ -274,16 +274,16 @@ class PaymentController {
         }
     }
 
-    private static ResponseEntity<OrderView> taken(Order order) {
+    private static ResponseEntity<OrderView> toResponse(Order order) {
         return switch (order.status()) {
             case PREPARING, SHIPPING, DELIVERED, READY, COLLECTED ->
                     ResponseEntity.ok(OrderView.of(order));
             case PAYING -> ResponseEntity.status(HttpStatus.ACCEPTED).body(OrderView.of(order));
             case NOTPAYED ->
-                    throw refused(
+                    throw rejected(
                             OrderProblem.PAYMENT_DECLINED, "The payment did not go through", order);
             case TIMEOUT ->
-                    throw refused(
+                    throw rejected(
                             OrderProblem.PAYMENT_WINDOW_CLOSED,
                             "The payment did not go through in time",
                             order);
@@ -306,7 +306,7 @@ class PaymentController {
             @Nullable @Valid NewFulfilment fulfilment,
             @Nullable Boolean opensWindow) {}
 
-    private record CheckedOut(Order order, Outcome.@Nullable Refusal refusal) {}
+    private record CheckedOut(Order order, Outcome.@Nullable Rejection rejection) {}
 
     /// A checkout session with the payment provider.
     ///

@@ -42,7 +42,7 @@ class ProviderProbeController {
     @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/payments")
     ProviderStatus askProvider() {
-        if (!provider.isSetUp()) {
+        if (!provider.isConfigured()) {
             return new ProviderStatus(name, State.NOT_SET_UP, null);
         }
         var now = clock.instant();
@@ -51,7 +51,7 @@ class ProviderProbeController {
             return new ProviderStatus(name, State.WORKS, null);
         } catch (LedgerUnavailableException e) {
             return new ProviderStatus(
-                    name, e.isKeyRefused() ? State.KEY_REFUSED : State.NO_ANSWER, e.getMessage());
+                    name, e.isKeyRejected() ? State.KEY_REFUSED : State.NO_ANSWER, e.getMessage());
         }
     }
 }

@@ -8,7 +8,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.About;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeOpened;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
@@ -33,36 +33,36 @@ class PaymentNoticeHandler {
     private static final Logger log = LoggerFactory.getLogger(PaymentNoticeHandler.class);
 
     private final PaymentProvider provider;
-    private final PayOrderHandler paying;
+    private final PayOrderHandler payHandler;
     private final PaymentRepository payments;
     private final RefundTrigger refunds;
     private final DisputeHandler disputes;
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final Clock clock;
 
     PaymentNoticeHandler(
             PaymentProvider provider,
-            PayOrderHandler paying,
+            PayOrderHandler payHandler,
             PaymentRepository payments,
             RefundTrigger refunds,
             DisputeHandler disputes,
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             Clock clock) {
         this.provider = provider;
-        this.paying = paying;
+        this.payHandler = payHandler;
         this.payments = payments;
         this.refunds = refunds;
         this.disputes = disputes;
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.clock = clock;
     }
 
     /// @return whether the webhook was handled completely; if not, the provider should send it
     ///   again
-    boolean handle(About notice) {
+    boolean handle(PaymentUpdated notice) {
         var order = orders.find(notice.orderId()).orElse(null);
         if (order == null) {
             return true;
@@ -74,20 +74,20 @@ class PaymentNoticeHandler {
         if (approved != null && order.status() == OrderStatus.PREPARING && !mayBePaidOffline) {
             return true;
         }
-        payments.askNow(order.id(), clock.instant());
+        payments.retryNow(order.id(), clock.instant());
         if (!order.awaitsPayment() || mayBePaidOffline) {
-            refunds.lookNow(order.id());
-            return look(order);
+            refunds.pollNow(order.id());
+            return checkAtProvider(order);
         }
         return approved == null || order.status() == OrderStatus.PAYING || pay(order, approved);
     }
 
     /// @return whether the webhook was handled completely
     boolean handle(DisputeOpened notice) {
-        if (!handle(new About(notice.orderId(), null))) {
+        if (!handle(new PaymentUpdated(notice.orderId(), null))) {
             return false;
         }
-        batches.changeAll(
+        orderChanges.changeAll(
                 Set.of(notice.orderId()),
                 batch -> batch.all().forEach(it -> it.disputes().opened()));
         return true;
@@ -97,7 +97,7 @@ class PaymentNoticeHandler {
     /// for the capture, because a provider resends a webhook that gets no response within seconds.
     private boolean pay(Order order, PaymentToken approved) {
         var outcome =
-                paying.handle(
+                payHandler.handle(
                         new PayOrder(order.id(), order.customerId(), approved, null),
                         Duration.ZERO);
         log.atInfo()
@@ -109,7 +109,7 @@ class PaymentNoticeHandler {
             // The provider's window may have charged the customer anyway. Unless an online payment
             // is in progress, the provider has to resend the webhook, which then finds the order
             // paid or ended.
-            case PayOrder.Outcome.Refusal refusal ->
+            case PayOrder.Outcome.Rejection refusal ->
                     refusal.order().status() == OrderStatus.PAYING
                             && refusal.order().offlinePayment() == null;
             default -> true;
@@ -118,7 +118,7 @@ class PaymentNoticeHandler {
 
     /// Checks for disputes, and for money that arrived after the order had ended or was paid at
     /// pick-up or by transfer.
-    private boolean look(Order order) {
+    private boolean checkAtProvider(Order order) {
         var payment = payments.find(order.id()).orElse(null);
         var charge =
                 payment == null ? new Charge(order.id(), order.total(), 1, null) : payment.charge();
@@ -127,7 +127,7 @@ class PaymentNoticeHandler {
             disputes.update(order.id(), intent.disputes());
             if ((payment != null && payment.isOffline())
                     || (order.status().isEnded() && intent.money() == Money.CAPTURED)) {
-                return batches.change(order.id(), it -> settleLateCharge(it, intent)).orElseThrow();
+                return orderChanges.change(order.id(), it -> settleLateCharge(it, intent)).orElseThrow();
             }
         }
         return !(found instanceof Unknown);

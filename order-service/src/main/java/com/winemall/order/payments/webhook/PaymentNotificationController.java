@@ -1,7 +1,7 @@
 package com.winemall.order.payments.webhook;
 
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.About;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeOpened;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
@@ -56,8 +56,8 @@ class PaymentNotificationController {
         headers.forEach(
                 (name, values) -> first.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
         boolean isSettled =
-                switch (provider.read(first, body == null ? NOTHING : body)) {
-                    case About notice -> notices.handle(notice);
+                switch (provider.parseWebhook(first, body == null ? NOTHING : body)) {
+                    case PaymentUpdated notice -> notices.handle(notice);
                     case DisputeOpened notice -> notices.handle(notice);
                     case Unknown _ -> false;
                     case Irrelevant _ -> true;

@@ -46,8 +46,8 @@ class AllocationController {
     private final AllocationRepository allocations;
     private final SaleRepository sales;
     private final StoryRepository stories;
-    private final SaleFinder known;
-    private final RunSaleHandler running;
+    private final SaleFinder saleFinder;
+    private final RunSaleHandler runHandler;
     private final SaleViewAssembler views;
     private final Clock clock;
 
@@ -55,15 +55,15 @@ class AllocationController {
             AllocationRepository allocations,
             SaleRepository sales,
             StoryRepository stories,
-            SaleFinder known,
-            RunSaleHandler running,
+            SaleFinder saleFinder,
+            RunSaleHandler runHandler,
             SaleViewAssembler views,
             Clock clock) {
         this.allocations = allocations;
         this.sales = sales;
         this.stories = stories;
-        this.known = known;
-        this.running = running;
+        this.saleFinder = saleFinder;
+        this.runHandler = runHandler;
         this.views = views;
         this.clock = clock;
     }
@@ -80,11 +80,11 @@ class AllocationController {
     @GetMapping("/me")
     List<OwnAllocation> mine(Caller caller) {
         return allocations.offeredTo(caller.id()).stream()
-                .flatMap(id -> own(sales.findOffer(id).orElseThrow(), caller.id()))
+                .flatMap(id -> toOwnAllocation(sales.findOffer(id).orElseThrow(), caller.id()))
                 .toList();
     }
 
-    private Stream<OwnAllocation> own(Offer offer, CustomerId customer) {
+    private Stream<OwnAllocation> toOwnAllocation(Offer offer, CustomerId customer) {
         var items =
                 offer.items().stream()
                         .filter(it -> it.offers().sentAt() != null)
@@ -112,8 +112,8 @@ class AllocationController {
     }
 
     private Stream<OwnItem> ownItem(Sale item, CustomerId customer) {
-        var holdings = sales.recordsOf(item.id()).holdingsOf(customer);
-        if (holdings.shareOf(customer) == null) {
+        var balances = sales.recordsOf(item.id()).balancesOf(customer);
+        if (balances.shareOf(customer) == null) {
             return Stream.empty();
         }
         return Stream.of(
@@ -122,7 +122,7 @@ class AllocationController {
                         Objects.requireNonNull(item.plan().price()),
                         stage(item),
                         item.cancellationMessage(),
-                        ShareView.of(customer, holdings)));
+                        ShareView.of(customer, balances)));
     }
 
     private Stage stage(Sale allocation) {
@@ -165,7 +165,7 @@ class AllocationController {
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}")
     AllocationView one(@PathVariable UUID id) {
-        return view(known.allocation(id));
+        return view(saleFinder.allocation(id));
     }
 
     /// @param id the allocation ID
@@ -184,14 +184,14 @@ class AllocationController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody Leftover body) {
-        var allocation = SaleFinder.itemOf(known.allocation(id), productId);
-        var leftover = known.requireValid(body, allocation.plan(), "");
-        views.done(id, running.choose(allocation.id(), leftover));
+        var allocation = SaleFinder.itemOf(saleFinder.allocation(id), productId);
+        var leftover = saleFinder.requireValid(body, allocation.plan(), "");
+        views.saleOrThrow(id, runHandler.choose(allocation.id(), leftover));
         return one(id);
     }
 
     private AllocationView view(Offer allocation) {
-        return AllocationView.of(allocation, item -> sales.recordsOf(item).holdings());
+        return AllocationView.of(allocation, item -> sales.recordsOf(item).balances());
     }
 
     /// An allocation offered to the current customer. Top-level wine fields describe the first

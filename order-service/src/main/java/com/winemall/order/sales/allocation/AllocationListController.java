@@ -40,12 +40,12 @@ class AllocationListController {
             List.of("quantity", "taken", "declined", "requested", "granted", "given", "paid");
 
     private final SaleRepository sales;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final UserClient users;
 
-    AllocationListController(SaleRepository sales, SaleFinder known, UserClient users) {
+    AllocationListController(SaleRepository sales, SaleFinder saleFinder, UserClient users) {
         this.sales = sales;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.users = users;
     }
 
@@ -61,13 +61,13 @@ class AllocationListController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             HttpServletRequest request) {
-        var offer = known.allocation(id);
+        var offer = saleFinder.allocation(id);
         return listed(offer, SaleFinder.indexOf(offer, productId), request);
     }
 
-    /// @param shown the index of the item whose fields each row has at its top
-    private List<ListedShare> listed(Offer offer, int shown, HttpServletRequest request) {
-        var lists = offer.items().stream().map(it -> sales.recordsOf(it.id()).holdings()).toList();
+    /// @param itemIndex the index of the item whose fields each row has at its top
+    private List<ListedShare> listed(Offer offer, int itemIndex, HttpServletRequest request) {
+        var lists = offer.items().stream().map(it -> sales.recordsOf(it.id()).balances()).toList();
         // The list of a wine that was cancelled no longer follows the merchant's changes.
         var customers =
                 IntStream.range(0, lists.size())
@@ -79,16 +79,16 @@ class AllocationListController {
                         .map(Share::customerId)
                         .distinct()
                         .toList();
-        var people = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var usersById = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
         return customers.stream()
                 .map(customer -> {
-                    var user = people.get(customer);
+                    var user = usersById.get(customer);
                     var items = lists.stream().map(it -> ShareView.of(customer, it)).toList();
                     return new ListedShare(
                             customer,
                             user == null ? null : user.email(),
                             user == null ? null : user.name(),
-                            items.get(shown),
+                            items.get(itemIndex),
                             items);
                 })
                 .toList();
@@ -109,7 +109,7 @@ class AllocationListController {
     @GetMapping(produces = CSV)
     ResponseEntity<StreamingResponseBody> download(
             @PathVariable UUID id, HttpServletRequest request) {
-        var offer = known.allocation(id);
+        var offer = saleFinder.allocation(id);
         var rows = listed(offer, 0, request);
         var header = new StringBuilder("email,name");
         for (int item = 0; item < offer.items().size(); item++) {

@@ -25,11 +25,11 @@ import org.springframework.web.bind.annotation.RestController;
 class AllocationLogController {
 
     private final AllocationRepository allocations;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
 
-    AllocationLogController(AllocationRepository allocations, SaleFinder known) {
+    AllocationLogController(AllocationRepository allocations, SaleFinder saleFinder) {
         this.allocations = allocations;
-        this.known = known;
+        this.saleFinder = saleFinder;
     }
 
     /// @param id the sale ID
@@ -44,8 +44,8 @@ class AllocationLogController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {
-        paging.refuseAfter();
-        var allocation = SaleFinder.itemOf(known.allocation(id), productId);
+        paging.rejectAfter();
+        var allocation = SaleFinder.itemOf(saleFinder.allocation(id), productId);
         return PageOf.of(
                 allocations.log(allocation.id(), paging.offset(), paging.size()),
                 paging,

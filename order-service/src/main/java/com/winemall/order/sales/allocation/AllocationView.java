@@ -54,11 +54,11 @@ record AllocationView(
         @Nullable Integer minimumBottles,
         @Nullable List<AllocationItem> items) {
 
-    /// @param holdings the lookup for an item's balances, which returns null to omit the totals
-    static AllocationView of(Offer offer, Function<SaleId, @Nullable AllocationBalances> holdings) {
+    /// @param balances the lookup for an item's balances, which returns null to omit the totals
+    static AllocationView of(Offer offer, Function<SaleId, @Nullable AllocationBalances> balances) {
         var items =
                 offer.items().stream()
-                        .map(it -> AllocationItem.of(it, holdings.apply(it.id())))
+                        .map(it -> AllocationItem.of(it, balances.apply(it.id())))
                         .toList();
         var first = items.getFirst();
         var plan = offer.first().plan();
@@ -111,7 +111,7 @@ record AllocationView(
             @Nullable String cancellationMessage,
             @Nullable AllocationTotals totals) {
 
-        static AllocationItem of(Sale item, @Nullable AllocationBalances holdings) {
+        static AllocationItem of(Sale item, @Nullable AllocationBalances balances) {
             return new AllocationItem(
                     item.plan().productId(),
                     item.plan().quantity(),
@@ -120,7 +120,7 @@ record AllocationView(
                     AllocationStatus.of(item),
                     item.missing() > 0 ? item.available() : null,
                     item.cancellationMessage(),
-                    holdings == null ? null : AllocationTotals.of(item, holdings));
+                    balances == null ? null : AllocationTotals.of(item, balances));
         }
     }
 
@@ -145,17 +145,17 @@ record AllocationView(
             int paid,
             int free) {
 
-        static AllocationTotals of(Sale allocation, AllocationBalances holdings) {
-            var shares = holdings.shares();
+        static AllocationTotals of(Sale allocation, AllocationBalances balances) {
+            var shares = balances.shares();
             return new AllocationTotals(
                     shares.size(),
-                    holdings.listed(),
-                    holdings.units(it -> it.isLive() && it.action() == Action.TAKEN),
+                    balances.listed(),
+                    balances.units(it -> it.isLive() && it.action() == Action.TAKEN),
                     shares.stream().mapToInt(Share::requested).sum(),
-                    holdings.units(it -> it.isLive() && it.action() == Action.GRANTED),
-                    holdings.units(it -> it.isLive() && it.action() == Action.GIVEN),
-                    holdings.units(it -> it.state() == AllocationOrder.State.PAID),
-                    holdings.free(allocation));
+                    balances.units(it -> it.isLive() && it.action() == Action.GRANTED),
+                    balances.units(it -> it.isLive() && it.action() == Action.GIVEN),
+                    balances.units(it -> it.state() == AllocationOrder.State.PAID),
+                    balances.free(allocation));
         }
     }
 }

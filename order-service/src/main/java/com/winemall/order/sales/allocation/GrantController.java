@@ -51,8 +51,8 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "List")
 class GrantController {
 
-    private final SaleFinder known;
-    private final SaleChangeService changes;
+    private final SaleFinder saleFinder;
+    private final SaleChangeService saleChanges;
     private final SaleViewAssembler views;
     private final AgeCheck age;
     private final UserClient users;
@@ -61,16 +61,16 @@ class GrantController {
     private final DataLossGate dataLossGate;
 
     GrantController(
-            SaleFinder known,
-            SaleChangeService changes,
+            SaleFinder saleFinder,
+            SaleChangeService saleChanges,
             SaleViewAssembler views,
             AgeCheck age,
             UserClient users,
             IdempotencyService idempotency,
             HolidayCache holidays,
             DataLossGate dataLossGate) {
-        this.known = known;
-        this.changes = changes;
+        this.saleFinder = saleFinder;
+        this.saleChanges = saleChanges;
         this.views = views;
         this.age = age;
         this.users = users;
@@ -136,12 +136,12 @@ class GrantController {
 
     private AllocationOrder place(
             UUID id, @Nullable UUID productId, CustomerId customer, int units, Caller staff) {
-        return changes.change(
-                        SaleFinder.itemOf(known.allocation(id), productId).id(),
+        return saleChanges.change(
+                        SaleFinder.itemOf(saleFinder.allocation(id), productId).id(),
                         it ->
-                                views.placed(
+                                views.orderOrThrow(
                                         it.current(),
-                                        it.list().give(customer, units, staff.name())))
+                                        it.list().grantManually(customer, units, staff.name())))
                 .orElseThrow(() -> SaleProblem.notFound(id));
     }
 

@@ -3,7 +3,7 @@ package com.winemall.order.sales.allocation;
 import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.core.rules.NewAllocationList;
 import com.winemall.order.sales.core.sale.Offer;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViewAssembler;
@@ -42,20 +42,20 @@ class NewListController {
     private static final String CSV = "text/csv";
     private static final String FILE = MediaType.APPLICATION_OCTET_STREAM_VALUE;
 
-    private final SaleFinder known;
-    private final SaleChangeService changes;
+    private final SaleFinder saleFinder;
+    private final SaleChangeService saleChanges;
     private final SaleViewAssembler views;
     private final UserClient users;
     private final ColumnChoiceService choices;
 
     NewListController(
-            SaleFinder known,
-            SaleChangeService changes,
+            SaleFinder saleFinder,
+            SaleChangeService saleChanges,
             SaleViewAssembler views,
             UserClient users,
             ColumnChoiceService choices) {
-        this.known = known;
-        this.changes = changes;
+        this.saleFinder = saleFinder;
+        this.saleChanges = saleChanges;
         this.views = views;
         this.users = users;
         this.choices = choices;
@@ -102,7 +102,7 @@ class NewListController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @RequestBody List<@Nullable NewShare> body) {
-        var offer = known.allocation(id);
+        var offer = saleFinder.allocation(id);
         List<ListFile.Row> rows = new ArrayList<>();
         for (var share : body) {
             rows.add(
@@ -129,7 +129,7 @@ class NewListController {
             @PathVariable UUID id,
             ColumnChoice choice,
             @RequestBody byte[] file) {
-        var offer = known.allocation(id);
+        var offer = saleFinder.allocation(id);
         var rows = read(offer, file, choice);
         if (rows.isEmpty()) {
             throw ProblemException.invalid("body", "must have a row with an address");
@@ -148,7 +148,7 @@ class NewListController {
             consumes = {CSV, FILE})
     FilePreview columns(@PathVariable UUID id, ColumnChoice choice, @RequestBody byte[] file) {
         return choices.preview(
-                ListFile.of(known.allocation(id)).layout(), SpreadsheetReader.read(file), choice);
+                ListFile.of(saleFinder.allocation(id)).layout(), SpreadsheetReader.read(file), choice);
     }
 
     /// @param id the sale ID
@@ -170,7 +170,7 @@ class NewListController {
             @PathVariable UUID id,
             ColumnChoice choice,
             @RequestBody byte[] file) {
-        return check(read(known.allocation(id), file, choice), request);
+        return check(read(saleFinder.allocation(id), file, choice), request);
     }
 
     private List<ListFile.Row> read(Offer offer, byte[] file, ColumnChoice choice) {
@@ -179,7 +179,7 @@ class NewListController {
                 SpreadsheetReader.read(file),
                 table -> {
                     var mapped = choices.read(list.layout(), table, choice);
-                    choices.remember(mapped);
+                    choices.save(mapped);
                     return mapped;
                 });
     }
@@ -192,7 +192,7 @@ class NewListController {
 
     private AllocationView set(Offer offer, CheckedList checked, Caller caller) {
         var list = checked.toList();
-        return changes.changeOffer(
+        return saleChanges.changeOffer(
                         offer.id(),
                         locked -> {
                             if (!locked.current().wines().equals(offer.wines())) {
@@ -200,21 +200,21 @@ class NewListController {
                                         SaleProblem.WRONG_STATUS,
                                         "The wines of the allocation have just changed");
                             }
-                            var refused = list.applyTo(locked, caller.name());
-                            if (refused.isPresent()) {
-                                throw problem(locked.current(), checked, refused.get());
+                            var rejected = list.applyTo(locked, caller.name());
+                            if (rejected.isPresent()) {
+                                throw problem(locked.current(), checked, rejected.get());
                             }
                             return AllocationView.of(
-                                    locked.current(), item -> locked.item(item).list().holdings());
+                                    locked.current(), item -> locked.item(item).list().balances());
                         })
                 .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
     }
 
     private ProblemException problem(
-            Offer offer, CheckedList list, NewAllocationList.RefusedColumn column) {
-        return column.why() instanceof SaleRefusal.LessThanTaken(int row, int taken)
+            Offer offer, CheckedList list, NewAllocationList.RejectedColumn column) {
+        return column.rejection() instanceof SaleRejection.LessThanTaken(int row, int taken)
                 ? list.lessThanTaken(row, column.index(), taken)
-                : views.problem(offer.items().get(column.index()), column.why());
+                : views.problem(offer.items().get(column.index()), column.rejection());
     }
 
     /// A row of a new allocation list. Validation errors identify the row by number.

@@ -14,7 +14,7 @@ class OfferRepair {
 
     /// Each missing item is `ALLOCATION_OFFERED` and the id of a customer.
     @Bean
-    Resync sendOffersAgain(SaleChangeService sales) {
+    Resync sendOffersAgain(SaleChangeService saleChanges) {
         return new Resync(
                 "offers",
                 gap -> {
@@ -26,10 +26,10 @@ class OfferRepair {
                                                             item.replace(
                                                                     "ALLOCATION_OFFERED ", ""))))
                                     .collect(Collectors.toSet());
-                    sales.changeOffer(
+                    saleChanges.changeOffer(
                             new SaleId(gap.id()),
                             offer -> {
-                                offer.items().forEach(it -> it.list().offerAgain(customers));
+                                offer.items().forEach(it -> it.list().resendOffers(customers));
                                 return offer;
                             });
                 });

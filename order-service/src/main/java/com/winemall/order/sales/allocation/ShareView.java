@@ -25,20 +25,20 @@ record ShareView(
         int given,
         List<ShareOrder> orders) {
 
-    static ShareView of(CustomerId customer, AllocationBalances holdings) {
-        var share = holdings.shareOf(customer);
+    static ShareView of(CustomerId customer, AllocationBalances balances) {
+        var share = balances.shareOf(customer);
         if (share == null) {
             return new ShareView(0, 0, false, 0, 0, 0, List.of());
         }
-        int taken = holdings.ordered(customer, Action.TAKEN);
+        int taken = balances.ordered(customer, Action.TAKEN);
         return new ShareView(
                 share.removed() ? taken : share.quantity(),
                 taken,
                 share.declined(),
                 share.requested(),
-                holdings.ordered(customer, Action.GRANTED),
-                holdings.ordered(customer, Action.GIVEN),
-                holdings.drawsOf(customer).stream()
+                balances.ordered(customer, Action.GRANTED),
+                balances.ordered(customer, Action.GIVEN),
+                balances.drawsOf(customer).stream()
                         .filter(it -> it.isLive() && it.quantity() > 0)
                         .map(ShareOrder::of)
                         .toList());

@@ -34,19 +34,19 @@ import org.springframework.web.bind.annotation.RestController;
 class SuggestionController {
 
     private final SaleRepository sales;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final BuyerRepository buyers;
     private final UserClient users;
     private final Clock clock;
 
     SuggestionController(
             SaleRepository sales,
-            SaleFinder known,
+            SaleFinder saleFinder,
             BuyerRepository buyers,
             UserClient users,
             Clock clock) {
         this.sales = sales;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.buyers = buyers;
         this.users = users;
         this.clock = clock;
@@ -75,21 +75,21 @@ class SuggestionController {
             @RequestParam(defaultValue = "24") @Min(1) @Max(120) int months,
             @RequestParam(defaultValue = "6") @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX)
                     int perCustomer) {
-        var offer = known.allocation(id);
-        int shown = SaleFinder.indexOf(offer, productId);
+        var offer = saleFinder.allocation(id);
+        int itemIndex = SaleFinder.indexOf(offer, productId);
         var units =
                 offer.items().stream()
                         .map(it ->
-                                it.plan().quantity() - sales.recordsOf(it.id()).holdings().given())
+                                it.plan().quantity() - sales.recordsOf(it.id()).balances().given())
                         .toList();
         var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
         var all = buyers.bySpending(since, CheckedList.ROWS_MAX);
-        var people =
+        var usersById =
                 users.byId(
                         all.stream().map(BuyerRepository.Buyer::customerId).toList(),
                         request.getHeader(HttpHeaders.AUTHORIZATION));
-        people.values().removeIf(user -> !user.emailConfirmed());
-        var confirmed = all.stream().filter(it -> people.containsKey(it.customerId())).toList();
+        usersById.values().removeIf(user -> !user.emailConfirmed());
+        var confirmed = all.stream().filter(it -> usersById.containsKey(it.customerId())).toList();
 
         var columns =
                 units.stream().map(it -> Suggestion.divide(it, confirmed, perCustomer)).toList();
@@ -99,15 +99,15 @@ class SuggestionController {
             if (Collections.max(shares) == 0) {
                 break;
             }
-            var user = Objects.requireNonNull(people.get(buyer.customerId()));
+            var user = Objects.requireNonNull(usersById.get(buyer.customerId()));
             rows.add(
                     new SuggestedShare(
-                            user.email(), user.name(), shares.get(shown), shares, buyer.spent()));
+                            user.email(), user.name(), shares.get(itemIndex), shares, buyer.spent()));
         }
         var rule =
                 ("%d units in proportion to what each customer has paid in the last %d months, less"
                                 + " refunds; at most %d each")
-                        .formatted(units.get(shown), months, perCustomer);
+                        .formatted(units.get(itemIndex), months, perCustomer);
         return new SuggestedList(rule, rows);
     }
 

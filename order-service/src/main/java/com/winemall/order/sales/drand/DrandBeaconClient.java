@@ -24,7 +24,7 @@ class DrandBeaconClient implements Beacon {
 
     private static final Logger log = LoggerFactory.getLogger(DrandBeaconClient.class);
 
-    private static final int ANSWER_BYTES_MAX = 4096;
+    private static final int RESPONSE_BYTES_MAX = 4096;
 
     /// A round that quicknet has published. It tests the library, whatever chain the shop uses.
     private static final Round KNOWN_ROUND =
@@ -79,16 +79,16 @@ class DrandBeaconClient implements Beacon {
 
     @Override
     public Optional<Value> find(Round round) {
-        return settings.relays().stream().flatMap(relay -> ask(relay, round).stream()).findFirst();
+        return settings.relays().stream().flatMap(relay -> fetch(relay, round).stream()).findFirst();
     }
 
-    private Optional<Value> ask(String relay, Round round) {
+    private Optional<Value> fetch(String relay, Round round) {
         var address = StringUtils.trimTrailingCharacter(relay, '/') + "/{chain}/public/{round}";
         try {
             var signature =
                     http.get()
                             .uri(address, round.chainHash(), round.round())
-                            .exchangeForRequiredValue((_, answer) -> signatureOf(answer));
+                            .exchangeForRequiredValue((_, response) -> signatureOf(response));
             return Optional.of(RoundSignatureVerifier.verify(round, signature));
         } catch (RestClientException | JacksonException | IllegalArgumentException e) {
             log.atWarn()
@@ -100,11 +100,11 @@ class DrandBeaconClient implements Beacon {
         }
     }
 
-    private static String signatureOf(ClientHttpResponse answer) throws IOException {
-        if (!answer.getStatusCode().is2xxSuccessful()) {
-            throw new RestClientException("status " + answer.getStatusCode().value());
+    private static String signatureOf(ClientHttpResponse response) throws IOException {
+        if (!response.getStatusCode().is2xxSuccessful()) {
+            throw new RestClientException("status " + response.getStatusCode().value());
         }
-        var body = answer.getBody().readNBytes(ANSWER_BYTES_MAX);
+        var body = response.getBody().readNBytes(RESPONSE_BYTES_MAX);
         return JsonMapper.shared().readTree(body).path("signature").asString("");
     }
 }

@@ -15,7 +15,7 @@ import com.winemall.order.sales.core.ballot.BallotEntryRules;
 import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.time.Instant;
@@ -72,29 +72,29 @@ public class EnterBallotHandler {
     /// Stores entries of one ballot with one commit. Each replaces its customer's earlier one.
     ///
     /// @return one for each entry; empty if it was stored
-    public List<Optional<SaleRefusal>> handleAll(List<EnterSale> entries) {
+    public List<Optional<SaleRejection>> handleAll(List<EnterSale> entries) {
         var rules = lock(entries.getFirst().offer().id());
         var offer = rules.offer();
         var isEligible = eligibility(offer, entries);
         Map<CustomerId, BallotRepository.Entrant> accepted = new HashMap<>();
-        List<Optional<SaleRefusal>> answers = new ArrayList<>();
+        List<Optional<SaleRejection>> results = new ArrayList<>();
         for (var request : entries) {
             var entry = entryOf(request);
-            var refusal =
+            var rejection =
                     offer.wines().equals(request.offer().wines())
-                            ? rules.whyNot(entry.units(), packSizes::of)
-                            : SaleRefusal.wrongStatus("The wines have just changed; choose again");
-            if (refusal.isEmpty() && !isEligible.test(request)) {
-                refusal = Optional.of(new SaleRefusal.NoShare());
+                            ? rules.checkEntry(entry.units(), packSizes::of)
+                            : SaleRejection.wrongStatus("The wines have just changed; choose again");
+            if (rejection.isEmpty() && !isEligible.test(request)) {
+                rejection = Optional.of(new SaleRejection.NoShare());
             }
-            if (refusal.isEmpty()) {
+            if (rejection.isEmpty()) {
                 var mailbox =
                         request.mailbox() == null
                                 ? null
                                 : Lottery.hash(offer.id() + ":" + request.mailbox());
                 accepted.put(entry.customerId(), new BallotRepository.Entrant(entry, mailbox));
             }
-            answers.add(refusal);
+            results.add(rejection);
         }
         var changed = ballots.enter(offer.id(), accepted.values(), rules.now());
         outbox.add(
@@ -103,7 +103,7 @@ public class EnterBallotHandler {
                         .filter(it -> changed.contains(it.customerId()))
                         .map(it -> SaleChangeService.outgoing(confirmation(offer, it, rules.now())))
                         .toList());
-        return answers;
+        return results;
     }
 
     private SaleNotice confirmation(Offer offer, BallotEntry entry, Instant now) {
@@ -145,11 +145,11 @@ public class EnterBallotHandler {
         var safeguards = offer.first().plan().safeguards();
         var opensAt = Collections.min(offer.items().stream().map(Sale::opensAt).toList());
         var customers = entries.stream().map(EnterSale::customerId).toList();
-        var former = buyers.whoLeft(customers);
+        var former = buyers.findDeleted(customers);
         Set<CustomerId> earlier =
                 safeguards.boughtBefore() == null
                         ? Set.of()
-                        : buyers.whoBoughtBefore(offer.first().createdAt(), customers);
+                        : buyers.findBuyersBefore(offer.first().createdAt(), customers);
         return it ->
                 it.period().includes(opensAt)
                         && !former.contains(it.customerId())
@@ -159,10 +159,10 @@ public class EnterBallotHandler {
 
     /// A withdrawal is emailed, too, so that the last email about an entry says what the list must
     /// have.
-    public Optional<SaleRefusal> withdraw(SaleId offer, CustomerId customer) {
+    public Optional<SaleRejection> withdraw(SaleId offer, CustomerId customer) {
         var rules = lock(offer);
-        var refusal = rules.whyClosed();
-        if (refusal.isEmpty() && ballots.entryOf(offer, customer).isPresent()) {
+        var rejection = rules.checkOpen();
+        if (rejection.isEmpty() && ballots.entryOf(offer, customer).isPresent()) {
             ballots.recordsOf(offer).withdraw(Set.of(customer));
             var notice =
                     new SaleNotice.BallotEntryWithdrawn(
@@ -173,19 +173,19 @@ public class EnterBallotHandler {
                             rules.now());
             outbox.add(SaleChangeService.outgoing(notice));
         }
-        return refusal;
+        return rejection;
     }
 
     /// Excludes an entry, and sends its customer the reason while the exclusion can still be
     /// reverted.
     ///
     /// @param staff the name of the operator
-    public Optional<SaleRefusal> exclude(
+    public Optional<SaleRejection> exclude(
             SaleId offer, CustomerId customer, String reason, String staff) {
         var rules = lock(offer);
-        var refusal = rules.whyNoExclusions();
-        if (refusal.isEmpty() && ballots.exclude(offer, customer, reason, staff, rules.now())) {
-            tell(
+        var rejection = rules.checkExclusion();
+        if (rejection.isEmpty() && ballots.exclude(offer, customer, reason, staff, rules.now())) {
+            notifyEntrant(
                     new SaleNotice.BallotEntryExcluded(
                             offer,
                             customer,
@@ -196,14 +196,14 @@ public class EnterBallotHandler {
                             rules.now()),
                     "ballot entry excluded");
         }
-        return refusal;
+        return rejection;
     }
 
-    public Optional<SaleRefusal> readmit(SaleId offer, CustomerId customer) {
+    public Optional<SaleRejection> readmit(SaleId offer, CustomerId customer) {
         var rules = lock(offer);
-        var refusal = rules.whyNoReadmissions();
-        if (refusal.isEmpty() && ballots.readmit(offer, customer)) {
-            tell(
+        var rejection = rules.checkReadmission();
+        if (rejection.isEmpty() && ballots.readmit(offer, customer)) {
+            notifyEntrant(
                     new SaleNotice.BallotEntryReadmitted(
                             offer,
                             customer,
@@ -212,7 +212,7 @@ public class EnterBallotHandler {
                             rules.now()),
                     "ballot entry readmitted");
         }
-        return refusal;
+        return rejection;
     }
 
     /// An entry can change or be excluded more than once, and each time needs an email of its own.
@@ -220,12 +220,12 @@ public class EnterBallotHandler {
         return ChronoUnit.MICROS.between(Instant.EPOCH, now);
     }
 
-    private void tell(SaleNotice notice, String fact) {
+    private void notifyEntrant(SaleNotice notice, String logMessage) {
         outbox.add(List.of(SaleChangeService.outgoing(notice)));
         log.atInfo()
                 .addKeyValue("saleId", notice.saleId())
                 .addKeyValue("customerId", notice.customerId())
-                .log(fact);
+                .log(logMessage);
     }
 
     private BallotEntryRules lock(SaleId offer) {

@@ -67,8 +67,8 @@ public class EnterReleaseHandler {
         return entries.stream()
                 .map(entry ->
                         isForPool.test(entry)
-                                ? Optional.of(attempts.next().thenApply(it -> told(entry, it)))
-                                : refuse(entry)
+                                ? Optional.of(attempts.next().thenApply(it -> finish(entry, it)))
+                                : reject(entry)
                                         .<AdmissionAttempt>map(AdmissionAttempt.Decided::new)
                                         .map(CompletableFuture::completedFuture))
                 .toList();
@@ -78,17 +78,17 @@ public class EnterReleaseHandler {
     /// entry history.
     ///
     /// @return the indexes of the rejected entries
-    public BitSet refuseIfSoldOut(SaleId release, List<BacklogEntry> backlog) {
-        var refused = admissions.refuseIfSoldOut(release.value(), backlog);
+    public BitSet rejectIfSoldOut(SaleId release, List<BacklogEntry> backlog) {
+        var rejected = admissions.rejectIfSoldOut(release.value(), backlog);
         var now = clock.instant();
-        refused.stream()
+        rejected.stream()
                 .forEach(i ->
                         history.add(
                                 release,
                                 new CustomerId(backlog.get(i).person()),
                                 EntryOutcome.SOLD_OUT,
                                 now));
-        return refused;
+        return rejected;
     }
 
     /// Determines which of these entries of one release go on to its pool.
@@ -111,10 +111,10 @@ public class EnterReleaseHandler {
                 .filter(it ->
                         it.status() != SaleStatus.OPEN
                                 && entry.quantityOf(it)
-                                        > it.waves().perCustomer(entry.eligibility()))
+                                        > it.tierSchedule().perCustomer(entry.eligibility()))
                 .findFirst()
                 .map(it ->
-                        new AdmissionResult.TooMany(it.waves().perCustomer(entry.eligibility())));
+                        new AdmissionResult.TooMany(it.tierSchedule().perCustomer(entry.eligibility())));
     }
 
     private static boolean isAccountAdmitted(EnterSale entry) {
@@ -124,40 +124,40 @@ public class EnterReleaseHandler {
     /// Returns the customers who have bought before. It queries only those whose admission depends
     /// on that.
     private Set<CustomerId> earlierBuyers(List<EnterSale> entries) {
-        var asked =
+        var candidates =
                 entries.stream()
                         .filter(it ->
                                 it.sale().plan().safeguards().boughtBefore() != null
                                         && !isAccountAdmitted(it))
                         .map(EnterSale::customerId)
                         .toList();
-        return asked.isEmpty()
+        return candidates.isEmpty()
                 ? Set.of()
-                : buyers.whoBoughtBefore(entries.getFirst().sale().createdAt(), asked);
+                : buyers.findBuyersBefore(entries.getFirst().sale().createdAt(), candidates);
     }
 
     /// Returns empty if the release is open, and the customer is not eligible.
-    private Optional<AdmissionResult> refuse(EnterSale entry) {
+    private Optional<AdmissionResult> reject(EnterSale entry) {
         if (isOpen(entry)) {
             var tooMany = overUnknownLimit(entry);
             if (tooMany.isPresent()) {
                 return tooMany;
             }
             admissions.count(entry.sale().id().value(), INELIGIBLE);
-            recordRefusal(entry, EntryOutcome.INELIGIBLE);
+            recordRejection(entry, EntryOutcome.INELIGIBLE);
             return Optional.empty();
         }
         return Optional.of(
-                told(
+                finish(
                         entry,
                         entry.offer().items().stream().allMatch(it -> it.status().isOver())
                                 ? new AdmissionResult.Closed()
                                 : new AdmissionResult.NotOpen()));
     }
 
-    private AdmissionAttempt told(EnterSale entry, AdmissionAttempt attempt) {
-        return attempt instanceof AdmissionAttempt.Decided(var answer)
-                ? new AdmissionAttempt.Decided(told(entry, answer))
+    private AdmissionAttempt finish(EnterSale entry, AdmissionAttempt attempt) {
+        return attempt instanceof AdmissionAttempt.Decided(var result)
+                ? new AdmissionAttempt.Decided(finish(entry, result))
                 : attempt;
     }
 
@@ -190,52 +190,52 @@ public class EnterReleaseHandler {
                 item.item().position(),
                 entry.quantityOf(item),
                 minimum > 0 ? packSizes.of(item.plan().productId()) : 1,
-                item.waves().of(entry.eligibility()));
+                item.tierSchedule().of(entry.eligibility()));
     }
 
     /// Returns the result for the customer, and adds a rejection to the entry history.
-    private AdmissionResult told(EnterSale entry, AdmissionResult decided) {
-        var answer =
-                decided instanceof AdmissionResult.Closed ? answerBeforeTheEnd(entry) : decided;
-        var outcome = refusalOf(answer);
+    private AdmissionResult finish(EnterSale entry, AdmissionResult decided) {
+        var result =
+                decided instanceof AdmissionResult.Closed ? replayAdmission(entry) : decided;
+        var outcome = rejectionOf(result);
         if (outcome != null) {
-            recordRefusal(entry, outcome);
+            recordRejection(entry, outcome);
         }
-        return answer;
+        return result;
     }
 
     /// Handles an entry to a closed pool. If an earlier request with the same key was admitted, its
     /// response may have been lost, so the admission is returned again.
-    private AdmissionResult answerBeforeTheEnd(EnterSale entry) {
+    private AdmissionResult replayAdmission(EnterSale entry) {
         if (entry.key() == null) {
             return new AdmissionResult.Closed();
         }
         return switch (admissions.status(entry.sale().id().value(), entry.customerId().value())) {
             case AdmissionResult.Admitted admitted
                     when entry.key().equals(admitted.admission().request()) ->
-                    asksFor(entry, admitted.lines()) ? admitted : new AdmissionResult.KeyReused();
+                    matches(entry, admitted.lines()) ? admitted : new AdmissionResult.KeyReused();
             case AdmissionResult.NotReady notReady -> notReady;
             default -> new AdmissionResult.Closed();
         };
     }
 
-    private static boolean asksFor(EnterSale entry, List<Admission> lines) {
+    private static boolean matches(EnterSale entry, List<Admission> lines) {
         return (entry.acceptsFewer() || lines.size() == entry.quantities().size())
                 && lines.stream()
                         .allMatch(it ->
-                                it.answers(
+                                it.matchesRequest(
                                         entry.quantityOf(entry.offer().itemAt(it.item())),
                                         entry.acceptsFewer()));
     }
 
-    private void recordRefusal(EnterSale entry, EntryOutcome outcome) {
+    private void recordRejection(EnterSale entry, EntryOutcome outcome) {
         history.add(entry.sale().id(), entry.customerId(), outcome, clock.instant());
     }
 
     /// Returns null unless the history lists this rejection. [ReleaseAdmissionHandler] records
     /// admissions and waitlist positions, because those are stored even if their request fails.
-    private static @Nullable EntryOutcome refusalOf(AdmissionResult answer) {
-        return switch (answer) {
+    private static @Nullable EntryOutcome rejectionOf(AdmissionResult result) {
+        return switch (result) {
             case AdmissionResult.AlreadyIn _ -> EntryOutcome.ALREADY_ENTERED;
             case AdmissionResult.SoldOut _ -> EntryOutcome.SOLD_OUT;
             case AdmissionResult.NotOpen _, AdmissionResult.Paused _ -> EntryOutcome.SALE_NOT_OPEN;
@@ -249,7 +249,7 @@ public class EnterReleaseHandler {
                     AdmissionResult.KeyReused _,
                     AdmissionResult.UnknownTicket _,
                     AdmissionResult.NotReady _,
-                    AdmissionResult.Refused _ ->
+                    AdmissionResult.Rejected _ ->
                     null;
         };
     }

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class EntryHistoryRepository implements RetentionPolicyProvider {
 
-    private static final Duration KEPT_AFTER_THE_END = Duration.ofDays(30);
+    private static final Duration RETENTION_AFTER_END = Duration.ofDays(30);
 
     private final JdbcClient jdbc;
     private final IdGenerator ids;
@@ -61,7 +61,7 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                 .param("orders", texts(results, EntryResult::orderId))
                 .param("numbers", texts(results, EntryResult::number))
                 .param("times", texts(results, EntryResult::decidedAt))
-                .param("before", utc(clock.instant().minus(KEPT_AFTER_THE_END)))
+                .param("before", utc(clock.instant().minus(RETENTION_AFTER_END)))
                 .update();
     }
 
@@ -152,7 +152,7 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                 RetentionPolicy.forTable(
                         "sale_entry",
                         "sale_id = any(array(select id from sale where ends_at < :before))",
-                        KEPT_AFTER_THE_END));
+                        RETENTION_AFTER_END));
     }
 
     /// A recorded entry attempt in a release.

@@ -37,15 +37,15 @@ class OrderEntryListener implements OrderBatchListener {
         if (!sold.isEmpty()) {
             admissions.sell(sold, "paid");
         }
-        reduce(batch.partlyReturned());
-        var undone = batch.undone();
+        reduce(batch.partlyRestocked());
+        var undone = batch.compensated();
         release(undone, order -> order.status() == OrderStatus.TIMEOUT, "timedOut");
         release(undone, order -> order.status() != OrderStatus.TIMEOUT, "cancelled");
         var notGranted =
                 undone.stream()
                         .filter(order ->
                                 order.origin() == OrderOrigin.ALLOCATION_REQUEST
-                                        && order.wasRefused())
+                                        && order.wasRejected())
                         .map(Order::id)
                         .toList();
         if (!notGranted.isEmpty()) {
@@ -54,14 +54,14 @@ class OrderEntryListener implements OrderBatchListener {
     }
 
     private void reduce(Collection<Order> orders) {
-        Map<UUID, Map<UUID, Integer>> kept = new HashMap<>();
+        Map<UUID, Map<UUID, Integer>> unitsByOrder = new HashMap<>();
         for (var order : orders) {
             if (order.saleId() != null) {
-                kept.put(order.id().value(), unitsKept(order));
+                unitsByOrder.put(order.id().value(), unitsKept(order));
             }
         }
-        if (!kept.isEmpty()) {
-            admissions.reduce(kept);
+        if (!unitsByOrder.isEmpty()) {
+            admissions.reduce(unitsByOrder);
         }
     }
 
@@ -74,17 +74,17 @@ class OrderEntryListener implements OrderBatchListener {
     }
 
     /// An order that has written off units keeps its admission, which is reduced to these units.
-    private void release(Collection<Order> undone, Predicate<Order> which, String code) {
-        var released = references(undone, which.and(order -> !order.billing().hasWrittenOff()));
+    private void release(Collection<Order> undone, Predicate<Order> filter, String code) {
+        var released = references(undone, filter.and(order -> !order.billing().hasWrittenOff()));
         if (!released.isEmpty()) {
             admissions.release(released, code);
         }
     }
 
-    private static List<UUID> references(Collection<Order> orders, Predicate<Order> which) {
+    private static List<UUID> references(Collection<Order> orders, Predicate<Order> filter) {
         return orders.stream()
                 .filter(order -> order.saleId() != null)
-                .filter(which)
+                .filter(filter)
                 .map(order -> order.id().value())
                 .toList();
     }

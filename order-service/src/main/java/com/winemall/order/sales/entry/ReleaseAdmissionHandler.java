@@ -52,12 +52,12 @@ class ReleaseAdmissionHandler implements PoolOwner {
 
     private static final Messages TEXTS = Messages.named("orders");
 
-    private final CurrentSettings shop;
+    private final CurrentSettings currentSettings;
     private final SaleCache cache;
     private final SaleRepository sales;
     private final ObjectProvider<SaleChangeService> changes;
     private final BuyerRepository buyers;
-    private final OrderChangeService orders;
+    private final OrderChangeService orderChanges;
     private final OrderRecoveryService lostOrders;
     private final EntryHistoryRepository history;
     private final EntryHistoryWriter historyWriter;
@@ -67,26 +67,26 @@ class ReleaseAdmissionHandler implements PoolOwner {
     private final Clock clock;
 
     ReleaseAdmissionHandler(
-            CurrentSettings shop,
+            CurrentSettings currentSettings,
             SaleCache cache,
             SaleRepository sales,
             ObjectProvider<SaleChangeService> changes,
             BuyerRepository buyers,
-            OrderChangeService orders,
+            OrderChangeService orderChanges,
             OrderRecoveryService lostOrders,
             EntryHistoryRepository history,
             EntryHistoryWriter historyWriter,
             LiveBroadcast broadcast,
             Outbox outbox,
             Clock clock) {
-        this.shop = shop;
+        this.currentSettings = currentSettings;
         this.cache = cache;
         this.sales = sales;
         // SaleChangeService is looked up lazily, because it depends on the pools, which depend on
         // this class.
         this.changes = changes;
         this.buyers = buyers;
-        this.orders = orders;
+        this.orderChanges = orderChanges;
         this.lostOrders = lostOrders;
         this.history = history;
         this.historyWriter = historyWriter;
@@ -99,21 +99,21 @@ class ReleaseAdmissionHandler implements PoolOwner {
     /// Rejects customers who have deleted their accounts, for example while they were in a lottery.
     @Override
     public Map<Admission, String> admitted(List<Admission> all) {
-        var former = buyers.whoLeft(all.stream().map(it -> new CustomerId(it.person())).toList());
-        Map<Admission, String> refused =
+        var former = buyers.findDeleted(all.stream().map(it -> new CustomerId(it.person())).toList());
+        Map<Admission, String> rejected =
                 all.stream()
                         .filter(it -> former.contains(new CustomerId(it.person())))
                         .collect(Collectors.toMap(it -> it, _ -> "FORMER_CUSTOMER"));
-        var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
+        var admissions = all.stream().filter(it -> !rejected.containsKey(it)).toList();
         var now = clock.instant();
         var byOrder = Admission.byReference(admissions);
-        orders.insertWithOutboxEvents(byOrder.stream().map(lines -> order(lines, now)).toList());
+        orderChanges.insertWithOutboxEvents(byOrder.stream().map(lines -> order(lines, now)).toList());
         history.add(byOrder.stream().map(lines -> admission(lines.getFirst(), now)).toList());
         // Only customers from the waitlist are notified. The others were admitted at once, and got
         // the result in the HTTP response.
         var served = admissions.stream().filter(Admission::fromWaitlist).toList();
-        tell(served, "ADMITTED", now);
-        return refused;
+        broadcastStatus(served, "ADMITTED", now);
+        return rejected;
     }
 
     private Order order(List<Admission> lines, Instant now) {
@@ -166,16 +166,16 @@ class ReleaseAdmissionHandler implements PoolOwner {
                                             it.quantity()))
                             .toList(),
                     null,
-                    TEXTS.forUnknownReader(shop.get(), "release.admissionLost"));
+                    TEXTS.forUnknownReader(currentSettings.get(), "release.admissionLost"));
         }
     }
 
     /// A customer who joins several waitlists at once gets one email, about the best position.
     @Override
-    public void joined(List<WaitlistPosition> people) {
+    public void joined(List<WaitlistPosition> positions) {
         var now = clock.instant();
         var best =
-                people.stream()
+                positions.stream()
                         .collect(
                                 Collectors.toMap(
                                         it -> List.of(it.poolId(), it.person()),
@@ -185,7 +185,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
                                                         WaitlistPosition::position)),
                                         LinkedHashMap::new));
         AfterCommit.run(() -> best.values().forEach(it -> recordWaiting(it, now)));
-        outbox.addAfterRush(
+        outbox.addAfterSpike(
                 best.values().stream()
                         .map(it ->
                                 SaleChangeService.outgoing(
@@ -251,7 +251,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
 
     @Override
     public void left(List<Admission> admissions) {
-        tell(
+        broadcastStatus(
                 admissions.stream().filter(it -> hasOneWine(it.poolId())).toList(),
                 "LEFT",
                 clock.instant());
@@ -259,7 +259,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
 
     @Override
     public void moved(List<WaitlistPosition> head, Instant at) {
-        broadcast.announce(
+        broadcast.publish(
                 head.stream()
                         .filter(it -> hasOneWine(it.poolId()))
                         .map(it ->
@@ -272,8 +272,8 @@ class ReleaseAdmissionHandler implements PoolOwner {
         return cache.findOffer(new SaleId(poolId)).filter(it -> it.items().size() == 1).isPresent();
     }
 
-    private void tell(List<Admission> admissions, String status, Instant now) {
-        broadcast.announce(
+    private void broadcastStatus(List<Admission> admissions, String status, Instant now) {
+        broadcast.publish(
                 admissions.stream()
                         .map(it -> update(it.poolId(), it.person(), status, null, now))
                         .toList());

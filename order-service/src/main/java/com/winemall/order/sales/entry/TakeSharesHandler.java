@@ -33,17 +33,17 @@ public class TakeSharesHandler implements CommitOwner {
     private static final Linger LINGER = new Linger(Duration.ofMillis(1), Duration.ofMillis(100));
     private static final int QUEUE_MAX = 5_000;
 
-    private final SaleChangeService changes;
+    private final SaleChangeService saleChanges;
     private final SaleRepository sales;
     private final Clock clock;
     private final GroupCommit<List<EnterSale>, List<AllocationOrderResult>> commits;
 
     TakeSharesHandler(
-            SaleChangeService changes,
+            SaleChangeService saleChanges,
             SaleRepository sales,
             Clock clock,
             TransactionOperations transaction) {
-        this.changes = changes;
+        this.saleChanges = saleChanges;
         this.sales = sales;
         this.clock = clock;
         this.commits =
@@ -85,14 +85,14 @@ public class TakeSharesHandler implements CommitOwner {
         for (var item : entries.getFirst().offer().items()) {
             if (listed.size() < customers.size()) {
                 customers.stream()
-                        .filter(sales.holdingsOf(item.id(), customers)::include)
+                        .filter(sales.balancesOf(item.id(), customers)::include)
                         .forEach(listed::add);
             }
         }
         if (listed.isEmpty()) {
-            return refuseAll(entries);
+            return rejectAll(entries);
         }
-        return changes.changeShares(
+        return saleChanges.changeShares(
                         id,
                         listed,
                         shares ->
@@ -101,12 +101,12 @@ public class TakeSharesHandler implements CommitOwner {
                                                 shares.of(it.customerId())
                                                         .take(it.quantities(), it.key()))
                                         .toList())
-                .orElseGet(() -> refuseAll(entries));
+                .orElseGet(() -> rejectAll(entries));
     }
 
-    private List<AllocationOrderResult> refuseAll(List<EnterSale> entries) {
-        var refusal = entries.getFirst().offer().refusalWithoutShare(clock.instant());
-        return Collections.nCopies(entries.size(), new AllocationOrderResult.Refused(refusal));
+    private List<AllocationOrderResult> rejectAll(List<EnterSale> entries) {
+        var rejection = entries.getFirst().offer().rejectionWithoutShare(clock.instant());
+        return Collections.nCopies(entries.size(), new AllocationOrderResult.Rejected(rejection));
     }
 
     @Override

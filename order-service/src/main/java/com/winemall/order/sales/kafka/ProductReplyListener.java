@@ -4,7 +4,7 @@ import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.ShortageChanged;
-import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.ExtensionReplyHandler;
@@ -24,13 +24,13 @@ import org.springframework.stereotype.Component;
 class ProductReplyListener implements PollListener<OrderReply> {
 
     private final ShortageHandler shortages;
-    private final SaleChangeService sales;
+    private final SaleChangeService saleChanges;
     private final ExtensionReplyHandler extensions;
 
     ProductReplyListener(
-            ShortageHandler shortages, SaleChangeService sales, ExtensionReplyHandler extensions) {
+            ShortageHandler shortages, SaleChangeService saleChanges, ExtensionReplyHandler extensions) {
         this.shortages = shortages;
-        this.sales = sales;
+        this.saleChanges = saleChanges;
         this.extensions = extensions;
     }
 
@@ -50,18 +50,18 @@ class ProductReplyListener implements PollListener<OrderReply> {
         List<AllotmentReply> ofSales = new ArrayList<>();
         List<ExtensionReply> ofOrders = new ArrayList<>();
         List<ShortageChanged> reports = new ArrayList<>();
-        List<WinnerTold> winners = new ArrayList<>();
+        List<WinnerNotified> winners = new ArrayList<>();
         for (var received : poll) {
             switch (received.message()) {
                 case AllotmentReply ofSale -> ofSales.add(ofSale);
                 case ShortageChanged report -> reports.add(report);
-                case WinnerTold told -> winners.add(told);
+                case WinnerNotified notified -> winners.add(notified);
                 case ExtensionReply ofOrder -> ofOrders.add(ofOrder);
             }
         }
         // Sales are locked before orders, as in the cancellation of a sale.
         if (!ofSales.isEmpty()) {
-            sales.apply(ofSales);
+            saleChanges.apply(ofSales);
         }
         if (!reports.isEmpty()) {
             shortages.handle(reports);
@@ -70,7 +70,7 @@ class ProductReplyListener implements PollListener<OrderReply> {
             extensions.handle(ofOrders);
         }
         if (!winners.isEmpty()) {
-            extensions.told(winners);
+            extensions.handleWinnersNotified(winners);
         }
         return List.of();
     }

@@ -56,7 +56,7 @@ class BallotInvariants {
     /// released is not published yet, and other rules find it if they never arrive. A lapse must
     /// not follow staff involvement (ADR 123).
     @Bean
-    Invariant outcomesTellWhatTheOrdersHave() {
+    Invariant ballotOutcomesMatchOrders() {
         return new Invariant(
                 AuditRule.BALLOT_OUTCOMES_MATCH_ORDERS,
                 """
@@ -97,7 +97,7 @@ class BallotInvariants {
     }
 
     @Bean
-    Invariant noBallotIsForgotten() {
+    Invariant noBallotIsOverdue() {
         return new Invariant(
                 AuditRule.DUE_BALLOT_IS_HANDLED,
                 """

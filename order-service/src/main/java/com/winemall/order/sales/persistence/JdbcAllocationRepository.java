@@ -53,13 +53,13 @@ class JdbcAllocationRepository implements AllocationRepository {
         this.buyers = buyers;
     }
 
-    AllocationBalances holdings(SaleId id) {
+    AllocationBalances balances(SaleId id) {
         var shares =
                 jdbc.sql(SHARES)
                         .param("id", id.value())
                         .query(JdbcAllocationRepository::share)
                         .list();
-        var former = buyers.whoLeft(shares.stream().map(Share::customerId).toList());
+        var former = buyers.findDeleted(shares.stream().map(Share::customerId).toList());
         return new AllocationBalances(
                 shares.stream()
                         .map(it -> former.contains(it.customerId()) ? it.ofFormerCustomer() : it)
@@ -70,7 +70,7 @@ class JdbcAllocationRepository implements AllocationRepository {
                         .list());
     }
 
-    AllocationBalances holdingsOf(SaleId id, Set<CustomerId> customers) {
+    AllocationBalances balancesOf(SaleId id, Set<CustomerId> customers) {
         return new AllocationBalances(
                 forEach(id, customers, SHARES + "and customer_id = customer", "")
                         .query(JdbcAllocationRepository::share)

@@ -166,7 +166,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
                         .list();
         return jdbc.sql(OF_RELEASE + "and customer_id <> all(:former::uuid[])\n" + conditions)
                 .param("release", release.value())
-                .param("former", texts(buyers.whoLeft(customers), CustomerId::value));
+                .param("former", texts(buyers.findDeleted(customers), CustomerId::value));
     }
 
     @Override

@@ -58,7 +58,7 @@ record JdbcBallotRecordRepository(
     }
 
     @Override
-    public boolean hasUntoldWinners(Instant since) {
+    public boolean hasUnnotifiedWinners(Instant since) {
         return sql("select exists (select from sale_order where offer_id = :offer and untold_since > :since)")
                 .param("since", utc(since))
                 .query(Boolean.class)
@@ -123,8 +123,8 @@ record JdbcBallotRecordRepository(
     }
 
     @Override
-    public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
-        return buyers.whoLeft(among);
+    public Set<CustomerId> findDeleted(Collection<CustomerId> among) {
+        return buyers.findDeleted(among);
     }
 
     @Override
@@ -234,10 +234,10 @@ record JdbcBallotRecordRepository(
         return lotsOf(customers, "won > 0");
     }
 
-    private List<BallotLot> lotsOf(Collection<CustomerId> customers, String which) {
+    private List<BallotLot> lotsOf(Collection<CustomerId> customers, String condition) {
         return sql(LOTS
                         + "where offer_id = :offer and customer_id = any(:customers::uuid[]) and "
-                        + which)
+                        + condition)
                 .param("customers", texts(customers, CustomerId::value))
                 .query(JdbcBallotRecordRepository::lot)
                 .list();
@@ -280,7 +280,7 @@ record JdbcBallotRecordRepository(
     }
 
     @Override
-    public List<FollowedLot> followedLots() {
+    public List<TrackedLot> trackedLots() {
         return sql("""
         select lot.sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id,
                outcome, status, reason, placed_at, updated_at, quantity, written_off, shops_fault,
@@ -294,12 +294,12 @@ record JdbcBallotRecordRepository(
         order by place
         """
                         .formatted(UNITS_ORDERED))
-                .query(JdbcBallotRecordRepository::followedLot)
+                .query(JdbcBallotRecordRepository::trackedLot)
                 .list();
     }
 
     @Override
-    public void storeOutcomes(List<FollowedLot> lots) {
+    public void storeOutcomes(List<TrackedLot> lots) {
         sql("""
         update ballot_lot lot set outcome = changed.outcome::jsonb
         from unnest(:items::uuid[], :scores::text[], :outcomes::text[]) as changed (sale_id, score, outcome)
@@ -312,12 +312,12 @@ record JdbcBallotRecordRepository(
     }
 
     @Override
-    public void forgetOrderChanges() {
+    public void deleteOrderChanges() {
         sql("delete from won_order_change where offer_id = :offer").update();
     }
 
-    private JdbcClient.StatementSpec lotsOf(SaleId item, String which, int max) {
-        return sql(LOTS + "where sale_id = :item and " + which + " limit :max")
+    private JdbcClient.StatementSpec lotsOf(SaleId item, String condition, int max) {
+        return sql(LOTS + "where sale_id = :item and " + condition + " limit :max")
                 .param("item", item.value())
                 .param("max", max);
     }
@@ -351,10 +351,10 @@ record JdbcBallotRecordRepository(
                                 row.getString("exclusion_reason"), instant(row, "excluded_at")));
     }
 
-    private static FollowedLot followedLot(ResultSet row, int number) throws SQLException {
+    private static TrackedLot trackedLot(ResultSet row, int number) throws SQLException {
         var lot = lot(row, number);
         var outcome = row.getString("outcome");
-        return new FollowedLot(
+        return new TrackedLot(
                 lot,
                 outcome == null
                         ? LotOutcome.asDrawn(lot)

@@ -222,7 +222,7 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
     }
 
     @Override
-    public void customersLeft(Collection<CustomerId> customers) {
+    public void customersDeleted(Collection<CustomerId> customers) {
         jdbc.sql(
                         """
                         update ballot_entry set exclusion_reason = null
@@ -240,7 +240,7 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
                 jdbc.sql("select customer_id from ballot_entry where exclusion_reason is not null")
                         .query((row, _) -> new CustomerId(row.getObject(1, UUID.class)))
                         .list();
-        customersLeft(buyers.whoLeft(excluded));
+        customersDeleted(buyers.findDeleted(excluded));
         jdbc.sql(
                         """
                         update ballot_entry set mailbox = null, exclusion_reason = null

@@ -34,13 +34,13 @@ record JdbcSaleRecordRepository(
             """;
 
     @Override
-    public AllocationBalances holdings() {
-        return allocations.holdings(id);
+    public AllocationBalances balances() {
+        return allocations.balances(id);
     }
 
     @Override
-    public AllocationBalances holdingsOf(CustomerId customer) {
-        return allocations.holdingsOf(id, Set.of(customer));
+    public AllocationBalances balancesOf(CustomerId customer) {
+        return allocations.balancesOf(id, Set.of(customer));
     }
 
     @Override

@@ -124,7 +124,7 @@ class JdbcSaleRepository implements SaleRepository {
                             column("grows_to", "integer", Sale::growsTo),
                             column("unit_ml", "integer", Sale::unitMl),
                             column("available", "integer", Sale::available),
-                            column("given_back", "integer", it -> it.shrinkage().givenBack()),
+                            column("given_back", "integer", it -> it.shrinkage().returned()),
                             column("written_off", "integer", it -> it.shrinkage().writtenOff()),
                             column("pos_taken", "integer", it -> it.shrinkage().taken()),
                             column("pos_lacking", "integer", it -> it.shrinkage().lacking()),
@@ -267,8 +267,8 @@ class JdbcSaleRepository implements SaleRepository {
     }
 
     @Override
-    public AllocationBalances holdingsOf(SaleId id, Set<CustomerId> customers) {
-        return allocations.holdingsOf(id, customers);
+    public AllocationBalances balancesOf(SaleId id, Set<CustomerId> customers) {
+        return allocations.balancesOf(id, customers);
     }
 
     @Override

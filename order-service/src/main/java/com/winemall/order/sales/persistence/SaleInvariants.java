@@ -42,7 +42,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant cancellationsGoOnToTheirEnd() {
+    Invariant cancellationsComplete() {
         return new Invariant(
                 AuditRule.CANCELLED_SALE_HAS_NO_ORDER,
                 """
@@ -62,7 +62,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant noSaleIsForgotten() {
+    Invariant noSaleIsOverdue() {
         return new Invariant(
                 AuditRule.DUE_SALE_IS_HANDLED,
                 """

@@ -32,19 +32,19 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
     private final ReviewRepository reviews;
     private final PaymentSteps.Attempts payments;
     private final PaymentProvider provider;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
 
     OrderReviewJob(
             ReviewRepository reviews,
             PaymentSteps.Attempts payments,
             PaymentProvider provider,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             Clock clock) {
         super("order-reviews", CALLS_MAX, LEASE, clock);
         this.reviews = reviews;
         this.payments = payments;
         this.provider = provider;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
     }
 
     @Override
@@ -68,7 +68,7 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
         boolean isCardKnown = due.isCardKnown() || lookUpCard(due);
         holdRelated(due.orderId());
         if (isCardKnown) {
-            reviews.done(due);
+            reviews.complete(due);
         }
     }
 
@@ -78,9 +78,9 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
             // The row becomes due again when the order is paid.
             return true;
         }
-        var answer = payment.isOffline() ? new CardFound(null) : provider.cardOf(payment.charge());
-        if (answer instanceof CardFound(var fingerprint)) {
-            reviews.noteCard(due, fingerprint);
+        var response = payment.isOffline() ? new CardFound(null) : provider.cardOf(payment.charge());
+        if (response instanceof CardFound(var fingerprint)) {
+            reviews.storeCard(due, fingerprint);
             return true;
         }
         log.atWarn()
@@ -93,7 +93,7 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
         Set<OrderId> related = new HashSet<>(reviews.relatedTo(order));
         if (!related.isEmpty()) {
             related.add(order);
-            batches.changeAll(
+            orderChanges.changeAll(
                     related,
                     batch ->
                             reviews.uncleared(related)

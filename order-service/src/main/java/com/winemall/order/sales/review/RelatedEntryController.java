@@ -25,12 +25,12 @@ import org.springframework.web.bind.annotation.RestController;
 class RelatedEntryController {
 
     private final RelatedEntryRepository related;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final UserClient users;
 
-    RelatedEntryController(RelatedEntryRepository related, SaleFinder known, UserClient users) {
+    RelatedEntryController(RelatedEntryRepository related, SaleFinder saleFinder, UserClient users) {
         this.related = related;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.users = users;
     }
 
@@ -52,8 +52,8 @@ class RelatedEntryController {
     @GetMapping("/api/sales/{id}/related-entries")
     PageOf<RelatedEntry> list(
             @PathVariable UUID id, @Valid Paging paging, HttpServletRequest request) {
-        paging.refuseAfter();
-        var sale = known.offer(id).first();
+        paging.rejectAfter();
+        var sale = saleFinder.offer(id).first();
         if (!sale.isBallot()) {
             throw SaleProblem.notFound(id);
         }
@@ -67,10 +67,10 @@ class RelatedEntryController {
                         .limit(paging.size())
                         .toList();
         var customers = page.stream().map(it -> it.entrant().id()).toList();
-        var people = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var usersById = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
         long total = groups.stream().mapToLong(it -> it.members().size()).sum();
         return PageOf.of(page, paging, total)
-                .map(it -> it.view(groups.get(it.index()), people.get(it.entrant().id())));
+                .map(it -> it.view(groups.get(it.index()), usersById.get(it.entrant().id())));
     }
 
     private record InGroup(int index, RelatedEntryRepository.Entrant entrant) {

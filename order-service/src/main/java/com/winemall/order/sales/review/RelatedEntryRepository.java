@@ -36,7 +36,7 @@ class RelatedEntryRepository {
         var relations = new Relations<Entrant>();
         var batch = entriesAfter(ballot, new UUID(0, 0));
         while (!batch.isEmpty()) {
-            note(ballot, batch, relations);
+            addAttributes(ballot, batch, relations);
             batch = entriesAfter(ballot, batch.getLast().entrant().id().value());
         }
         return relations.groups(it -> it.excludedBy() != null).stream()
@@ -44,21 +44,21 @@ class RelatedEntryRepository {
                 .toList();
     }
 
-    private void note(SaleId ballot, List<Row> batch, Relations<Entrant> relations) {
+    private void addAttributes(SaleId ballot, List<Row> batch, Relations<Entrant> relations) {
         var customers = batch.stream().map(it -> it.entrant().id()).toList();
         var addresses = orders.addressesOf(customers);
         var cards = cardsOf(customers);
         for (var row : batch) {
             int member = relations.add(row.entrant());
-            relations.note(member, MatchAttribute.MAILBOX, row.mailbox());
+            relations.addAttribute(member, MatchAttribute.MAILBOX, row.mailbox());
             for (var address : addresses.getOrDefault(row.entrant().id(), List.of())) {
-                relations.note(
+                relations.addAttribute(
                         member, MatchAttribute.PHONE, MatchAttribute.phoneOf(ballot, address));
-                relations.note(
+                relations.addAttribute(
                         member, MatchAttribute.ADDRESS, MatchAttribute.addressOf(ballot, address));
             }
             for (var card : cards.getOrDefault(row.entrant().id(), List.of())) {
-                relations.note(member, MatchAttribute.CARD, card.hash());
+                relations.addAttribute(member, MatchAttribute.CARD, card.hash());
             }
         }
     }

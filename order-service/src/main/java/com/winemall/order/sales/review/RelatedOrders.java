@@ -22,7 +22,7 @@ record RelatedOrders(Set<MatchAttribute> shared, List<ReviewRepository.Row> rows
         var relations = new Relations<ReviewRepository.Row>();
         for (var row : rows) {
             int member = relations.add(row);
-            row.traits().forEach((trait, value) -> relations.note(member, trait, value));
+            row.attributes().forEach((attribute, value) -> relations.addAttribute(member, attribute, value));
         }
         return relations.groups(_ -> true).stream()
                 .map(group -> new RelatedOrders(group.shared(), group.members()))
@@ -31,12 +31,12 @@ record RelatedOrders(Set<MatchAttribute> shared, List<ReviewRepository.Row> rows
     }
 
     private boolean concernsStaff(Map<OrderId, Order> orders) {
-        var own =
+        var groupOrders =
                 rows.stream()
                         .map(row -> Objects.requireNonNull(orders.get(row.orderId())))
                         .toList();
-        return own.stream().map(Order::customerId).distinct().count() > 1
-                || own.stream().anyMatch(RelatedOrders::isHeld);
+        return groupOrders.stream().map(Order::customerId).distinct().count() > 1
+                || groupOrders.stream().anyMatch(RelatedOrders::isHeld);
     }
 
     static boolean isHeld(Order order) {

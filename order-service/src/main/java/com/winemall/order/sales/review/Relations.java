@@ -21,7 +21,7 @@ final class Relations<T> {
     private final List<T> members = new ArrayList<>();
     private final Map<MatchAttribute, Values> values = new EnumMap<>(MatchAttribute.class);
 
-    /// Returns the number by which [#note] knows the member.
+    /// Returns the number by which [#addAttribute] knows the member.
     int add(T member) {
         members.add(member);
         return members.size() - 1;
@@ -30,13 +30,13 @@ final class Relations<T> {
     /// A member may have several values of one attribute.
     ///
     /// @param hash the hash from [MatchAttribute], or null if the member has no such value
-    void note(int member, MatchAttribute trait, @Nullable String hash) {
+    void addAttribute(int member, MatchAttribute attribute, @Nullable String hash) {
         if (hash != null) {
-            var noted =
+            var attributeValues =
                     values.computeIfAbsent(
-                            trait, _ -> new Values(LongStream.builder(), IntStream.builder()));
-            noted.hashes().add(HexFormat.fromHexDigitsToLong(hash, 0, 16));
-            noted.owners().add(member);
+                            attribute, _ -> new Values(LongStream.builder(), IntStream.builder()));
+            attributeValues.hashes().add(HexFormat.fromHexDigitsToLong(hash, 0, 16));
+            attributeValues.owners().add(member);
         }
     }
 
@@ -47,7 +47,7 @@ final class Relations<T> {
     List<Group<T>> groups(Predicate<T> isListedAlone) {
         var parents = IntStream.range(0, members.size()).toArray();
         Map<MatchAttribute, boolean[]> sharing = new EnumMap<>(MatchAttribute.class);
-        values.forEach((trait, noted) -> sharing.put(trait, unite(noted, parents)));
+        values.forEach((attribute, attributeValues) -> sharing.put(attribute, unite(attributeValues, parents)));
         Map<Integer, Group<T>> groups = new TreeMap<>();
         for (int member = 0; member < parents.length; member++) {
             var shared = sharedBy(member, sharing);
@@ -75,9 +75,9 @@ final class Relations<T> {
     }
 
     /// Unites the owners of equal values, and returns for each member whether it shares one.
-    private static boolean[] unite(Values noted, int[] parents) {
-        var hashes = noted.hashes().build().toArray();
-        var owners = noted.owners().build().toArray();
+    private static boolean[] unite(Values attributeValues, int[] parents) {
+        var hashes = attributeValues.hashes().build().toArray();
+        var owners = attributeValues.owners().build().toArray();
         var sorted = Arrays.stream(hashes).sorted().toArray();
         var firstOwners = new int[sorted.length];
         Arrays.fill(firstOwners, -1);

@@ -41,21 +41,21 @@ class ReviewController {
     private static final Logger log = LoggerFactory.getLogger(ReviewController.class);
 
     private final ReviewRepository reviews;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final OrderRepository orders;
-    private final OrderChangeService batches;
+    private final OrderChangeService orderChanges;
     private final UserClient users;
 
     ReviewController(
             ReviewRepository reviews,
-            SaleFinder known,
+            SaleFinder saleFinder,
             OrderRepository orders,
-            OrderChangeService batches,
+            OrderChangeService orderChanges,
             UserClient users) {
         this.reviews = reviews;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.orders = orders;
-        this.batches = batches;
+        this.orderChanges = orderChanges;
         this.users = users;
     }
 
@@ -72,7 +72,7 @@ class ReviewController {
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/api/sales/{id}/reviews")
     List<ReviewGroup> groups(@PathVariable UUID id, HttpServletRequest request) {
-        var rows = reviews.of(known.release(id).id());
+        var rows = reviews.of(saleFinder.release(id).id());
         var found =
                 orders
                         .findAll(
@@ -87,7 +87,7 @@ class ReviewController {
                         .flatMap(it -> it.rows().stream())
                         .map(row -> Objects.requireNonNull(found.get(row.orderId())).customerId())
                         .collect(Collectors.toSet());
-        var people = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var usersById = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
         return groups.stream()
                 .map(group ->
                         new ReviewGroup(
@@ -98,7 +98,7 @@ class ReviewController {
                                                         Objects.requireNonNull(
                                                                 found.get(row.orderId())),
                                                         row,
-                                                        people))
+                                                        usersById))
                                         .toList()))
                 .sorted(
                         Comparator.comparing(
@@ -121,7 +121,7 @@ class ReviewController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void clear(Caller caller, @PathVariable UUID id) {
         var cleared =
-                batches.change(
+                orderChanges.change(
                         new OrderId(id),
                         it -> {
                             reviews.clear(it.order().id(), caller.name());
@@ -165,8 +165,8 @@ class ReviewController {
             @Nullable String clearedBy) {
 
         static ReviewedOrder of(
-                Order order, ReviewRepository.Row row, Map<CustomerId, UserClient.User> people) {
-            var user = people.get(order.customerId());
+                Order order, ReviewRepository.Row row, Map<CustomerId, UserClient.User> usersById) {
+            var user = usersById.get(order.customerId());
             var fulfilment = order.fulfilment();
             return new ReviewedOrder(
                     order.id(),

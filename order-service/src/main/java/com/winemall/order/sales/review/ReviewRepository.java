@@ -36,7 +36,7 @@ import org.springframework.stereotype.Repository;
 class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPolicyProvider {
 
     /// Rows are kept for longer than the orders of a release take to leave the shop.
-    private static final Duration KEPT_FOR = Duration.ofDays(90);
+    private static final Duration RETENTION = Duration.ofDays(90);
 
     /// Joins each paid order with the paid orders of other customers in the same release that share
     /// an attribute with it.
@@ -138,7 +138,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     }
 
     private static boolean isPaid(OrderStatus status) {
-        return status.isInShop() || status.hasLeft();
+        return status.isInShop() || status.isDispatched();
     }
 
     private static SaleId saleOf(Order order) {
@@ -171,7 +171,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     }
 
     /// @param fingerprint the card fingerprint, or null if the order has no card to compare
-    void noteCard(Due due, @Nullable String fingerprint) {
+    void storeCard(Due due, @Nullable String fingerprint) {
         jdbc.sql(
                         "update order_review set card = :card, card_is_known = true where order_id = :order")
                 .param("order", due.orderId().value())
@@ -180,7 +180,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     }
 
     /// The row stays due if its order has changed since it was leased.
-    void done(Due due) {
+    void complete(Due due) {
         jdbc.sql(
                         "update order_review set due_at = null where order_id = :order and revision = :revision")
                 .param("order", due.orderId().value())
@@ -225,16 +225,16 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
                         """)
                 .param("sale", sale.value())
                 .query((row, _) -> {
-                    Map<MatchAttribute, String> traits = new EnumMap<>(MatchAttribute.class);
-                    for (var trait : MatchAttribute.values()) {
-                        var value = row.getString(trait.name());
+                    Map<MatchAttribute, String> attributes = new EnumMap<>(MatchAttribute.class);
+                    for (var attribute : MatchAttribute.values()) {
+                        var value = row.getString(attribute.name());
                         if (value != null) {
-                            traits.put(trait, value);
+                            attributes.put(attribute, value);
                         }
                     }
                     return new Row(
                             new OrderId(row.getObject("order_id", UUID.class)),
-                            traits,
+                            attributes,
                             row.getString("cleared_by"));
                 })
                 .list();
@@ -242,12 +242,12 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
 
     @Override
     public List<RetentionPolicy> retentionPolicies() {
-        return List.of(RetentionPolicy.forTable("order_review", "created_at < :before", KEPT_FOR));
+        return List.of(RetentionPolicy.forTable("order_review", "created_at < :before", RETENTION));
     }
 
     record Due(OrderId orderId, boolean isCardKnown, long revision) {}
 
-    /// @param traits the attribute hashes, usable only for comparison
+    /// @param attributes the attribute hashes, usable only for comparison
     /// @param clearedBy the name of a member of staff
-    record Row(OrderId orderId, Map<MatchAttribute, String> traits, @Nullable String clearedBy) {}
+    record Row(OrderId orderId, Map<MatchAttribute, String> attributes, @Nullable String clearedBy) {}
 }

@@ -8,7 +8,7 @@ import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.shares.AllocationBalances;
 import com.winemall.order.sales.core.shares.AllocationOrderResult;
 import com.winemall.order.sales.core.shares.LockedShare;
@@ -33,22 +33,22 @@ import org.springframework.stereotype.Component;
 @Component
 class AllocationActionHandler implements CustomerActionHandler {
 
-    private final TakeSharesHandler taking;
-    private final SaleChangeService changes;
+    private final TakeSharesHandler takeHandler;
+    private final SaleChangeService saleChanges;
     private final SaleRepository sales;
     private final SaleViewAssembler views;
     private final AgeCheck age;
     private final Clock clock;
 
     AllocationActionHandler(
-            TakeSharesHandler taking,
-            SaleChangeService changes,
+            TakeSharesHandler takeHandler,
+            SaleChangeService saleChanges,
             SaleRepository sales,
             SaleViewAssembler views,
             AgeCheck age,
             Clock clock) {
-        this.taking = taking;
-        this.changes = changes;
+        this.takeHandler = takeHandler;
+        this.saleChanges = saleChanges;
         this.sales = sales;
         this.views = views;
         this.age = age;
@@ -57,15 +57,15 @@ class AllocationActionHandler implements CustomerActionHandler {
 
     /// Takes units of the customers' shares.
     List<Decision> enter(List<EnterSale> entries) {
-        var placings = taking.handleAll(entries);
+        var results = takeHandler.handleAll(entries);
         return IntStream.range(0, entries.size())
                 .<Decision>mapToObj(
-                        i -> new Decision.Answer(() -> answer(entries.get(i), placings.get(i))))
+                        i -> new Decision.Response(() -> toResponse(entries.get(i), results.get(i))))
                 .toList();
     }
 
-    private ResponseEntity<EntryView> answer(EnterSale entry, AllocationOrderResult placing) {
-        var draw = views.placed(entry.sale(), placing);
+    private ResponseEntity<EntryView> toResponse(EnterSale entry, AllocationOrderResult result) {
+        var draw = views.orderOrThrow(entry.sale(), result);
         var items =
                 entry.offer().items().stream()
                         .filter(it -> entry.quantityOf(it) > 0)
@@ -85,7 +85,7 @@ class AllocationActionHandler implements CustomerActionHandler {
         List<AllocationOrder> draws = new ArrayList<>();
         List<EntryItem> items = new ArrayList<>();
         for (var item : offerOf(allocation).items()) {
-            holdings(item, caller.id())
+            balances(item, caller.id())
                     .last(caller.id(), it -> it.isLive() && it.quantity() > 0)
                     .ifPresent(draw -> {
                         draws.add(draw);
@@ -116,14 +116,14 @@ class AllocationActionHandler implements CustomerActionHandler {
 
     @Override
     public OwnAllocationRequest requestOf(Sale allocation, Caller caller) {
-        var own = holdings(allocation, caller.id());
-        var share = own.shareOf(caller.id());
-        var granted = own.last(caller.id(), it -> it.action() == AllocationLogEntry.Action.GRANTED);
+        var balances = balances(allocation, caller.id());
+        var share = balances.shareOf(caller.id());
+        var granted = balances.last(caller.id(), it -> it.action() == AllocationLogEntry.Action.GRANTED);
         return new OwnAllocationRequest(
                 share == null ? 0 : share.requested(),
                 granted.isEmpty()
                         ? null
-                        : own.ordered(caller.id(), AllocationLogEntry.Action.GRANTED),
+                        : balances.ordered(caller.id(), AllocationLogEntry.Action.GRANTED),
                 granted.map(AllocationOrder::orderId).orElse(null));
     }
 
@@ -142,10 +142,10 @@ class AllocationActionHandler implements CustomerActionHandler {
     }
 
     private void decide(
-            Sale allocation, Caller caller, Function<LockedShare, Optional<SaleRefusal>> rule) {
-        var refusal = change(allocation, caller.id(), rule);
-        if (refusal.isPresent()) {
-            throw views.problem(allocation, refusal.get());
+            Sale allocation, Caller caller, Function<LockedShare, Optional<SaleRejection>> rule) {
+        var rejection = change(allocation, caller.id(), rule);
+        if (rejection.isPresent()) {
+            throw views.problem(allocation, rejection.get());
         }
     }
 
@@ -153,10 +153,10 @@ class AllocationActionHandler implements CustomerActionHandler {
     /// rejected before any lock is taken, so that they cannot make staff or the polling job wait.
     private <R> R change(Sale allocation, CustomerId customer, Function<LockedShare, R> rule) {
         var offer = offerOf(allocation);
-        if (offer.items().stream().noneMatch(it -> holdings(it, customer).include(customer))) {
-            throw views.problem(allocation, offer.refusalWithoutShare(clock.instant()));
+        if (offer.items().stream().noneMatch(it -> balances(it, customer).include(customer))) {
+            throw views.problem(allocation, offer.rejectionWithoutShare(clock.instant()));
         }
-        return changes.changeShare(offer.id(), customer, rule)
+        return saleChanges.changeShare(offer.id(), customer, rule)
                 .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
     }
 
@@ -164,7 +164,7 @@ class AllocationActionHandler implements CustomerActionHandler {
         return sales.findOffer(item.item().offerId()).orElseThrow();
     }
 
-    private AllocationBalances holdings(Sale allocation, CustomerId customer) {
-        return sales.recordsOf(allocation.id()).holdingsOf(customer);
+    private AllocationBalances balances(Sale allocation, CustomerId customer) {
+        return sales.recordsOf(allocation.id()).balancesOf(customer);
     }
 }

@@ -53,9 +53,9 @@ class AllocationRequestController {
     private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(5);
 
     private final AllocationRequestRepository requests;
-    private final GrantRequestHandler granting;
+    private final GrantRequestHandler grantHandler;
     private final OrderWatcherRegistry watchers;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final ActionsByKind actions;
     private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
@@ -64,18 +64,18 @@ class AllocationRequestController {
 
     AllocationRequestController(
             AllocationRequestRepository requests,
-            GrantRequestHandler granting,
+            GrantRequestHandler grantHandler,
             OrderWatcherRegistry watchers,
-            SaleFinder known,
+            SaleFinder saleFinder,
             ActionsByKind actions,
             HolidayCache holidays,
             DataLossGate dataLossGate,
             OpeningGate opening,
             IdGenerator ids) {
         this.requests = requests;
-        this.granting = granting;
+        this.grantHandler = grantHandler;
         this.watchers = watchers;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.actions = actions;
         this.holidays = holidays;
         this.dataLossGate = dataLossGate;
@@ -99,7 +99,7 @@ class AllocationRequestController {
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
-        var sale = SaleFinder.itemOf(known.offer(id), productId);
+        var sale = SaleFinder.itemOf(saleFinder.offer(id), productId);
         return actions.of(sale).requestOf(sale, caller);
     }
 
@@ -140,7 +140,7 @@ class AllocationRequestController {
             @Valid @RequestBody NewAllocationRequest body) {
         opening.requireOpenFor(caller);
         holidays.requireOpen();
-        var sale = SaleFinder.itemOf(known.offer(id), productId);
+        var sale = SaleFinder.itemOf(saleFinder.offer(id), productId);
         actions.of(sale).request(sale, caller, body.quantity());
         return OwnAllocationRequest.pending(body.quantity());
     }
@@ -166,7 +166,7 @@ class AllocationRequestController {
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
-        var sale = SaleFinder.itemOf(known.offer(id), productId);
+        var sale = SaleFinder.itemOf(saleFinder.offer(id), productId);
         actions.of(sale).withdrawRequest(sale, caller);
     }
 
@@ -228,7 +228,7 @@ class AllocationRequestController {
         dataLossGate.requireSelling();
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
-            return switch (granting.handle(
+            return switch (grantHandler.handle(
                     itemOfRelease(id, productId), allocationRequestId, body.quantity(), orderId)) {
                 case Outcome.Granted(var request, var order) -> {
                     if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
@@ -242,7 +242,7 @@ class AllocationRequestController {
                         throw new ProblemException(
                                 SaleProblem.ALLOCATION_REQUEST_NOT_FOUND,
                                 "The customer may have withdrawn the request or deleted the account");
-                case Outcome.GrantedBefore(var before) ->
+                case Outcome.AlreadyGranted(var before) ->
                         throw new ProblemException(
                                 SaleProblem.ALLOCATION_REQUEST_GRANTED,
                                 "The request has the order " + before,
@@ -265,7 +265,7 @@ class AllocationRequestController {
     }
 
     private SaleId itemOfRelease(UUID id, @Nullable UUID productId) {
-        return known.item(known.release(id).id().value(), productId).id();
+        return saleFinder.item(saleFinder.release(id).id().value(), productId).id();
     }
 
     /// The quantity of an allocation request or grant.

@@ -11,7 +11,7 @@ import com.winemall.order.sales.core.ballot.BallotLot;
 import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.entry.EnterBallotHandler;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.web.EntryView.EntryItem;
@@ -29,32 +29,32 @@ import org.springframework.stereotype.Component;
 @Component
 class BallotActionHandler implements CustomerActionHandler {
 
-    private final EnterBallotHandler entering;
+    private final EnterBallotHandler enterHandler;
     private final BallotRepository ballots;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final SaleViewAssembler views;
     private final BallotReceiptSigner receipts;
 
     BallotActionHandler(
-            EnterBallotHandler entering,
+            EnterBallotHandler enterHandler,
             BallotRepository ballots,
-            SaleFinder known,
+            SaleFinder saleFinder,
             SaleViewAssembler views,
             BallotReceiptSigner receipts) {
-        this.entering = entering;
+        this.enterHandler = enterHandler;
         this.ballots = ballots;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.views = views;
         this.receipts = receipts;
     }
 
     List<Decision> enter(List<EnterSale> entries) {
-        var refusals = entering.handleAll(entries);
+        var rejections = enterHandler.handleAll(entries);
         return IntStream.range(0, entries.size())
                 .<Decision>mapToObj(i ->
-                        new Decision.Answer(() -> {
+                        new Decision.Response(() -> {
                             var request = entries.get(i);
-                            refusals.get(i).ifPresent(why -> refuse(request.sale(), why));
+                            rejections.get(i).ifPresent(rejection -> reject(request.sale(), rejection));
                             return ResponseEntity.accepted()
                                     .body(
                                             view(
@@ -68,13 +68,13 @@ class BallotActionHandler implements CustomerActionHandler {
     @Override
     public EntryView entryOf(Sale ballot, Caller caller) {
         return view(
-                known.offer(ballot.id().value()),
+                saleFinder.offer(ballot.id().value()),
                 stored(ballot, caller.id()),
                 ballots.recordsOf(ballot.id()).progress());
     }
 
     String receiptOf(Sale ballot, Caller caller) {
-        return receipts.ofEntry(known.offer(ballot.id().value()), stored(ballot, caller.id()));
+        return receipts.ofEntry(saleFinder.offer(ballot.id().value()), stored(ballot, caller.id()));
     }
 
     /// @throws ProblemException if the customer has no entry
@@ -132,7 +132,7 @@ class BallotActionHandler implements CustomerActionHandler {
 
     @Override
     public void leave(Sale ballot, Caller caller) {
-        entering.withdraw(ballot.id(), caller.id()).ifPresent(why -> refuse(ballot, why));
+        enterHandler.withdraw(ballot.id(), caller.id()).ifPresent(rejection -> reject(ballot, rejection));
     }
 
     @Override
@@ -142,7 +142,7 @@ class BallotActionHandler implements CustomerActionHandler {
 
     @Override
     public void request(Sale ballot, Caller caller, int quantity) {
-        refuse(ballot, new SaleRefusal.WrongStatus("A ballot takes no requests"));
+        reject(ballot, new SaleRejection.WrongStatus("A ballot takes no requests"));
     }
 
     @Override
@@ -150,19 +150,19 @@ class BallotActionHandler implements CustomerActionHandler {
         request(ballot, caller, 0);
     }
 
-    void refuse(Sale ballot, SaleRefusal why) {
-        throw switch (why) {
-            case SaleRefusal.NotOpen(var startsAt) ->
+    void reject(Sale ballot, SaleRejection rejection) {
+        throw switch (rejection) {
+            case SaleRejection.NotOpen(var startsAt) ->
                     new ProblemException(
                             SaleProblem.SALE_NOT_OPEN,
                             "The ballot takes no entries for one of these wines yet",
                             Map.of("startsAt", startsAt));
-            case SaleRefusal.Ended _ ->
+            case SaleRejection.Ended _ ->
                     new ProblemException(
                             SaleProblem.SALE_CLOSED,
                             "The time for entries has ended, or one of these wines was cancelled");
-            case SaleRefusal.NoShare _ -> SaleEntryHandler.ineligible();
-            default -> views.problem(ballot, why);
+            case SaleRejection.NoShare _ -> SaleEntryHandler.ineligible();
+            default -> views.problem(ballot, rejection);
         };
     }
 }

@@ -66,10 +66,10 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
     }
 
     private void check(HttpServletRequest request, HandlerMethod operation, Caller staff, UUID id) {
-        var call =
+        var route =
                 String.valueOf(
                         request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
-        if (call.startsWith(SALE)) {
+        if (route.startsWith(SALE)) {
             decide(request, staff, new SaleId(id));
             return;
         }
@@ -78,7 +78,7 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
                 .ifPresent(order -> {
                     boolean isOwn = order.customerId().equals(staff.id());
                     // The buyer in a release has paid by then, and no longer counts as an entrant.
-                    if (isOwn && call.equals(CLEARANCE)) {
+                    if (isOwn && route.equals(CLEARANCE)) {
                         throw conflict();
                     }
                     if (!isOwn || !operation.hasMethodAnnotation(CustomerAction.class)) {

@@ -26,6 +26,6 @@ class EntryBatchController {
     @PostMapping("/batches/entries")
     void enter(@RequestBody EntryBatchHandler.Batch batch, HttpServletResponse response)
             throws IOException {
-        batches.answer(batch, entries, response);
+        batches.handle(batch, entries, response);
     }
 }

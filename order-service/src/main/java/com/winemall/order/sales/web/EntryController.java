@@ -38,17 +38,17 @@ import org.springframework.web.bind.annotation.RestController;
 class EntryController {
 
     private final SaleEntryHandler entries;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final ActionsByKind actions;
     private final IdempotencyService idempotency;
 
     EntryController(
             SaleEntryHandler entries,
-            SaleFinder known,
+            SaleFinder saleFinder,
             ActionsByKind actions,
             IdempotencyService idempotency) {
         this.entries = entries;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.actions = actions;
         this.idempotency = idempotency;
     }
@@ -161,7 +161,7 @@ class EntryController {
             @Valid @RequestBody(required = false) @Nullable NewEntry body) {
         var idempotencyKey = idempotency.keyOf(caller, request);
         var key = idempotencyKey == null ? null : idempotencyKey.value();
-        return entries.answerAlone(id, entries.check(id, caller, body, key, ticket, null));
+        return entries.handleSingle(id, entries.check(id, caller, body, key, ticket, null));
     }
 
     /// @param id the sale ID
@@ -190,7 +190,7 @@ class EntryController {
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
-        var sale = SaleFinder.itemOf(known.offer(id), productId);
+        var sale = SaleFinder.itemOf(saleFinder.offer(id), productId);
         if (productId == null) {
             actions.of(sale).leave(sale, caller);
         } else {
@@ -227,7 +227,7 @@ class EntryController {
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(defaultValue = "false") boolean optional) {
-        var sale = known.get(id);
+        var sale = saleFinder.get(id);
         try {
             return ResponseEntity.ok(actions.of(sale).entryOf(sale, caller));
         } catch (ProblemException e) {

@@ -32,9 +32,9 @@ class EntryResponseMapper {
     }
 
     /// @throws ProblemException if the entry was rejected
-    ResponseEntity<EntryView> of(Offer offer, AdmissionResult answer, Eligibility eligibility) {
+    ResponseEntity<EntryView> of(Offer offer, AdmissionResult result, Eligibility eligibility) {
         var release = offer.first();
-        return switch (answer) {
+        return switch (result) {
             case AdmissionResult.Admitted it ->
                     ResponseEntity.created(URI.create("/api/orders/" + it.admission().reference()))
                             .body(admitted(offer, it));
@@ -54,12 +54,12 @@ class EntryResponseMapper {
                             "The limit is %d per customer"
                                     .formatted(
                                             offer.itemAt(admission.item())
-                                                    .waves()
+                                                    .tierSchedule()
                                                     .perCustomer(eligibility)),
                             Map.of("orderId", admission.reference()));
             case AdmissionResult.SoldOut _ -> throw soldOut();
             case AdmissionResult.NotOpen _ -> {
-                var opensAt = release.waves().opensTo(eligibility);
+                var opensAt = release.tierSchedule().opensTo(eligibility);
                 throw new ProblemException(
                         SaleProblem.SALE_NOT_OPEN,
                         "The sale opens to you at " + opensAt,
@@ -84,7 +84,7 @@ class EntryResponseMapper {
                     throw new ProblemException(
                             SaleProblem.INVALID_TICKET,
                             "Send the last ticket that you received, or none");
-            case AdmissionResult.NotReady _, AdmissionResult.Refused _ -> throw notReady();
+            case AdmissionResult.NotReady _, AdmissionResult.Rejected _ -> throw notReady();
         };
     }
 

@@ -41,7 +41,7 @@ public class EntryWarmUpJob {
 
     private final SaleRepository sales;
     private final AdmissionService admissions;
-    private final EntryResponseMapper answers;
+    private final EntryResponseMapper responseMapper;
     private final JsonMapper json;
     private final IdGenerator ids;
     private final Clock clock;
@@ -50,13 +50,13 @@ public class EntryWarmUpJob {
     EntryWarmUpJob(
             SaleRepository sales,
             AdmissionService admissions,
-            EntryResponseMapper answers,
+            EntryResponseMapper responseMapper,
             JsonMapper json,
             IdGenerator ids,
             Clock clock) {
         this.sales = sales;
         this.admissions = admissions;
-        this.answers = answers;
+        this.responseMapper = responseMapper;
         this.json = json;
         this.ids = ids;
         this.clock = clock;
@@ -93,7 +93,7 @@ public class EntryWarmUpJob {
         // The receipt names no real pool, so it could prove nothing.
         var admitted = new AdmissionResult.Admitted(admission(ids.next(), 1, now), false);
         json.writeValueAsString(
-                answers.of(
+                responseMapper.of(
                                 new Offer(List.of(release)),
                                 admitted,
                                 new Eligibility(Grade.STANDARD, Set.of()))

@@ -28,14 +28,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/sales/{id}/exclusions/{customerId}")
 class ExclusionController {
 
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final BallotActionHandler actions;
-    private final EnterBallotHandler entries;
+    private final EnterBallotHandler enterBallotHandler;
 
-    ExclusionController(SaleFinder known, BallotActionHandler actions, EnterBallotHandler entries) {
-        this.known = known;
+    ExclusionController(SaleFinder saleFinder, BallotActionHandler actions, EnterBallotHandler enterBallotHandler) {
+        this.saleFinder = saleFinder;
         this.actions = actions;
-        this.entries = entries;
+        this.enterBallotHandler = enterBallotHandler;
     }
 
     /// @param id the sale ID
@@ -63,10 +63,10 @@ class ExclusionController {
             @PathVariable UUID id,
             @PathVariable UUID customerId,
             @Valid @RequestBody NewExclusion body) {
-        var ballot = known.get(id);
+        var ballot = saleFinder.get(id);
         var entry = actions.stored(ballot, new CustomerId(customerId));
-        entries.exclude(ballot.id(), entry.customerId(), body.reason().strip(), caller.name())
-                .ifPresent(why -> actions.refuse(ballot, why));
+        enterBallotHandler.exclude(ballot.id(), entry.customerId(), body.reason().strip(), caller.name())
+                .ifPresent(rejection -> actions.reject(ballot, rejection));
     }
 
     /// @param id the sale ID
@@ -88,10 +88,10 @@ class ExclusionController {
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void readmit(@PathVariable UUID id, @PathVariable UUID customerId) {
-        var ballot = known.get(id);
+        var ballot = saleFinder.get(id);
         var entry = actions.stored(ballot, new CustomerId(customerId));
-        entries.readmit(ballot.id(), entry.customerId())
-                .ifPresent(why -> actions.refuse(ballot, why));
+        enterBallotHandler.readmit(ballot.id(), entry.customerId())
+                .ifPresent(rejection -> actions.reject(ballot, rejection));
     }
 
     /// A request to exclude a ballot entry.

@@ -32,17 +32,17 @@ record NewSaleItem(
 
     /// @param offer the plan with the items' shared terms and defaults
     SalePlan planIn(SalePlan offer) {
-        var own = new ArrayList<>(offer.tiers());
+        var itemTiers = new ArrayList<>(offer.tiers());
         if (tiers != null) {
-            if (tiers.size() != own.size()) {
+            if (tiers.size() != itemTiers.size()) {
                 throw ProblemException.invalid("items", "must have as many tiers as the sale");
             }
-            for (int i = 0; i < own.size(); i++) {
-                own.set(i, tiers.get(i).in(own.get(i)));
+            for (int i = 0; i < itemTiers.size(); i++) {
+                itemTiers.set(i, tiers.get(i).in(itemTiers.get(i)));
             }
         }
         int limit = Objects.requireNonNullElse(perCustomer, offer.perCustomer());
-        return offer.forWine(new ProductId(productId), quantity, price, limit, own);
+        return offer.forWine(new ProductId(productId), quantity, price, limit, itemTiers);
     }
 
     /// One wine's limits in an access tier.

@@ -26,7 +26,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 class PublishedBallotCache {
 
     private static final long CACHED_BYTES = 8L << 20;
-    private static final Duration FILES_KEPT = Duration.ofMinutes(10);
+    private static final Duration FILE_TTL = Duration.ofMinutes(10);
 
     /// Smaller sums are cheap, and are always exact.
     private static final int CACHED_FROM = 200;
@@ -42,7 +42,7 @@ class PublishedBallotCache {
             Caffeine.newBuilder()
                     .maximumWeight(CACHED_BYTES)
                     .<String, byte[]>weigher((key, part) -> key.length() + part.length)
-                    .expireAfterAccess(FILES_KEPT)
+                    .expireAfterAccess(FILE_TTL)
                     .build();
 
     PublishedBallotCache(BallotRepository ballots) {
@@ -103,7 +103,7 @@ class PublishedBallotCache {
         var caching =
                 file == BallotFileKind.OUTCOMES
                         ? CacheControl.noCache()
-                        : CacheControl.maxAge(FILES_KEPT);
+                        : CacheControl.maxAge(FILE_TTL);
         return ResponseEntity.ok()
                 .headers(download.getHeaders())
                 .cacheControl(caching.cachePublic())

@@ -18,23 +18,23 @@ import org.springframework.stereotype.Component;
 class ReleaseActionHandler implements CustomerActionHandler {
 
     private final AdmissionService admissions;
-    private final EntryResponseMapper answers;
-    private final SaleFinder known;
+    private final EntryResponseMapper responseMapper;
+    private final SaleFinder saleFinder;
     private final AllocationRequestRepository requests;
     private final IdGenerator ids;
     private final Clock clock;
 
     ReleaseActionHandler(
             AdmissionService admissions,
-            EntryResponseMapper answers,
-            SaleFinder known,
+            EntryResponseMapper responseMapper,
+            SaleFinder saleFinder,
             AllocationRequestRepository requests,
             IdGenerator ids,
             Clock clock) {
 
         this.admissions = admissions;
-        this.answers = answers;
-        this.known = known;
+        this.responseMapper = responseMapper;
+        this.saleFinder = saleFinder;
         this.requests = requests;
         this.ids = ids;
         this.clock = clock;
@@ -42,14 +42,14 @@ class ReleaseActionHandler implements CustomerActionHandler {
 
     @Override
     public EntryView entryOf(Sale release, Caller caller) {
-        var offer = known.offer(release.id().value());
+        var offer = saleFinder.offer(release.id().value());
         return switch (admissions.status(release.id().value(), caller.id().value())) {
-            case AdmissionResult.Admitted it -> answers.admitted(offer, it);
+            case AdmissionResult.Admitted it -> responseMapper.admitted(offer, it);
 
-            case AdmissionResult.Waitlisted it -> answers.waitlisted(offer, it);
+            case AdmissionResult.Waitlisted it -> responseMapper.waitlisted(offer, it);
             case AdmissionResult.Queued(var position, var ticket, var wait) ->
                     EntryView.queued(position, ticket, wait);
-            case AdmissionResult.InLottery(var lot) -> answers.inLottery(offer, lot);
+            case AdmissionResult.InLottery(var lot) -> responseMapper.inLottery(offer, lot);
             case AdmissionStatus.NotEntered _ ->
                     throw new ProblemException(
                             SaleProblem.ENTRY_NOT_FOUND, "Your entry does not exist, or has ended");

@@ -43,10 +43,10 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @RequestMapping("/api/sales")
 class ReleaseReportController {
 
-    private final BallotActionHandler entrants;
+    private final BallotActionHandler ballotActionHandler;
     private final PublishedBallotCache ballots;
     private final LotRepository lots;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final StatisticsRecorder statistics;
     private final PoolAuditor audits;
     private final AdmissionLog admissions;
@@ -54,19 +54,19 @@ class ReleaseReportController {
     private final EntryHistoryRepository history;
 
     ReleaseReportController(
-            BallotActionHandler entrants,
+            BallotActionHandler ballotActionHandler,
             PublishedBallotCache ballots,
             LotRepository lots,
-            SaleFinder known,
+            SaleFinder saleFinder,
             StatisticsRecorder statistics,
             PoolAuditor audits,
             AdmissionLog admissions,
             AdmissionReceiptSigner receipts,
             EntryHistoryRepository history) {
-        this.entrants = entrants;
+        this.ballotActionHandler = ballotActionHandler;
         this.ballots = ballots;
         this.lots = lots;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.statistics = statistics;
         this.audits = audits;
         this.admissions = admissions;
@@ -88,7 +88,7 @@ class ReleaseReportController {
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}/statistics")
     StatisticsView statistics(@PathVariable UUID id) {
-        known.release(id);
+        saleFinder.release(id);
         return StatisticsView.of(statistics.of(id));
     }
 
@@ -106,8 +106,8 @@ class ReleaseReportController {
     @GetMapping("/{id}/audit")
     AuditView audit(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
-        known.release(id);
-        return audits.audit(SaleFinder.itemOf(known.offer(id), productId).id().value())
+        saleFinder.release(id);
+        return audits.audit(SaleFinder.itemOf(saleFinder.offer(id), productId).id().value())
                 .map(AuditView::of)
                 .orElseThrow(() ->
                         new ProblemException(
@@ -127,7 +127,7 @@ class ReleaseReportController {
     @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id, WebRequest request) {
-        if (known.get(id).isBallot()) {
+        if (saleFinder.get(id).isBallot()) {
             return ballots.download(new SaleId(id), BallotFileKind.RESULT, request);
         }
         requireComplete(id);
@@ -151,7 +151,7 @@ class ReleaseReportController {
     @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/lots", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> lots(@PathVariable UUID id, WebRequest request) {
-        if (known.get(id).isBallot()) {
+        if (saleFinder.get(id).isBallot()) {
             return ballots.download(new SaleId(id), BallotFileKind.LIST, request);
         }
         requireComplete(id);
@@ -175,7 +175,7 @@ class ReleaseReportController {
     @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/outcomes", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> outcomes(@PathVariable UUID id, WebRequest request) {
-        if (!known.get(id).isBallot()) {
+        if (!saleFinder.get(id).isBallot()) {
             throw new ProblemException(SaleProblem.SALE_NOT_FOUND, "Only a ballot has outcomes");
         }
         return ballots.download(new SaleId(id), BallotFileKind.OUTCOMES, request);
@@ -183,8 +183,8 @@ class ReleaseReportController {
 
     /// Both logs reveal the secret of the lottery.
     private void requireComplete(UUID id) {
-        known.release(id);
-        if (known.offer(id).items().stream()
+        saleFinder.release(id);
+        if (saleFinder.offer(id).items().stream()
                 .anyMatch(it -> !it.status().isOver() || it.status() == SaleStatus.CLOSING)) {
             throw new ProblemException(
                     SaleProblem.WRONG_STATUS, "The log is available after the sale has closed");
@@ -203,10 +203,10 @@ class ReleaseReportController {
     @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 SALE_NOT_FOUND"})
     @GetMapping("/{id}/lots/me")
     LotReceipt lotReceipt(Caller caller, @PathVariable UUID id) {
-        if (known.get(id).isBallot()) {
-            return new LotReceipt(entrants.receiptOf(known.get(id), caller));
+        if (saleFinder.get(id).isBallot()) {
+            return new LotReceipt(ballotActionHandler.receiptOf(saleFinder.get(id), caller));
         }
-        return lots.lastOf(known.release(id).id().value(), caller.id().value())
+        return lots.lastOf(saleFinder.release(id).id().value(), caller.id().value())
                 .map(lot -> new LotReceipt(receipts.receipt(lot)))
                 .orElseThrow(() ->
                         new ProblemException(
@@ -243,7 +243,7 @@ class ReleaseReportController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable EntryOutcome outcome,
             @Valid Paging paging) {
-        var release = known.release(id).id();
+        var release = saleFinder.release(id).id();
         return PageOf.of(
                 history.page(release, outcome, paging),
                 paging,
@@ -266,8 +266,8 @@ class ReleaseReportController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {
-        known.release(id);
-        var release = SaleFinder.itemOf(known.offer(id), productId).id();
+        saleFinder.release(id);
+        var release = SaleFinder.itemOf(saleFinder.offer(id), productId).id();
         return PageOf.of(
                 history.holders(release, paging), paging, () -> history.countHolders(release));
     }

@@ -30,18 +30,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/sales/{id}/cancellation")
 class SaleCancellationController {
 
-    private final RunSaleHandler running;
-    private final SaleFinder known;
+    private final RunSaleHandler runHandler;
+    private final SaleFinder saleFinder;
     private final SaleRepository sales;
     private final SaleViewAssembler views;
 
     SaleCancellationController(
-            RunSaleHandler running,
-            SaleFinder known,
+            RunSaleHandler runHandler,
+            SaleFinder saleFinder,
             SaleRepository sales,
             SaleViewAssembler views) {
-        this.running = running;
-        this.known = known;
+        this.runHandler = runHandler;
+        this.saleFinder = saleFinder;
         this.sales = sales;
         this.views = views;
     }
@@ -72,13 +72,13 @@ class SaleCancellationController {
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewSaleCancellation body) {
         var message = body.message().strip();
-        views.done(
+        views.saleOrThrow(
                 id,
                 productId == null
-                        ? running.cancel(new SaleId(id), message)
-                        : running.cancel(
+                        ? runHandler.cancel(new SaleId(id), message)
+                        : runHandler.cancel(
                                 new SaleId(id),
-                                known.item(id, productId).plan().productId(),
+                                saleFinder.item(id, productId).plan().productId(),
                                 message));
         return progress(id, productId);
     }
@@ -97,7 +97,7 @@ class SaleCancellationController {
     @GetMapping
     SaleCancellationView progress(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
-        var offer = known.storedOffer(id);
+        var offer = saleFinder.storedOffer(id);
         var items =
                 productId == null ? offer.items() : List.of(SaleFinder.itemOf(offer, productId));
         var last = productId == null ? offer.cancelledLast() : items;

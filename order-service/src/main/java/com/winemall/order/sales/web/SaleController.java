@@ -62,10 +62,10 @@ class SaleController {
     private static final String LOCATION = "/api/sales/";
 
     private final SaleRepository sales;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final SaleViewAssembler views;
-    private final SaleChangeService changes;
-    private final RunSaleHandler running;
+    private final SaleChangeService saleChanges;
+    private final RunSaleHandler runHandler;
     private final IdempotencyService idempotency;
     private final StoryRepository stories;
     private final ShopPictureRepository pictures;
@@ -74,20 +74,20 @@ class SaleController {
 
     SaleController(
             SaleRepository sales,
-            SaleFinder known,
+            SaleFinder saleFinder,
             SaleViewAssembler views,
-            SaleChangeService changes,
-            RunSaleHandler running,
+            SaleChangeService saleChanges,
+            RunSaleHandler runHandler,
             IdempotencyService idempotency,
             StoryRepository stories,
             ShopPictureRepository pictures,
             Beacon beacon,
             Clock clock) {
         this.sales = sales;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.views = views;
-        this.changes = changes;
-        this.running = running;
+        this.saleChanges = saleChanges;
+        this.runHandler = runHandler;
         this.idempotency = idempotency;
         this.stories = stories;
         this.pictures = pictures;
@@ -157,27 +157,27 @@ class SaleController {
         }
         var leftover = Objects.requireNonNullElse(body.leftover(), Leftover.FOR_SALE);
         var story = body.story() == null ? null : body.story().story(pictures, "story.");
-        var answer =
+        var response =
                 idempotency.once(
                         caller,
                         request,
                         body,
                         () -> created(schedule(kind, plans, leftover, story)));
         // A retry also waits, because its stored response was created before the wait.
-        var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
+        var location = Objects.requireNonNull(response.getHeaders().getLocation()).getPath();
         var offer =
-                running.awaitUnits(
+                runHandler.awaitUnits(
                         new SaleId(UUID.fromString(location.substring(LOCATION.length()))));
         // Clients expect a new release to be SCHEDULED, and a new allocation to have its price.
         return kind == SaleKind.RELEASE && offer.items().stream().allMatch(it -> it.missing() == 0)
-                ? answer
+                ? response
                 : created(offer);
     }
 
     private Offer schedule(
             SaleKind kind, List<SalePlan> plans, Leftover leftover, @Nullable SaleStory story) {
         var offer =
-                changes.schedule(kind, plans, it -> known.requireValid(leftover, it, "leftover."));
+                saleChanges.schedule(kind, plans, it -> saleFinder.requireValid(leftover, it, "leftover."));
         if (story != null) {
             stories.store(offer.id(), story);
         }
@@ -235,7 +235,7 @@ class SaleController {
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}")
     SaleView one(@PathVariable UUID id) {
-        return views.of(known.offer(id));
+        return views.of(saleFinder.offer(id));
     }
 
     /// @param id the sale ID
@@ -293,7 +293,7 @@ class SaleController {
             @Valid @RequestBody SalePatch body) {
         return view(
                 id,
-                running.replan(
+                runHandler.replan(
                         new SaleId(id),
                         offer ->
                                 NewSale.requireValid(
@@ -301,8 +301,8 @@ class SaleController {
                                         body.applyTo(offer, productId, beacon),
                                         clock.instant()),
                         plan ->
-                                known.requireValid(
-                                        known.item(id, null).leftover(), plan, "leftover."),
+                                saleFinder.requireValid(
+                                        saleFinder.item(id, null).leftover(), plan, "leftover."),
                         caller.name()));
     }
 
@@ -344,8 +344,8 @@ class SaleController {
                         ResponseEntity.ok(
                                 view(
                                         id,
-                                        running.writeOff(
-                                                known.item(id, productId).id(),
+                                        runHandler.writeOff(
+                                                saleFinder.item(id, productId).id(),
                                                 body.quantity(),
                                                 body.reason()))));
     }
@@ -375,7 +375,7 @@ class SaleController {
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(Caller caller, @PathVariable UUID id) {
-        views.done(id, running.delete(new SaleId(id), caller.name()));
+        views.saleOrThrow(id, runHandler.delete(new SaleId(id), caller.name()));
     }
 
     /// @param id the sale ID
@@ -400,7 +400,7 @@ class SaleController {
     })
     @PostMapping("/{id}/open")
     SaleView open(@PathVariable UUID id) {
-        return view(id, running.open(new SaleId(id)));
+        return view(id, runHandler.open(new SaleId(id)));
     }
 
     /// @param id the sale ID
@@ -425,7 +425,7 @@ class SaleController {
     })
     @PostMapping("/{id}/close")
     SaleView close(@PathVariable UUID id) {
-        return view(id, running.close(new SaleId(id)));
+        return view(id, runHandler.close(new SaleId(id)));
     }
 
     /// @param id the sale ID
@@ -436,7 +436,7 @@ class SaleController {
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{id}/pause")
     SaleView pause(@PathVariable UUID id) {
-        return view(id, running.pause(new SaleId(id)));
+        return view(id, runHandler.pause(new SaleId(id)));
     }
 
     /// @param id the sale ID
@@ -451,12 +451,12 @@ class SaleController {
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{id}/resume")
     SaleView resume(@PathVariable UUID id) {
-        return view(id, running.resume(new SaleId(id)));
+        return view(id, runHandler.resume(new SaleId(id)));
     }
 
     private SaleView view(UUID id, Optional<Outcome> result) {
-        views.done(id, result);
-        return views.of(known.storedOffer(id));
+        views.saleOrThrow(id, result);
+        return views.of(saleFinder.storedOffer(id));
     }
 
     /// A request to write off a sale's stock.

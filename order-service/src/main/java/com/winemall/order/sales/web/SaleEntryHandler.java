@@ -45,12 +45,12 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
     private final BallotActionHandler ballots;
     private final AllocationActionHandler allocations;
     private final JsonMapper json;
-    private final EnterReleaseHandler entering;
-    private final SaleFinder known;
+    private final EnterReleaseHandler enterHandler;
+    private final SaleFinder saleFinder;
     private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
     private final OpeningGate opening;
-    private final EntryResponseMapper answers;
+    private final EntryResponseMapper responseMapper;
     private final AgeCheck age;
     private final StaffDecisionRepository decisions;
 
@@ -58,23 +58,23 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
             BallotActionHandler ballots,
             AllocationActionHandler allocations,
             JsonMapper json,
-            EnterReleaseHandler entering,
-            SaleFinder known,
+            EnterReleaseHandler enterHandler,
+            SaleFinder saleFinder,
             HolidayCache holidays,
             DataLossGate dataLossGate,
             OpeningGate opening,
-            EntryResponseMapper answers,
+            EntryResponseMapper responseMapper,
             AgeCheck age,
             StaffDecisionRepository decisions) {
         this.ballots = ballots;
         this.allocations = allocations;
         this.json = json;
-        this.entering = entering;
-        this.known = known;
+        this.enterHandler = enterHandler;
+        this.saleFinder = saleFinder;
         this.holidays = holidays;
         this.dataLossGate = dataLossGate;
         this.opening = opening;
-        this.answers = answers;
+        this.responseMapper = responseMapper;
         this.age = age;
         this.decisions = decisions;
     }
@@ -123,7 +123,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
         opening.requireOpenFor(caller);
         holidays.requireOpen();
         dataLossGate.requireSelling();
-        var offer = known.offer(saleId);
+        var offer = saleFinder.offer(saleId);
         if (caller.isStaff() && offer.first().isBallot()) {
             throw new ProblemException(
                     OrderProblem.CONFLICT_OF_INTEREST, "Staff cannot enter a ballot");
@@ -152,12 +152,12 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
     private static Map<SaleId, Integer> quantities(Offer offer, List<@Nullable WantedItem> items) {
         Map<SaleId, Integer> quantities = new HashMap<>();
         for (int i = 0; i < items.size(); i++) {
-            var wanted = items.get(i);
-            var item = wanted == null ? null : offer.item(wanted.productId()).orElse(null);
-            if (wanted == null || item == null) {
+            var requested = items.get(i);
+            var item = requested == null ? null : offer.item(requested.productId()).orElse(null);
+            if (requested == null || item == null) {
                 throw invalidItem(i, "productId", "must be a wine of the sale");
             }
-            var units = wanted.quantity();
+            var units = requested.quantity();
             if (units == null || units < 0 || units > SalePlan.PER_CUSTOMER_MAX) {
                 throw invalidItem(i, "quantity", "must be from 0 to " + SalePlan.PER_CUSTOMER_MAX);
             }
@@ -194,7 +194,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
 
     /// Until the last tier has opened, the response depends on each customer's tier.
     @Override
-    public boolean refusesInBulk(EnterSale entry) {
+    public boolean rejectsInBulk(EnterSale entry) {
         var plan = entry.sale().plan();
         var arrivedAt = entry.arrivedAt();
         return entry.sale().isRelease()
@@ -205,29 +205,29 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
     }
 
     @Override
-    public BitSet refuseBacklog(UUID poolId, List<BacklogEntry> backlog) {
-        return entering.refuseIfSoldOut(new SaleId(poolId), backlog);
+    public BitSet rejectBacklog(UUID poolId, List<BacklogEntry> backlog) {
+        return enterHandler.rejectIfSoldOut(new SaleId(poolId), backlog);
     }
 
     private List<CompletableFuture<Decision>> enterRelease(UUID poolId, List<EnterSale> entries) {
-        var attempts = entering.handleAll(new SaleId(poolId), entries).iterator();
+        var attempts = enterHandler.handleAll(new SaleId(poolId), entries).iterator();
         return entries.stream()
                 .map(entry ->
                         attempts.next()
                                 .map(attempt -> attempt.thenApply(it -> decision(entry, it)))
                                 .orElseGet(
-                                        () -> completedFuture(new Decision.Refusal(ineligible()))))
+                                        () -> completedFuture(new Decision.Rejection(ineligible()))))
                 .toList();
     }
 
     private Decision decision(EnterSale entry, AdmissionAttempt attempt) {
         return switch (attempt) {
-            case AdmissionAttempt.Again(var after, var waitsFor) ->
-                    new Decision.Again(after, waitsFor);
+            case AdmissionAttempt.Retry(var after, var waitsFor) ->
+                    new Decision.Retry(after, waitsFor);
             case AdmissionAttempt.Decided(AdmissionResult.SoldOut _) -> SOLD_OUT;
             case AdmissionAttempt.Decided(var result) ->
-                    new Decision.Answer(
-                            () -> answers.of(entry.offer(), result, entry.eligibility()));
+                    new Decision.Response(
+                            () -> responseMapper.of(entry.offer(), result, entry.eligibility()));
         };
     }
 

@@ -33,7 +33,7 @@ class SaleLookupController implements SaleLookupApi {
     private final SaleRepository sales;
     private final StoryRepository stories;
     private final StaffDecisionRepository decisions;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final HolidayCache holidays;
     private final Clock clock;
 
@@ -42,14 +42,14 @@ class SaleLookupController implements SaleLookupApi {
             SaleRepository sales,
             StoryRepository stories,
             StaffDecisionRepository decisions,
-            SaleFinder known,
+            SaleFinder saleFinder,
             HolidayCache holidays,
             Clock clock) {
         this.views = views;
         this.sales = sales;
         this.stories = stories;
         this.decisions = decisions;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.holidays = holidays;
         this.clock = clock;
     }
@@ -63,7 +63,7 @@ class SaleLookupController implements SaleLookupApi {
     @RolesAllowed(AccessRules.SERVICE)
     @Override
     public SaleLookup one(UUID id) {
-        return lookups(List.of(known.offer(id))).getFirst();
+        return lookups(List.of(saleFinder.offer(id))).getFirst();
     }
 
     @RolesAllowed(AccessRules.SERVICE)
@@ -96,7 +96,7 @@ class SaleLookupController implements SaleLookupApi {
                         .toList();
         var stage =
                 Stream.of(Stage.OPEN, Stage.SOLD_OUT, Stage.SCHEDULED, Stage.ENDED)
-                        .filter(wanted -> items.stream().anyMatch(it -> it.stage() == wanted))
+                        .filter(candidate -> items.stream().anyMatch(it -> it.stage() == candidate))
                         .findFirst()
                         .orElse(Stage.CANCELED);
         var first = offer.first();
@@ -125,17 +125,17 @@ class SaleLookupController implements SaleLookupApi {
         return soldOut ? Stage.SOLD_OUT : Stage.OPEN;
     }
 
-    private List<SaleLookup> lookups(List<Offer> wanted) {
-        var soldOut = soldOut(wanted);
-        return wanted.stream().map(offer -> lookup(offer, soldOut)).toList();
+    private List<SaleLookup> lookups(List<Offer> offers) {
+        var soldOut = soldOut(offers);
+        return offers.stream().map(offer -> lookup(offer, soldOut)).toList();
     }
 
     /// Reads all pools at once. If Redis does not respond, the caller waits for only one timeout,
     /// and the counts come from PostgreSQL.
-    private List<SaleId> soldOut(List<Offer> wanted) {
+    private List<SaleId> soldOut(List<Offer> offers) {
         return views
                 .of(
-                        wanted.stream()
+                        offers.stream()
                                 .flatMap(it -> it.items().stream())
                                 .filter(this::offersAllUnits)
                                 .toList())
@@ -148,9 +148,9 @@ class SaleLookupController implements SaleLookupApi {
     private SaleLookup lookup(Offer offer, List<SaleId> soldOut) {
         var now = clock.instant();
         var running = offer.items().stream().filter(it -> !it.isOver(now)).toList();
-        var shown = running.isEmpty() ? offer.items() : running;
+        var items = running.isEmpty() ? offer.items() : running;
         var sale =
-                shown.stream().filter(it -> it.missing() == 0).findFirst().orElse(shown.getFirst());
+                items.stream().filter(it -> it.missing() == 0).findFirst().orElse(items.getFirst());
         var ballot = sale.plan().ballot();
         var plan = sale.plan();
         var safeguards = plan.safeguards();
@@ -158,7 +158,7 @@ class SaleLookupController implements SaleLookupApi {
                 offer.id(),
                 !sale.isAllocation(),
                 plan.name(),
-                shown.stream().map(SaleLookupController::item).toList(),
+                items.stream().map(SaleLookupController::item).toList(),
                 ballot == null ? null : ballot.entriesUntil(),
                 openings(sale),
                 plan.endsAt(),
@@ -167,7 +167,7 @@ class SaleLookupController implements SaleLookupApi {
                 safeguards.boughtBefore() != null,
                 running.isEmpty(),
                 ballot == null
-                        ? shown.stream().map(Sale::id).allMatch(soldOut::contains)
+                        ? items.stream().map(Sale::id).allMatch(soldOut::contains)
                         : !now.isBefore(ballot.entriesUntil()),
                 offer.cancellationMessage(),
                 sale.isAllocation() ? null : stories.find(offer.id()).orElse(null));
@@ -187,7 +187,7 @@ class SaleLookupController implements SaleLookupApi {
         return sale.isRelease()
                 && !sale.isOver(now)
                 && !now.isBefore(sale.opensAt())
-                && sale.waves().keptAt(now) == 0;
+                && sale.tierSchedule().keptAt(now) == 0;
     }
 
     /// The first tier opens with the release, which an operator may have opened earlier than

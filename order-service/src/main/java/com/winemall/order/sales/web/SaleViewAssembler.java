@@ -8,7 +8,7 @@ import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.shares.AllocationOrderResult;
 import com.winemall.settings.CurrentSettings;
@@ -108,16 +108,16 @@ public class SaleViewAssembler {
     /// Returns the sale after a command that was carried out.
     ///
     /// @throws ProblemException if there is no such sale, or the command was rejected
-    public Sale done(UUID id, Optional<Outcome> outcome) {
+    public Sale saleOrThrow(UUID id, Optional<Outcome> outcome) {
         return switch (outcome.orElseThrow(() -> SaleProblem.notFound(id))) {
             case Outcome.Done(var sale) -> sale;
-            case Outcome.Refused(var sale, var why) -> throw problem(sale, why);
+            case Outcome.Rejected(var sale, var rejection) -> throw problem(sale, rejection);
             case Outcome.NotEnoughStock(var available) ->
                     throw new ProblemException(
                             SaleProblem.NOT_ENOUGH_STOCK,
                             "The sale can have %d units in all".formatted(available),
                             Map.of("available", available));
-            case Outcome.NoAnswer _ ->
+            case Outcome.ReplyPending _ ->
                     throw new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
                             "product-service has not replied yet; the sale gets its units when it does");
@@ -125,20 +125,20 @@ public class SaleViewAssembler {
     }
 
     /// @throws ProblemException if no order was placed
-    public AllocationOrder placed(Sale sale, AllocationOrderResult placing) {
-        return switch (placing) {
+    public AllocationOrder orderOrThrow(Sale sale, AllocationOrderResult result) {
+        return switch (result) {
             case AllocationOrderResult.Placed(var draw) -> draw;
-            case AllocationOrderResult.Refused(var why) -> throw problem(sale, why);
+            case AllocationOrderResult.Rejected(var rejection) -> throw problem(sale, rejection);
         };
     }
 
-    public ProblemException problem(Sale sale, SaleRefusal refusal) {
-        return switch (refusal) {
-            case SaleRefusal.WrongStatus(var what) -> {
+    public ProblemException problem(Sale sale, SaleRejection rejection) {
+        return switch (rejection) {
+            case SaleRejection.WrongStatus(var detail) -> {
                 var status = of(sale).status();
                 yield new ProblemException(
                         SaleProblem.WRONG_STATUS,
-                        what,
+                        detail,
                         !sale.isAllocation()
                                 ? Map.of("saleStatus", status)
                                 : Map.of(
@@ -147,33 +147,33 @@ public class SaleViewAssembler {
                                         "allocationStatus",
                                         AllocationStatus.of(sale)));
             }
-            case SaleRefusal.HasCustomers _ ->
+            case SaleRejection.HasCustomers _ ->
                     new ProblemException(
                             SaleProblem.SALE_HAS_CUSTOMERS, "Close it or cancel it instead");
-            case SaleRefusal.StillOpen _ ->
+            case SaleRejection.StillOpen _ ->
                     new ProblemException(
                             SaleProblem.SALE_STILL_OPEN, "Close it, and try again in a moment");
-            case SaleRefusal.IsTargetRelease _ ->
+            case SaleRejection.IsTargetRelease _ ->
                     new ProblemException(
                             SaleProblem.SALE_IS_TARGET_RELEASE,
                             "Choose another leftover for the allocation first");
-            case SaleRefusal.NotOpen(var startsAt) ->
+            case SaleRejection.NotOpen(var startsAt) ->
                     new ProblemException(
                             SaleProblem.SALE_NOT_OPEN,
                             "The offers have not been sent yet",
                             Map.of("startsAt", startsAt));
-            case SaleRefusal.Ended(var endsAt) ->
+            case SaleRejection.Ended(var endsAt) ->
                     new ProblemException(
                             SaleProblem.SALE_CLOSED, "The time to decide ended at " + endsAt);
-            case SaleRefusal.NoShare _ ->
+            case SaleRejection.NoShare _ ->
                     new ProblemException(
                             SaleProblem.INELIGIBLE, "You have no share in this allocation");
-            case SaleRefusal.TakenBefore(var orderId) ->
+            case SaleRejection.AlreadyOrdered(var orderId) ->
                     new ProblemException(
                             SaleProblem.ALREADY_ENTERED,
                             "You have taken your whole share, or have an unpaid order of it",
                             Map.of("orderId", orderId));
-            case SaleRefusal.MoreThanTheShare(var wine, var left) ->
+            case SaleRejection.MoreThanTheShare(var wine, var left) ->
                     ProblemException.invalid(
                             "quantity",
                             "must be at most "
@@ -181,32 +181,32 @@ public class SaleViewAssembler {
                                     + (wine.equals(sale.plan().productId())
                                             ? ""
                                             : " for the wine " + wine));
-            case SaleRefusal.FewerThanTheMinimum(var bottles) -> SaleProblem.belowMinimum(bottles);
-            case SaleRefusal.NotBackYet _ ->
+            case SaleRejection.FewerThanTheMinimum(var bottles) -> SaleProblem.belowMinimum(bottles);
+            case SaleRejection.UnitsNotReleased _ ->
                     new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
                             "Your last order is still being cancelled; try again in a moment");
-            case SaleRefusal.KeyReused _ ->
+            case SaleRejection.KeyReused _ ->
                     new ProblemException(
                             CommonProblem.IDEMPOTENCY_KEY_REUSED,
                             "Use a new key for another request");
-            case SaleRefusal.TooFewUnits(var wanted, var available) ->
+            case SaleRejection.TooFewUnits(var requested, var available) ->
                     new ProblemException(
                             OVER_ALLOCATED,
                             "This needs %d units, and %d are available"
-                                    .formatted(wanted, available),
+                                    .formatted(requested, available),
                             Map.of("available", available, "productId", sale.plan().productId()));
-            case SaleRefusal.LessThanPromised(var promised) ->
+            case SaleRejection.LessThanPromised(var promised) ->
                     new ProblemException(
                             SaleProblem.UNITS_PROMISED,
                             "The sale has promised %d units. Cancel orders or lower shares first"
                                     .formatted(promised),
                             Map.of("promised", promised));
-            case SaleRefusal.AgainstEntrants(var term, var what) ->
-                    new ProblemException(SaleProblem.TERMS_PROMISED, what, Map.of("term", term));
-            case SaleRefusal.LessThanTaken(_, var taken) ->
+            case SaleRejection.AgainstEntrants(var term, var detail) ->
+                    new ProblemException(SaleProblem.TERMS_PROMISED, detail, Map.of("term", term));
+            case SaleRejection.LessThanTaken(_, var taken) ->
                     ProblemException.invalid("quantity", "must be at least " + taken);
-            case SaleRefusal.RequestGranted _ ->
+            case SaleRejection.RequestGranted _ ->
                     new ProblemException(
                             SaleProblem.ALLOCATION_REQUEST_GRANTED, "Cancel the order instead");
         };

@@ -22,12 +22,12 @@ import org.springframework.web.bind.annotation.RestController;
 class StoryController {
 
     private final StoryRepository stories;
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final ShopPictureRepository pictures;
 
-    StoryController(StoryRepository stories, SaleFinder known, ShopPictureRepository pictures) {
+    StoryController(StoryRepository stories, SaleFinder saleFinder, ShopPictureRepository pictures) {
         this.stories = stories;
-        this.known = known;
+        this.saleFinder = saleFinder;
         this.pictures = pictures;
     }
 
@@ -48,7 +48,7 @@ class StoryController {
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/api/sales/{id}/story")
     SaleStory ofRelease(@PathVariable UUID id) {
-        return stories.find(known.release(id).id()).orElse(SaleStory.NONE);
+        return stories.find(saleFinder.release(id).id()).orElse(SaleStory.NONE);
     }
 
     /// @param id the allocation ID
@@ -59,7 +59,7 @@ class StoryController {
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/api/allocations/{id}/story")
     SaleStory ofAllocation(@PathVariable UUID id) {
-        return stories.find(known.allocation(id).id()).orElse(SaleStory.NONE);
+        return stories.find(saleFinder.allocation(id).id()).orElse(SaleStory.NONE);
     }
 
     /// @param id the sale ID
@@ -75,7 +75,7 @@ class StoryController {
     @ProblemCodes("404 SALE_NOT_FOUND")
     @PutMapping("/api/sales/{id}/story")
     SaleStory replace(@PathVariable UUID id, @Valid @RequestBody StoryForm body) {
-        var offer = known.storedOffer(id);
+        var offer = saleFinder.storedOffer(id);
         var story = body.story(pictures, "");
         stories.store(offer.id(), story);
         return story;

@@ -18,11 +18,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class WinnerController {
 
-    private final SaleFinder known;
+    private final SaleFinder saleFinder;
     private final BallotRepository ballots;
 
-    WinnerController(SaleFinder known, BallotRepository ballots) {
-        this.known = known;
+    WinnerController(SaleFinder saleFinder, BallotRepository ballots) {
+        this.saleFinder = saleFinder;
         this.ballots = ballots;
     }
 
@@ -38,8 +38,8 @@ class WinnerController {
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/api/sales/{id}/winners")
     PageOf<BallotRepository.Winner> winners(@PathVariable UUID id, @Valid Paging paging) {
-        paging.refuseAfter();
-        var sale = known.get(id);
+        paging.rejectAfter();
+        var sale = saleFinder.get(id);
         if (!sale.isBallot()) {
             throw SaleProblem.notFound(id);
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.starter.jobs.PollingJob;
@@ -59,7 +59,7 @@ class AllOrdersIT {
     }
 
     @Test
-    void staff_can_ask_for_the_newest_orders_first() {
+    void staff_can_request_the_newest_orders_first() {
         var first = place(kim);
         var second = place(lee);
         var newestFirst = "&newestFirst=true&q=" + wine;
@@ -136,9 +136,9 @@ class AllOrdersIT {
 
     @Test
     void a_list_cannot_continue_after_an_unknown_order() {
-        var answer = get("&after=" + UUID.randomUUID(), "application/json");
+        var response = get("&after=" + UUID.randomUUID(), "application/json");
 
-        assertThat(answer.expect(400).invalidField()).isEqualTo("after");
+        assertThat(response.expect(400).invalidField()).isEqualTo("after");
     }
 
     @Test
@@ -156,12 +156,12 @@ class AllOrdersIT {
     void a_file_has_all_orders_that_match() {
         var orders = IntStream.range(0, 30).mapToObj(_ -> place(kim)).toList();
 
-        var answer = get("&q=" + wine, "text/csv").expect(200);
+        var response = get("&q=" + wine, "text/csv").expect(200);
 
-        assertThat(answer.header("Content-Type")).startsWith("text/csv");
-        assertThat(answer.header("Content-Disposition"))
+        assertThat(response.header("Content-Type")).startsWith("text/csv");
+        assertThat(response.header("Content-Disposition"))
                 .isEqualTo("attachment; filename=\"orders.csv\"");
-        var lines = answer.content().lines().toList();
+        var lines = response.content().lines().toList();
         assertThat(lines).hasSize(31);
         assertThat(lines.getFirst()).contains("id,placedAt,status");
         for (int i = 0; i < orders.size(); i++) {
@@ -203,15 +203,15 @@ class AllOrdersIT {
                 .update();
     }
 
-    private Answer list(String query) {
+    private TestResponse list(String query) {
         return get(query, "application/json").expect(200);
     }
 
-    private Answer get(String query, String accept) {
+    private TestResponse get(String query, String accept) {
         return staff.with("Accept", accept).get("/api/orders?scope=all" + query);
     }
 
-    private static List<String> ids(Answer page) {
+    private static List<String> ids(TestResponse page) {
         return page.at("content").valueStream().map(it -> it.get("id").asString()).toList();
     }
 }

@@ -7,7 +7,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
@@ -15,7 +15,7 @@ import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.test.TestClock;
@@ -45,10 +45,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class SpreadsheetsIT {
 
     private final JdbcClient jdbc;
-    private final RememberingProvider provider;
+    private final InMemoryPaymentProvider provider;
     @AutoClose private final Shop shop;
 
-    SpreadsheetsIT(JdbcClient jdbc, RememberingProvider provider, @LocalServerPort int port) {
+    SpreadsheetsIT(JdbcClient jdbc, InMemoryPaymentProvider provider, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.provider = provider;
         this.shop = new Shop(port);
@@ -182,7 +182,7 @@ class SpreadsheetsIT {
 
     @Test
     void a_chargeback_counts_when_it_is_decided_and_without_what_was_refunded(
-            @Autowired OrderChangeService batches) throws IOException {
+            @Autowired OrderChangeService orderChanges) throws IOException {
         var order = shop.delivered();
         shop.refund(order, 9_000);
         shop.awaitRefunds(order, "REFUNDED");
@@ -194,7 +194,7 @@ class SpreadsheetsIT {
                         "unknown",
                         null,
                         Instant.parse("2004-01-15T00:00:00Z"));
-        batches.change(
+        orderChanges.change(
                 order,
                 it -> {
                     it.disputes().update(List.of(dispute));
@@ -406,16 +406,16 @@ class SpreadsheetsIT {
         "/api/reports/sales, from",
         "/api/reports/sales?saleId=00000000-0000-0000-0000-000000000000, saleId"
     })
-    void a_period_that_is_not_understood_is_refused(String path, String parameter) {
+    void a_period_that_is_not_understood_is_rejected(String path, String parameter) {
         assertThat(get(path).expect(400).invalidField()).isEqualTo(parameter);
     }
 
-    private Answer report(String query) {
+    private TestResponse report(String query) {
         return shop.admin.get("/api/reports/sales?" + query).expect(200);
     }
 
     /// Returns the name, the bottles and the gross amount of each row of a list.
-    private static List<String> rows(Answer report, String list, String name) {
+    private static List<String> rows(TestResponse report, String list, String name) {
         return report.at(list)
                 .valueStream()
                 .map(it ->
@@ -440,7 +440,7 @@ class SpreadsheetsIT {
                 .update();
     }
 
-    private Answer get(String path) {
+    private TestResponse get(String path) {
         return shop.admin.with("Accept", XlsxWriter.TYPE).get(path);
     }
 
@@ -448,8 +448,8 @@ class SpreadsheetsIT {
         return sheet(get(path), name);
     }
 
-    private static List<List<String>> sheet(Answer answer, String name) throws IOException {
-        var file = answer.expect(200).response().body();
+    private static List<List<String>> sheet(TestResponse response, String name) throws IOException {
+        var file = response.expect(200).response().body();
         var shown = new DataFormatter(Locale.US);
         List<List<String>> rows = new ArrayList<>();
         try (var workbook = new XSSFWorkbook(new ByteArrayInputStream(file))) {

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 
 class WorkbookTextsTest {
 
-    private final WorkbookTexts words = new WorkbookTexts(Language.ENGLISH);
+    private final WorkbookTexts texts = new WorkbookTexts(Language.ENGLISH);
 
     @Test
     void every_constant_that_a_workbook_shows_has_a_text() {
         assertThat(ColumnHeading.values())
-                .extracting(it -> it.column(words))
+                .extracting(it -> it.column(texts))
                 .doesNotHaveDuplicates();
-        assertThat(OrderStatus.values()).noneMatch(it -> words.of(it).isBlank());
-        assertThat(CancelReason.values()).noneMatch(it -> words.of(it).isBlank());
-        assertThat(FulfilmentHold.values()).noneMatch(it -> words.of(it).isBlank());
-        assertThat(Fulfilment.Type.values()).noneMatch(it -> words.of(it).isBlank());
+        assertThat(OrderStatus.values()).noneMatch(it -> texts.of(it).isBlank());
+        assertThat(CancelReason.values()).noneMatch(it -> texts.of(it).isBlank());
+        assertThat(FulfilmentHold.values()).noneMatch(it -> texts.of(it).isBlank());
+        assertThat(Fulfilment.Type.values()).noneMatch(it -> texts.of(it).isBlank());
     }
 }

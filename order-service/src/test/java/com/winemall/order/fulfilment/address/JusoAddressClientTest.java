@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.order.fulfilment.address.AddressSearch.Answer;
+import com.winemall.order.fulfilment.address.AddressSearch.SearchResult;
 import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
@@ -18,13 +18,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JusoAddressClientTest {
 
     private static final String SEARCH = "GET /addrlink/addrLinkApi.do";
-    private static final Duration PATIENT = Duration.ofSeconds(20);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 
     @AutoClose private final ScriptedServer juso = new ScriptedServer();
 
     @Test
-    void an_address_is_found_with_its_post_code_and_without_words_that_the_service_refuses() {
-        juso.answer(
+    void an_address_is_found_with_its_postal_code_and_without_words_that_the_service_rejects() {
+        juso.respond(
                 SEARCH,
                 200,
                 """
@@ -33,55 +33,55 @@ class JusoAddressClientTest {
                            "engAddr":"13 Jeongbu 2cheongsa-ro","jibunAddr":"나성동 772"}]}}
                 """);
 
-        var answer = search(PATIENT).find("Select 정부2청사로=13&a%");
+        var result = search(LONG_TIMEOUT).find("Select 정부2청사로=13&a%");
 
         var match =
                 new AddressSearch.FoundAddress(
                         "30128", "정부2청사로 13 (나성동)", "13 Jeongbu 2cheongsa-ro", "나성동 772");
-        assertThat(answer).isEqualTo(new Answer.Found(List.of(match), 12));
+        assertThat(result).isEqualTo(new SearchResult.Found(List.of(match), 12));
         assertThat(juso.requests().getFirst().query())
                 .isEqualTo(
                         "confmKey=a+key=&currentPage=1&countPerPage=10&resultType=json&keyword=정부2청사로 13&a");
     }
 
     @Test
-    void nothing_found_and_too_vague_are_told_apart() {
-        juso.answer(SEARCH, 200, code("0"));
-        juso.answer(SEARCH, 200, code("E0006"));
-        var search = search(PATIENT);
+    void nothing_found_and_too_vague_are_distinguished() {
+        juso.respond(SEARCH, 200, code("0"));
+        juso.respond(SEARCH, 200, code("E0006"));
+        var search = search(LONG_TIMEOUT);
 
-        assertThat(search.find("없는길 1")).isEqualTo(new Answer.Found(List.of(), 0));
-        assertThat(search.find("서울")).isEqualTo(new Answer.TooVague());
+        assertThat(search.find("없는길 1")).isEqualTo(new SearchResult.Found(List.of(), 0));
+        assertThat(search.find("서울")).isEqualTo(new SearchResult.TooVague());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"E0001", "E0014", "-999"})
-    void a_refused_key_and_an_error_of_the_service_are_no_answer(String code) {
-        juso.answer(SEARCH, 200, code(code));
+    void a_rejected_key_and_an_error_of_the_service_count_as_unavailable(String code) {
+        juso.respond(SEARCH, 200, code(code));
 
-        assertThat(search(PATIENT).find("세종대로 110")).isEqualTo(new Answer.NoAnswer());
+        assertThat(search(LONG_TIMEOUT).find("세종대로 110")).isEqualTo(new SearchResult.Unavailable());
     }
 
     @Test
-    void a_page_of_html_an_error_status_and_silence_are_no_answer() {
-        juso.answer(SEARCH, 200, "<html>점검 중</html>");
-        juso.answer(SEARCH, 500, "{}");
-        juso.keepSilent(SEARCH);
-        var search = search(PATIENT);
+    void a_page_of_html_an_error_status_and_silence_count_as_unavailable() {
+        juso.respond(SEARCH, 200, "<html>점검 중</html>");
+        juso.respond(SEARCH, 500, "{}");
+        juso.neverRespond(SEARCH);
+        var search = search(LONG_TIMEOUT);
 
         assertThat(
                         List.of(
                                 search.find("a"),
                                 search.find("b"),
                                 search(Duration.ofMillis(100)).find("c")))
-                .containsOnly(new Answer.NoAnswer());
+                .containsOnly(new SearchResult.Unavailable());
     }
 
     @Test
     void it_does_not_start_without_a_key() {
         var settings =
                 new AddressSearchSettings(
-                        AddressSearchSettings.Provider.JUSO, juso.url(), null, PATIENT);
+                        AddressSearchSettings.Provider.JUSO, juso.url(), null, LONG_TIMEOUT);
 
         assertThatThrownBy(() -> new JusoAddressClient(settings))
                 .isInstanceOf(InvalidSettingException.class);

@@ -17,11 +17,11 @@ import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
@@ -37,17 +37,17 @@ class WithdrawalIT {
     private static final String RESTOCK = "{\"restock\":true}";
 
     private final JdbcClient jdbc;
-    private final RememberingProvider provider;
+    private final InMemoryPaymentProvider provider;
     @AutoClose private final Shop shop;
 
-    WithdrawalIT(JdbcClient jdbc, RememberingProvider provider, @LocalServerPort int port) {
+    WithdrawalIT(JdbcClient jdbc, InMemoryPaymentProvider provider, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.provider = provider;
         this.shop = new Shop(port);
     }
 
     @Test
-    void a_wine_given_back_is_refunded_with_its_share_of_the_discount() {
+    void a_returned_wine_is_refunded_with_its_share_of_the_discount() {
         var order = shop.delivered();
 
         var requested = request(order, BAROLO, 1);
@@ -124,14 +124,14 @@ class WithdrawalIT {
     }
 
     @Test
-    void staff_are_refused_a_replacement_for_which_there_are_too_few_bottles() {
+    void staff_are_rejected_a_replacement_for_which_there_are_too_few_bottles() {
         var order = shop.delivered();
 
-        var answer =
+        var response =
                 shop.admin.post(order, "replacements", Shop.linesOf(new OrderLine(ALMAVIVA, 2)));
 
-        answer.assertProblem(409, "NO_STOCK_TO_REPLACE");
-        assertThat(answer.number("available")).isEqualTo(1);
+        response.assertProblem(409, "NO_STOCK_TO_REPLACE");
+        assertThat(response.number("available")).isEqualTo(1);
         assertThat(shop.admin.get("/api/orders/" + order + "/replacements").values("id")).isEmpty();
     }
 
@@ -202,14 +202,14 @@ class WithdrawalIT {
     }
 
     @Test
-    void the_delivery_cost_comes_back_with_the_last_bottles() {
+    void the_delivery_cost_is_refunded_with_the_last_bottles() {
         var order = shop.deliver(shop.pay(shop.accept(shop.placed(), Shop.DISCOUNT, 3_000)));
 
-        assertThat(takeBack(order, BAROLO, 1)).isEqualTo("REFUNDED");
+        assertThat(receiveWithdrawal(order, BAROLO, 1)).isEqualTo("REFUNDED");
         await().untilAsserted(
                         () -> assertThat(provider.booksOf(order).returned()).isEqualTo(19_750));
         assertThat(shop.get(order).number("total")).isEqualTo(62_250);
-        assertThat(takeBack(order, ALMAVIVA, 2)).isEqualTo("REFUNDED");
+        assertThat(receiveWithdrawal(order, ALMAVIVA, 2)).isEqualTo("REFUNDED");
 
         await().untilAsserted(
                         () -> assertThat(provider.booksOf(order).returned()).isEqualTo(82_000));
@@ -219,7 +219,7 @@ class WithdrawalIT {
     }
 
     @Test
-    void customers_can_give_back_what_they_have_for_seven_days() {
+    void customers_can_return_what_they_have_for_seven_days() {
         var unsent = shop.paid();
         var order = shop.delivered();
         var late = shop.delivered();
@@ -239,16 +239,16 @@ class WithdrawalIT {
     }
 
     @Test
-    void wine_is_given_back_before_staff_record_its_delivery_and_is_then_not_on_its_way() {
+    void wine_is_returned_before_staff_record_its_delivery_and_is_then_not_on_its_way() {
         var order = shop.paid();
         shop.admin.post(order, "shipment", Shop.PARCEL);
         var list = "/api/orders?scope=all&status=SHIPPING&q=" + order + "&refunded=";
         assertThat(shop.get(order, "/withdrawals").has("until")).isFalse();
 
-        assertThat(takeBack(order, BAROLO, 1)).isEqualTo("REFUNDED");
+        assertThat(receiveWithdrawal(order, BAROLO, 1)).isEqualTo("REFUNDED");
         assertThat(shop.get(order).has("refunded")).isFalse();
         assertThat(shop.admin.get(list + false).at("/content")).hasSize(1);
-        assertThat(takeBack(order, ALMAVIVA, 2)).isEqualTo("REFUNDED");
+        assertThat(receiveWithdrawal(order, ALMAVIVA, 2)).isEqualTo("REFUNDED");
 
         assertThat(shop.get(order).text("refunded")).isEqualTo("true");
         assertThat(shop.admin.get(list + false).at("/content")).isEmpty();
@@ -263,9 +263,9 @@ class WithdrawalIT {
         var order = shop.delivered();
         var stranger = shop.newCustomer();
 
-        var refused = stranger.post(order, "withdrawals", body(BAROLO, 1));
+        var rejected = stranger.post(order, "withdrawals", body(BAROLO, 1));
 
-        refused.expect(404);
+        rejected.expect(404);
     }
 
     private List<String> awaited() {
@@ -277,11 +277,11 @@ class WithdrawalIT {
                 .toList();
     }
 
-    private Answer request(OrderId order, ProductId wine, int quantity) {
+    private TestResponse request(OrderId order, ProductId wine, int quantity) {
         return shop.customer.post(order, "withdrawals", body(wine, quantity));
     }
 
-    private String takeBack(OrderId order, ProductId wine, int quantity) {
+    private String receiveWithdrawal(OrderId order, ProductId wine, int quantity) {
         var receipt = "/api/withdrawals/" + request(order, wine, quantity).text("id") + "/receipt";
         var status = shop.admin.post(receipt, RESTOCK).text("status");
         settleStock(order);

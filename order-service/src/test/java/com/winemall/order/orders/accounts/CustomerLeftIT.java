@@ -9,12 +9,12 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.order.Answer;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.StoredText;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -49,7 +49,7 @@ class CustomerLeftIT {
         assertThat(shop.get(contract).text("termsVersion")).isEqualTo("template");
 
         try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
-            users.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
+            users.send(new CustomerDeleted(shop.customer.id(), 3, TestClock.now()));
         }
 
         shop.customer.awaitStatus(unpaid, "CANCELLED");
@@ -79,7 +79,7 @@ class CustomerLeftIT {
     }
 
     @Test
-    void the_orders_of_customers_who_left_earlier_are_read_by_the_job_only(
+    void the_orders_of_customers_deleted_earlier_are_read_by_the_job_only(
             @Autowired TransactionOperations transaction) {
         var order = orderToAddress();
         jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, :now)")
@@ -87,7 +87,7 @@ class CustomerLeftIT {
                 .param("id", shop.customer.id().value())
                 .update();
 
-        var another = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, TestClock.now());
+        var another = new CustomerDeleted(new CustomerId(UUID.randomUUID()), 3, TestClock.now());
         transaction.executeWithoutResult(_ -> customers.handle(List.of(another)));
 
         var afterPoll = shop.get(order).text("status");
@@ -98,12 +98,12 @@ class CustomerLeftIT {
     }
 
     @Test
-    void staff_can_reach_a_former_customer_until_a_refused_refund_is_paid(
-            @Autowired RememberingProvider provider) {
+    void staff_can_reach_a_former_customer_until_a_rejected_refund_is_paid(
+            @Autowired InMemoryPaymentProvider provider) {
         var order = shop.paid();
-        provider.answerRefunds(order, new PaymentProvider.RefundFailed("the card is closed"));
+        provider.respondToRefunds(order, new PaymentProvider.RefundFailed("the card is closed"));
 
-        leave();
+        deleteAccount();
         shop.awaitRefunds(order, "FAILED");
         customers.deletePersonalData();
 
@@ -155,7 +155,7 @@ class CustomerLeftIT {
         shop.delivered();
         var unpaid = shop.paymentRequested();
 
-        leave();
+        deleteAccount();
 
         shop.customer.awaitStatus(unpaid, "CANCELLED");
         contact().expect(404);
@@ -176,7 +176,7 @@ class CustomerLeftIT {
         var order = shop.accept(placing.post("/api/orders", body).expect(202).orderId());
         assertThat(StoredText.tablesWith(street, jdbc)).contains("idempotency_key");
 
-        leave();
+        deleteAccount();
         shop.customer.awaitStatus(order, "CANCELLED");
         customers.deletePersonalData();
 
@@ -193,7 +193,7 @@ class CustomerLeftIT {
                         .param(id)
                         .update());
 
-        leave();
+        deleteAccount();
 
         await().untilAsserted(() -> {
             customers.deletePersonalData();
@@ -207,14 +207,14 @@ class CustomerLeftIT {
         });
     }
 
-    private void leave() {
+    private void deleteAccount() {
         var contact = new Contact("kim@example.test", "Kim", "ko");
         try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
-            users.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now(), contact));
+            users.send(new CustomerDeleted(shop.customer.id(), 3, TestClock.now(), contact));
         }
     }
 
-    private Answer contact() {
+    private TestResponse contact() {
         return shop.admin.get("/api/customers/" + shop.customer.id() + "/contact");
     }
 

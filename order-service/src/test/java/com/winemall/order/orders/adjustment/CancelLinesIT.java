@@ -13,11 +13,11 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.orders.core.order.OrderTimes;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -32,10 +32,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class CancelLinesIT {
 
     private final JdbcClient jdbc;
-    private final RememberingProvider provider;
+    private final InMemoryPaymentProvider provider;
     @AutoClose private final Shop shop;
 
-    CancelLinesIT(JdbcClient jdbc, RememberingProvider provider, @LocalServerPort int port) {
+    CancelLinesIT(JdbcClient jdbc, InMemoryPaymentProvider provider, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.provider = provider;
         this.shop = new Shop(port);
@@ -104,9 +104,9 @@ class CancelLinesIT {
     void more_than_there_is_cannot_be_cancelled(UUID wine, int quantity) {
         var order = shop.paymentRequested();
 
-        var refused = cancel(order, new ProductId(wine), quantity);
+        var rejected = cancel(order, new ProductId(wine), quantity);
 
-        refused.assertProblem(400, "INVALID_REQUEST");
+        rejected.assertProblem(400, "INVALID_REQUEST");
         assertThat(shop.get(order).number("total")).isEqualTo(TOTAL);
     }
 
@@ -114,13 +114,13 @@ class CancelLinesIT {
     void the_rest_of_an_order_must_reach_the_minimum_charge() {
         var order = shop.accept(shop.placed(), 79_800, 0);
 
-        var refused = cancel(order, ALMAVIVA, 2);
+        var rejected = cancel(order, ALMAVIVA, 2);
 
-        refused.assertProblem(409, "NOT_CANCELLABLE");
+        rejected.assertProblem(409, "NOT_CANCELLABLE");
         assertThat(shop.get(order).number("total")).isEqualTo(200);
     }
 
-    private Answer cancel(OrderId order, ProductId wine, int quantity) {
+    private TestResponse cancel(OrderId order, ProductId wine, int quantity) {
         return shop.customer.post(order, "cancellation", linesOf(new OrderLine(wine, quantity)));
     }
 
@@ -140,13 +140,13 @@ class CancelLinesIT {
     void the_customer_reads_the_message_of_a_cancellation_and_only_staff_its_reason() {
         var order = shop.paid();
 
-        var answer =
+        var response =
                 shop.admin.post(
                         order,
                         "cancellation",
                         "{\"reason\":\"fraud?\",\"message\":\" Please call us. \"}");
 
-        answer.expect(202);
+        response.expect(202);
         assertThat(shop.admin.get("/api/orders/" + order).text("cancellationNote"))
                 .isEqualTo("fraud?");
         assertThat(shop.get(order).text("cancellationMessage")).isEqualTo("Please call us.");

@@ -12,7 +12,7 @@ import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -23,10 +23,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 @OrderServiceTest
 class RefundIT {
 
-    private final RememberingProvider provider;
+    private final InMemoryPaymentProvider provider;
     @AutoClose private final Shop shop;
 
-    RefundIT(RememberingProvider provider, @LocalServerPort int port) {
+    RefundIT(InMemoryPaymentProvider provider, @LocalServerPort int port) {
         this.provider = provider;
         this.shop = new Shop(port);
     }
@@ -48,8 +48,8 @@ class RefundIT {
         assertThat(refund.text("status")).isEqualTo("PENDING");
         assertThat(shop.saga.await(order, OrderAdjusted.class).left())
                 .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 1));
-        var told = shop.saga.await(order, OrderRefunded.class);
-        assertThat(told.amount()).isEqualTo(19_750);
+        var event = shop.saga.await(order, OrderRefunded.class);
+        assertThat(event.amount()).isEqualTo(19_750);
         await().untilAsserted(() ->
                 assertThat(shop.get(order, "/refunds").text("/0/status")).isEqualTo("REFUNDED"));
         assertThat(shop.get(order).text("status")).isEqualTo("DELIVERED");
@@ -89,7 +89,7 @@ class RefundIT {
     }
 
     @Test
-    void a_refund_that_the_provider_did_not_answer_is_made_once() {
+    void a_refund_that_the_provider_did_not_respond_is_made_once() {
         var order = shop.delivered();
         provider.down(true);
 
@@ -119,9 +119,9 @@ class RefundIT {
     void an_unpaid_order_has_nothing_to_refund() {
         var order = shop.paymentRequested();
 
-        var refused = shop.refund(order, 1);
+        var rejected = shop.refund(order, 1);
 
-        refused.assertProblem(409, "NOT_REFUNDABLE");
+        rejected.assertProblem(409, "NOT_REFUNDABLE");
         shop.customer.post(order, "refunds", refundOf(1)).expect(403);
         shop.admin.post(order, "refunds", "{\"reason\":\"x\",\"restock\":true}").expect(400);
     }

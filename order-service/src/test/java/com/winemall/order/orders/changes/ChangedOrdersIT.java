@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -95,7 +95,7 @@ class ChangedOrdersIT {
     }
 
     @Test
-    void a_cursor_from_before_a_restore_is_refused(@Autowired DataLossService dataLosses) {
+    void a_cursor_from_before_a_restore_is_rejected(@Autowired DataLossService dataLosses) {
         try {
             jdbc.sql("select record_data_loss()").query().singleRow();
             awaitAsTimePasses().until(() -> dataLosses.open().isPresent());
@@ -109,7 +109,7 @@ class ChangedOrdersIT {
     }
 
     @Test
-    void a_malformed_cursor_and_too_large_a_size_are_refused() {
+    void a_malformed_cursor_and_too_large_a_size_are_rejected() {
         assertThat(program.get(CHANGES + "yesterday").invalidField()).isEqualTo("cursor");
         program.get(CHANGES + "&size=101").expect(400);
     }
@@ -148,11 +148,11 @@ class ChangedOrdersIT {
     }
 
     private void read(int size) {
-        Answer answer;
+        TestResponse response;
         do {
-            answer = program.get(CHANGES + cursor + "&size=" + size).expect(200);
-            answer.at("changes").forEach(it -> copy.put(it.at("/order/id").asString(), it));
-            cursor = answer.text("cursor");
-        } while (answer.at("hasMore").asBoolean());
+            response = program.get(CHANGES + cursor + "&size=" + size).expect(200);
+            response.at("changes").forEach(it -> copy.put(it.at("/order/id").asString(), it));
+            cursor = response.text("cursor");
+        } while (response.at("hasMore").asBoolean());
     }
 }

@@ -89,7 +89,7 @@ class PossibleOrdersTest {
                 .map(it -> it.order)
                 .filteredOn(order -> order.units() == 0)
                 .isNotEmpty()
-                .allMatch(order -> order.status().hasLeft() && order.isRefunded());
+                .allMatch(order -> order.status().isDispatched() && order.isRefunded());
     }
 
     @Test
@@ -98,7 +98,7 @@ class PossibleOrdersTest {
                 .map(it -> it.order)
                 .filteredOn(Order::isRefunded)
                 .isNotEmpty()
-                .allMatch(order -> order.status().hasLeft());
+                .allMatch(order -> order.status().isDispatched());
     }
 
     @Test
@@ -151,18 +151,18 @@ class PossibleOrdersTest {
         return found;
     }
 
-    private static StoredOrder payingBy(PaymentMethod method, Fulfilment wanted) {
+    private static StoredOrder payingBy(PaymentMethod method, Fulfilment requested) {
         var choice =
                 new OfflinePaymentRules.Choice(
                         method, Duration.ofDays(3), "012345", null, null, null, null);
         var it =
-                anOrder(wanted)
+                anOrder(requested)
                         .paymentRequested()
                         .then(locked -> locked.offlinePayment().choose(choice));
         var command = it.batch.commands().getLast();
         return it.then(locked ->
                 locked.extension()
-                        .answered(new HoldExtended(command.commandId(), ID, command.until())));
+                        .applyReply(new HoldExtended(command.commandId(), ID, command.until())));
     }
 
     /// Staff record too little, enough or too much, withdraw the first entry, or pay a refund.
@@ -199,15 +199,15 @@ class PossibleOrdersTest {
                 outcomes(it.order).stream()
                         .<Consumer<LockedOrder>>map(outcome -> locked -> locked.apply(outcome))
                         .toList());
-        answers(it.payment)
-                .forEach(answer ->
-                        steps.add(locked -> locked.payment().applyAnswer(it.payment, answer)));
+        providerResponses(it.payment)
+                .forEach(response ->
+                        steps.add(locked -> locked.payment().applyResponse(it.payment, response)));
         var refund = lastRefund(it);
         if (refund != null && refund.state() == RefundState.REQUESTED) {
-            steps.add(locked -> locked.refunds().answered(refund, new PaymentProvider.Refunded()));
+            steps.add(locked -> locked.refunds().applyResponse(refund, new PaymentProvider.Refunded()));
             steps.add(locked ->
                     locked.refunds()
-                            .answered(refund, new PaymentProvider.RefundFailed("card closed")));
+                            .applyResponse(refund, new PaymentProvider.RefundFailed("card closed")));
         }
         if (it.payment != null
                 && !it.payment.isOffline()
@@ -223,7 +223,7 @@ class PossibleOrdersTest {
 
     private static List<Consumer<LockedOrder>> requests(StoredOrder it) {
         var all =
-                it.order.linesLeft().stream()
+                it.order.remainingLines().stream()
                         .map(line -> new OrderLine(line.productId(), line.quantity()))
                         .toList();
         var first = all.stream().limit(1).toList();
@@ -319,7 +319,7 @@ class PossibleOrdersTest {
         return outcomes;
     }
 
-    private static List<PaymentProvider.Answer> answers(Payment payment) {
+    private static List<PaymentProvider.ProviderResponse> providerResponses(Payment payment) {
         if (payment == null) {
             return List.of();
         }
@@ -331,12 +331,12 @@ class PossibleOrdersTest {
             case CAPTURING ->
                     List.of(
                             new PaymentProvider.Captured(),
-                            new PaymentProvider.CaptureRefused("expired"));
+                            new PaymentProvider.CaptureRejected("expired"));
             case RETURNING ->
                     List.of(
                             payment.capturedAt() == null
                                     ? new PaymentProvider.Released()
-                                    : new PaymentProvider.RefundDue(payment.rest()));
+                                    : new PaymentProvider.RefundDue(payment.refundableAmount()));
             default -> List.of();
         };
     }
@@ -348,7 +348,7 @@ class PossibleOrdersTest {
         return Stream.of(
                         order.status(),
                         order.reason(),
-                        order.linesLeft().size(),
+                        order.remainingLines().size(),
                         order.lines().getFirst().title() != null,
                         order.total() > 0,
                         order.saleId() != null,

@@ -37,7 +37,7 @@ import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
@@ -144,16 +144,16 @@ public final class StoredOrder {
         return anOrder(null);
     }
 
-    public static StoredOrder anOrder(Fulfilment wanted) {
-        return anOrder(wanted, Checkout.NONE);
+    public static StoredOrder anOrder(Fulfilment requested) {
+        return anOrder(requested, Checkout.NONE);
     }
 
-    public static StoredOrder anOrder(Fulfilment wanted, Checkout checkout) {
+    public static StoredOrder anOrder(Fulfilment requested, Checkout checkout) {
         var lines =
                 List.of(LineItem.ordered(ALMAVIVA, 2, 29_000L), LineItem.ordered(BAROLO, 1, null));
         return new StoredOrder(
                 Order.placed(
-                        ID, CUSTOMER, lines, WhenOutOfStock.CANCEL, checkout, wanted, TIMES, NOON));
+                        ID, CUSTOMER, lines, WhenOutOfStock.CANCEL, checkout, requested, TIMES, NOON));
     }
 
     /// Returns an order of these lines that can be paid. Its delivery costs 3,000 won, and is free
@@ -161,8 +161,8 @@ public final class StoredOrder {
     ///
     /// @param promoCodeMinimum null if the coupon has none
     public static StoredOrder anOrderOf(
-            Fulfilment wanted, long discount, Long promoCodeMinimum, PricedLine... lines) {
-        return anOrder(wanted).priced(discount, promoCodeMinimum, lines);
+            Fulfilment requested, long discount, Long promoCodeMinimum, PricedLine... lines) {
+        return anOrder(requested).priced(discount, promoCodeMinimum, lines);
     }
 
     public StoredOrder priced(long discount, Long promoCodeMinimum, PricedLine... lines) {
@@ -262,7 +262,7 @@ public final class StoredOrder {
     public <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
         var settings = new OrderSettings(TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, LAW, vat);
         if (!order.isPlaced()) {
-            order.agree(settings.conditions(order.fulfilment(), now));
+            order.setConditions(settings.conditions(order.fulfilment(), now));
         }
         var sources =
                 new OrderBatch.Sources(
@@ -327,8 +327,8 @@ public final class StoredOrder {
         return then(it -> it.apply(outcome));
     }
 
-    public StoredOrder answered(Answer answer) {
-        return then(it -> it.payment().applyAnswer(payment, answer));
+    public StoredOrder afterResponse(ProviderResponse response) {
+        return then(it -> it.payment().applyResponse(payment, response));
     }
 
     public StoredOrder paymentRequested() {
@@ -343,7 +343,7 @@ public final class StoredOrder {
     }
 
     public StoredOrder authorized() {
-        return paying().answered(new Authorized("pay_1"));
+        return paying().afterResponse(new Authorized("pay_1"));
     }
 
     public StoredOrder committed() {
@@ -351,7 +351,7 @@ public final class StoredOrder {
     }
 
     public StoredOrder paid() {
-        return authorized().committed().answered(new Captured());
+        return authorized().committed().afterResponse(new Captured());
     }
 
     public StoredOrder delivered() {
@@ -370,19 +370,19 @@ public final class StoredOrder {
         return then(it -> it.disputes().update(List.of(dispute)));
     }
 
-    public AdjustOrder.Outcome cancel(Order.Cancellation why, ProductId wine, int quantity) {
-        return change(it -> it.adjustments().cancel(List.of(new OrderLine(wine, quantity)), why));
+    public AdjustOrder.Outcome cancel(Order.Cancellation cancellation, ProductId wine, int quantity) {
+        return change(it -> it.adjustments().cancel(List.of(new OrderLine(wine, quantity)), cancellation));
     }
 
     public AdjustOrder.Outcome refund(ProductId wine, int quantity, boolean restock) {
-        var wanted =
+        var request =
                 new AdjustOrder(
                         List.of(new OrderLine(wine, quantity)), null, "cork", "Sorry.", restock);
-        return change(it -> it.adjustments().refund(wanted));
+        return change(it -> it.adjustments().refund(request));
     }
 
     /// Returns the id of the withdrawal.
-    public UUID announce(ProductId wine, int quantity) {
+    public UUID requestWithdrawal(ProductId wine, int quantity) {
         var outcome =
                 change(it ->
                         it.withdrawals().request(wine, quantity, WithdrawalReason.CHANGED_MIND));

@@ -17,12 +17,12 @@ import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.Answer;
+import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.orders.core.order.GracePeriod;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +48,7 @@ class PaymentExtensionIT {
     void the_stock_is_held_for_longer_before_the_deadline_moves() {
         var order = shop.paymentRequested();
         var dueAt = shop.get(order).time("paymentDueAt");
-        var answer = extend(order);
+        var response = extend(order);
 
         var command = command(order, 1);
         assertThat(command.lines())
@@ -57,22 +57,22 @@ class PaymentExtensionIT {
         assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(dueAt);
         grant(command);
 
-        answer.join().expect(200);
-        assertThat(answer.join().time("paymentDueAt")).isEqualTo(dueAt.plus(WINDOW));
-        var told = shop.saga.await(order, PaymentExtended.class);
-        assertThat(told.paymentDueAt()).isEqualTo(dueAt.plus(WINDOW));
-        assertThat(told.heldUntil()).isEqualTo(command.until());
+        response.join().expect(200);
+        assertThat(response.join().time("paymentDueAt")).isEqualTo(dueAt.plus(WINDOW));
+        var event = shop.saga.await(order, PaymentExtended.class);
+        assertThat(event.paymentDueAt()).isEqualTo(dueAt.plus(WINDOW));
+        assertThat(event.heldUntil()).isEqualTo(command.until());
     }
 
     @Test
     void backorders_for_the_wine_leave_the_deadline_as_it_is() {
         var order = shop.paymentRequested();
         var before = shop.get(order).time("paymentDueAt");
-        var answer = extend(order);
+        var response = extend(order);
 
         replies.send(new HoldNotExtended(command(order, 1).commandId(), order));
 
-        answer.join().assertProblem(409, "OTHERS_WAIT");
+        response.join().assertProblem(409, "OTHERS_WAIT");
         assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(before);
     }
 
@@ -82,11 +82,11 @@ class PaymentExtensionIT {
         var order = shop.paymentRequested();
         var before = shop.get(order).time("paymentDueAt");
 
-        var unanswered = shop.customer.post(order, "payment-extensions");
+        var timedOut = shop.customer.post(order, "payment-extensions");
         grant(command(order, 1));
         grant(command(order, 1));
 
-        unanswered.expect(503);
+        timedOut.expect(503);
         await().until(() -> shop.get(order).time("paymentDueAt").equals(before.plus(WINDOW)));
     }
 
@@ -97,15 +97,15 @@ class PaymentExtensionIT {
         shop.customer.post(ended, "cancellation");
 
         for (var order : new OrderId[] {undecided, ended}) {
-            var refused = shop.customer.post(order, "payment-extensions");
-            refused.assertProblem(409, "WRONG_STATUS");
+            var rejected = shop.customer.post(order, "payment-extensions");
+            rejected.assertProblem(409, "WRONG_STATUS");
         }
         shop.newCustomer().post(undecided, "payment-extensions").expect(404);
     }
 
     @Test
     void a_charge_without_a_return_or_a_webhook_is_found_when_the_grace_period_ends(
-            @Autowired RememberingProvider provider) {
+            @Autowired InMemoryPaymentProvider provider) {
         var order = shop.paymentRequested();
         var dueAt = shop.get(order).time("paymentDueAt");
         var end = dueAt.plus(GracePeriod.LENGTH);
@@ -124,7 +124,7 @@ class PaymentExtensionIT {
         assertThat(provider.callsAbout(order)).isEmpty();
     }
 
-    private CompletableFuture<Answer> extend(OrderId order) {
+    private CompletableFuture<TestResponse> extend(OrderId order) {
         return inBackground(() -> shop.customer.post(order, "payment-extensions"));
     }
 

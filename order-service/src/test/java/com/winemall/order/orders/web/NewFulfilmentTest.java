@@ -30,7 +30,7 @@ class NewFulfilmentTest {
             List.of(new Store(new StoreId(new UUID(1, 1)), TEXT, TEXT, TEXT, "1"));
 
     @Test
-    void a_fulfilment_that_is_not_offered_is_refused() {
+    void a_fulfilment_that_is_not_offered_is_rejected() {
         var inKorea =
                 new FulfilmentSettings(
                         true, false, Duration.ofDays(14), STORES, Tariff.flat(0, null, List.of()));
@@ -56,7 +56,7 @@ class NewFulfilmentTest {
     }
 
     @Test
-    void the_country_is_the_shops_and_a_post_code_is_needed_where_there_are_any() {
+    void the_country_is_the_shops_and_a_postal_code_is_needed_where_there_are_any() {
         var address =
                 new NewFulfilment.NewAddress(
                         "Chan", "2123 4567", null, "1 Queen's Road", null, null, null);
@@ -87,14 +87,14 @@ class NewFulfilmentTest {
 
     @ParameterizedTest
     @CsvSource({"none, x", "010, 0452", "010-1234, 045244", "+999 1234 5678, SW1A 1AA"})
-    void a_wrong_phone_number_and_a_wrong_post_code_are_both_named(String phone, String code) {
+    void a_wrong_phone_number_and_an_invalid_postal_code_are_both_named(String phone, String code) {
         var address = new NewFulfilment.NewAddress("Kim", phone, code, "Seoul", null, null, null);
 
-        var refusal =
+        var rejection =
                 catchThrowableOfType(
                         ProblemException.class, () -> address.delivery(null, FLAT, "KR", ""));
 
-        assertThat(refusal.members().get("errors"))
+        assertThat(rejection.members().get("errors"))
                 .asInstanceOf(list(InvalidField.class))
                 .map(InvalidField::field)
                 .containsExactly("address.phone", "address.postalCode");
@@ -102,21 +102,21 @@ class NewFulfilmentTest {
 
     @ParameterizedTest
     @CsvSource({"IE, , ''", "IE, ' ', ''", "IE, d02x285, D02 X285", "CL, , ''", "MT, , ''"})
-    void an_optional_post_code_may_be_omitted(String country, String typed, String stored) {
-        assertThat(in(country, typed).delivery(null, FLAT, "KR", "").address().postalCode())
+    void an_optional_postal_code_may_be_omitted(String country, String input, String stored) {
+        assertThat(in(country, input).delivery(null, FLAT, "KR", "").address().postalCode())
                 .isEqualTo(stored);
     }
 
     @ParameterizedTest
     @CsvSource({"IE, none", "IE, -", "FR, ''", "US,"})
-    void a_wrong_optional_post_code_and_a_missing_required_one_are_refused(
-            String country, String typed) {
-        assertThatThrownBy(() -> in(country, typed).delivery(null, FLAT, "KR", ""))
+    void an_invalid_optional_postal_code_and_a_missing_required_one_are_rejected(
+            String country, String input) {
+        assertThatThrownBy(() -> in(country, input).delivery(null, FLAT, "KR", ""))
                 .isInstanceOf(ProblemException.class);
     }
 
     @Test
-    void an_optional_post_code_is_required_where_a_zone_depends_on_it() {
+    void an_optional_postal_code_is_required_where_a_zone_depends_on_it() {
         var prices = List.of(new DeliveryPrice(null, 900));
         var tariff =
                 new Tariff(

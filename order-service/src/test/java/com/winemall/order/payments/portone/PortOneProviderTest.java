@@ -1,13 +1,13 @@
 package com.winemall.order.payments.portone;
 
-import static com.winemall.order.payments.RememberingProvider.WON;
-import static com.winemall.order.payments.portone.PortOneAnswers.cancellation;
-import static com.winemall.order.payments.portone.PortOneAnswers.cancelled;
-import static com.winemall.order.payments.portone.PortOneAnswers.event;
-import static com.winemall.order.payments.portone.PortOneAnswers.events;
-import static com.winemall.order.payments.portone.PortOneAnswers.payment;
-import static com.winemall.order.payments.portone.PortOneAnswers.read;
-import static com.winemall.order.payments.portone.PortOneAnswers.refusedConfirmation;
+import static com.winemall.order.payments.InMemoryPaymentProvider.WON;
+import static com.winemall.order.payments.portone.PortOneResponses.cancellation;
+import static com.winemall.order.payments.portone.PortOneResponses.cancelled;
+import static com.winemall.order.payments.portone.PortOneResponses.event;
+import static com.winemall.order.payments.portone.PortOneResponses.events;
+import static com.winemall.order.payments.portone.PortOneResponses.payment;
+import static com.winemall.order.payments.portone.PortOneResponses.read;
+import static com.winemall.order.payments.portone.PortOneResponses.rejectedConfirmation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,7 +16,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.About;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
@@ -28,8 +28,8 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
@@ -78,16 +78,16 @@ class PortOneProviderTest {
     private static final String PAYMENT = "GET /payments/" + ID;
     private static final String CONFIRM = "POST /payments/" + ID + "/confirm";
     private static final String CANCEL = "POST /payments/" + ID + "/cancel";
-    private static final Duration PATIENT = Duration.ofSeconds(10);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
     private static final byte[] KEY = "a key of sixteen".getBytes(UTF_8);
 
     @AutoClose private final ScriptedServer portOne = new ScriptedServer();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final TestClock clock = new TestClock(Instant.parse("2026-12-20T08:05:00Z"));
-    private final PaymentProvider provider = provider("store-1", PATIENT);
+    private final PaymentProvider provider = provider("store-1", LONG_TIMEOUT);
 
     @Test
-    void the_page_is_told_what_the_window_needs() {
+    void the_page_gets_the_parameters_of_the_window() {
         var begun = provider.begin(CHARGE, URI.create("https://shop.example/orders/" + ORDER));
 
         assertThat(begun)
@@ -111,8 +111,8 @@ class PortOneProviderTest {
 
     @Test
     void a_payment_is_confirmed_with_our_amount_and_charged_at_once() {
-        portOne.answer(CONFIRM, 200, PortOneAnswers.confirmed());
-        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
+        portOne.respond(CONFIRM, 200, PortOneResponses.confirmed());
+        portOne.respond(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
 
         assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new Charged(ID));
 
@@ -130,78 +130,78 @@ class PortOneProviderTest {
 
     @Test
     void declined_cards_do_not_count_against_portone() {
-        portOne.answer(CONFIRM, 502, PortOneAnswers.declinedByBank());
-        portOne.answer(PAYMENT, 200, payment("FAILED", 55_000, 0, ""));
+        portOne.respond(CONFIRM, 502, PortOneResponses.declinedByBank());
+        portOne.respond(PAYMENT, 200, payment("FAILED", 55_000, 0, ""));
 
-        var answers = IntStream.range(0, 20).mapToObj(_ -> provider.authorize(CHARGE, TOKEN));
+        var respondsWith = IntStream.range(0, 20).mapToObj(_ -> provider.authorize(CHARGE, TOKEN));
 
-        assertThat(answers).containsOnly(new Declined("한도초과"));
+        assertThat(respondsWith).containsOnly(new Declined("한도초과"));
     }
 
     @Test
     void failures_of_a_gateway_open_the_circuit_breaker() {
-        portOne.answer(CONFIRM, 502, "<html>");
+        portOne.respond(CONFIRM, 502, "<html>");
 
-        var answers = IntStream.range(0, 11).mapToObj(_ -> provider.authorize(CHARGE, TOKEN));
+        var respondsWith = IntStream.range(0, 11).mapToObj(_ -> provider.authorize(CHARGE, TOKEN));
 
-        assertThat(answers).endsWith(new NotDone("CallNotPermittedException"));
+        assertThat(respondsWith).endsWith(new NotProcessed("CallNotPermittedException"));
     }
 
     @Test
     void what_an_earlier_confirmation_charged_counts() {
-        portOne.answer(CONFIRM, 409, refusedConfirmation("ALREADY_PAID"));
-        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
+        portOne.respond(CONFIRM, 409, rejectedConfirmation("ALREADY_PAID"));
+        portOne.respond(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
 
         assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new Charged(ID));
     }
 
     @Test
     void a_payment_of_another_amount_does_not_pay_the_order() {
-        portOne.answer(CONFIRM, 409, refusedConfirmation("ALREADY_PAID"));
-        portOne.answer(PAYMENT, 200, payment("PAID", 100, 0, ""));
+        portOne.respond(CONFIRM, 409, rejectedConfirmation("ALREADY_PAID"));
+        portOne.respond(PAYMENT, 200, payment("PAID", 100, 0, ""));
 
         assertThat(provider.authorize(CHARGE, TOKEN))
                 .isEqualTo(new Rejected("another amount was paid"));
     }
 
     @Test
-    void a_lost_answer_is_unknown_and_so_is_a_call_under_way() {
-        portOne.keepSilent(CONFIRM);
+    void a_lost_response_is_unknown_and_so_is_a_request_in_progress() {
+        portOne.neverRespond(CONFIRM);
         var impatient = provider("store-1", Duration.ofSeconds(1));
         assertThat(impatient.authorize(CHARGE, TOKEN)).isInstanceOf(Unknown.class);
         assertThat(portOne.requests()).hasSize(1);
 
-        portOne.answer(CANCEL, 409, "{\"type\": \"IDEMPOTENCY_OUTSTANDING_REQUEST\"}");
+        portOne.respond(CANCEL, 409, "{\"type\": \"IDEMPOTENCY_OUTSTANDING_REQUEST\"}");
         assertThat(provider.refund(CHARGE, PART))
                 .isEqualTo(new Unknown("IDEMPOTENCY_OUTSTANDING_REQUEST"));
     }
 
     @ParameterizedTest
     @CsvSource({"401, true", "403, true", "500, false"})
-    void a_ledger_that_cannot_be_read_says_whether_the_key_is_wrong(
-            int status, boolean isKeyRefused) {
-        portOne.answer("GET /payment-events-by-cursor", status, "{}");
+    void a_ledger_that_cannot_be_read_says_whether_the_key_is_invalid(
+            int status, boolean isKeyRejected) {
+        portOne.respond("GET /payment-events-by-cursor", status, "{}");
 
         assertThatThrownBy(() -> provider.ledger(Instant.EPOCH, Instant.EPOCH, null))
                 .isInstanceOfSatisfying(
                         PaymentProvider.LedgerUnavailableException.class,
-                        e -> assertThat(e.isKeyRefused()).isEqualTo(isKeyRefused));
+                        e -> assertThat(e.isKeyRejected()).isEqualTo(isKeyRejected));
     }
 
     @Test
-    void a_wrong_key_alerts_the_operator_and_declines_no_card() {
-        portOne.answer(CONFIRM, 401, refusedConfirmation("UNAUTHORIZED"));
+    void an_invalid_key_alerts_the_operator_and_declines_no_card() {
+        portOne.respond(CONFIRM, 401, rejectedConfirmation("UNAUTHORIZED"));
 
-        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new NotDone("UNAUTHORIZED"));
+        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new NotProcessed("UNAUTHORIZED"));
 
         assertThat(meters.get("winemall.payment.key.refused").counter().count()).isEqualTo(1);
     }
 
     @Test
     void what_was_charged_has_to_be_refunded() {
-        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
-        portOne.answer(PAYMENT, 200, payment("READY", 55_000, 0, ""));
-        portOne.answer(PAYMENT, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
+        portOne.respond(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
+        portOne.respond(PAYMENT, 200, payment("READY", 55_000, 0, ""));
+        portOne.respond(PAYMENT, 404, rejectedConfirmation("PAYMENT_NOT_FOUND"));
 
         assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
         assertThat(provider.release(CHARGE)).isEqualTo(new Released());
@@ -217,14 +217,14 @@ class PortOneProviderTest {
     })
     void only_a_payment_of_the_expected_channel_counts_whatever_the_confirmation_says(
             boolean trial, String channel, String meaning) {
-        portOne.answer(CONFIRM, 200, PortOneAnswers.confirmed());
-        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, "").replace("LIVE", channel));
+        portOne.respond(CONFIRM, 200, PortOneResponses.confirmed());
+        portOne.respond(PAYMENT, 200, payment("PAID", 55_000, 0, "").replace("LIVE", channel));
 
-        var answer =
-                provider("store-1", PATIENT, new PaymentMode("KRW", trial), null)
+        var response =
+                provider("store-1", LONG_TIMEOUT, new PaymentMode("KRW", trial), null)
                         .authorize(CHARGE, TOKEN);
 
-        assertThat(answer.getClass().getSimpleName()).isEqualTo(meaning);
+        assertThat(response.getClass().getSimpleName()).isEqualTo(meaning);
         assertThat(
                         read(
                                         ConfirmPaymentBody.Companion.serializer(),
@@ -235,8 +235,8 @@ class PortOneProviderTest {
 
     @Test
     void where_the_window_charges_by_itself_the_payment_is_only_looked_up() {
-        portOne.answer(PAYMENT, 200, payment("READY", 55_000, 0, ""));
-        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
+        portOne.respond(PAYMENT, 200, payment("READY", 55_000, 0, ""));
+        portOne.respond(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
 
         assertThat(provider.authorize(CHARGE, new PaymentToken(ID)))
                 .isEqualTo(new Declined("nothing was paid"));
@@ -248,10 +248,10 @@ class PortOneProviderTest {
     }
 
     @Test
-    void the_window_is_told_the_kind_of_cash_receipt_that_is_set() {
+    void the_window_gets_the_kind_of_cash_receipt_that_is_set() {
         var page =
                 (PaymentPage)
-                        provider("store-1", PATIENT, WON, PortOneSettings.CashReceipt.PERSONAL)
+                        provider("store-1", LONG_TIMEOUT, WON, PortOneSettings.CashReceipt.PERSONAL)
                                 .begin(CHARGE, URI.create("https://shop.example"));
 
         assertThat(page.parameters()).containsEntry("cashReceiptType", "PERSONAL");
@@ -262,14 +262,14 @@ class PortOneProviderTest {
     void a_refund_is_found_again_by_its_name_in_each_of_its_statuses(
             String status, String meaning) {
         var made = cancellation(status, "refund r-1", 5_000);
-        portOne.answer(CANCEL, 200, cancelled(made));
-        portOne.answer(PAYMENT, 200, payment("PARTIAL_CANCELLED", 55_000, 5_000, made));
+        portOne.respond(CANCEL, 200, cancelled(made));
+        portOne.respond(PAYMENT, 200, payment("PARTIAL_CANCELLED", 55_000, 5_000, made));
 
-        var answer = provider.refund(CHARGE, PART);
+        var response = provider.refund(CHARGE, PART);
 
-        assertThat(answer.getClass().getSimpleName()).isEqualTo(meaning);
+        assertThat(response.getClass().getSimpleName()).isEqualTo(meaning);
         assertThat(((Intent) provider.find(CHARGE)).refunds())
-                .containsExactly(Map.entry("r-1", answer));
+                .containsExactly(Map.entry("r-1", response));
         var body =
                 read(
                         CancelPaymentBody.Companion.serializer(),
@@ -286,13 +286,13 @@ class PortOneProviderTest {
         "409, MAX_CANCEL_COUNT_REACHED, RefundFailed",
         "409, CANCEL_AMOUNT_EXCEEDS_CANCELLABLE_AMOUNT, RefundFailed",
         "400, INVALID_REQUEST, RefundFailed",
-        "502, PG_PROVIDER, RefundRefused",
+        "502, PG_PROVIDER, RefundRejected",
         "409, CANCELLABLE_AMOUNT_CONSISTENCY_BROKEN, Unknown",
         "409, PAYMENT_ALREADY_CANCELLED, Unknown",
         "401, UNAUTHORIZED, Unknown"
     })
-    void a_refusal_tells_whether_another_attempt_may_work(int status, String type, String meaning) {
-        portOne.answer(CANCEL, status, "{\"type\": \"%s\"}".formatted(type));
+    void a_rejection_shows_whether_another_attempt_may_work(int status, String type, String meaning) {
+        portOne.respond(CANCEL, status, "{\"type\": \"%s\"}".formatted(type));
 
         assertThat(provider.refund(CHARGE, PART).getClass().getSimpleName()).isEqualTo(meaning);
     }
@@ -303,9 +303,9 @@ class PortOneProviderTest {
         var webhook =
                 "{\"type\": \"Transaction.DisputeCreated\", \"data\": {\"paymentId\": \"%s\"}}"
                         .formatted(ID);
-        assertThat(provider.read(signed(webhook), webhook.getBytes(UTF_8)))
+        assertThat(provider.parseWebhook(signed(webhook), webhook.getBytes(UTF_8)))
                 .isEqualTo(new DisputeOpened(ORDER));
-        portOne.answer(PAYMENT, 200, PortOneAnswers.disputed(theirs));
+        portOne.respond(PAYMENT, 200, PortOneResponses.disputed(theirs));
         var openedAt = Instant.parse("2026-12-21T09:00:00Z");
 
         assertThat(((Intent) provider.find(CHARGE)).disputes())
@@ -322,8 +322,8 @@ class PortOneProviderTest {
         "PARTIAL_CANCELLED, CAPTURED, 5000",
         "CANCELLED, RETURNED, 55000"
     })
-    void a_payment_tells_where_its_money_is(String status, Money money, long refunded) {
-        portOne.answer(PAYMENT, 200, payment(status, 55_000, refunded, ""));
+    void a_payment_shows_where_its_money_is(String status, Money money, long refunded) {
+        portOne.respond(PAYMENT, 200, payment(status, 55_000, refunded, ""));
 
         assertThat(provider.find(CHARGE))
                 .isInstanceOfSatisfying(
@@ -337,24 +337,24 @@ class PortOneProviderTest {
 
     @Test
     void what_is_not_decided_yet_is_unknown() {
-        portOne.answer(PAYMENT, 200, payment("PAY_PENDING", 55_000, 0, ""));
-        portOne.answer(PAYMENT, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
+        portOne.respond(PAYMENT, 200, payment("PAY_PENDING", 55_000, 0, ""));
+        portOne.respond(PAYMENT, 404, rejectedConfirmation("PAYMENT_NOT_FOUND"));
 
         assertThat(provider.find(CHARGE)).isEqualTo(new Unknown("PAY_PENDING"));
-        assertThat(provider.find(CHARGE)).isEqualTo(new NotKnown());
+        assertThat(provider.find(CHARGE)).isEqualTo(new IntentNotFound());
     }
 
     @Test
     void the_books_are_read_by_time_and_leave_out_what_is_no_order() {
         var from = Instant.parse("2026-12-19T15:00:00Z");
-        portOne.answer(
+        portOne.respond(
                 "GET /payment-events-by-cursor",
                 200,
                 events(
                         event("PAID", new UUID(0, 2).toString(), 30_000),
                         event("PARTIAL_CANCELLED", ID, 55_000),
                         event("PAID", "invoice-17", 9_000)));
-        portOne.answer(PAYMENT, 200, payment("PARTIAL_CANCELLED", 55_000, 5_000, ""));
+        portOne.respond(PAYMENT, 200, payment("PARTIAL_CANCELLED", 55_000, 5_000, ""));
 
         var page = provider.ledger(from, from.plusSeconds(600), "cursor-0");
 
@@ -374,7 +374,7 @@ class PortOneProviderTest {
     }
 
     @Test
-    void webhooks_are_believed_if_portones_own_client_would() throws Exception {
+    void webhooks_are_accepted_if_portones_own_client_would() throws Exception {
         // Its client reads the system's clock.
         clock.advance(Duration.between(clock.instant(), Instant.now()));
         var body =
@@ -394,15 +394,15 @@ class PortOneProviderTest {
                                 headers.get("webhook-timestamp"));
 
         assertThat(theirs).isInstanceOf(WebhookTransactionPaid.class);
-        assertThat(provider.read(headers, body.getBytes(UTF_8)))
-                .isEqualTo(new About(ORDER, new PaymentToken(ID)));
-        assertThat(provider.read(headers, "{}".getBytes(UTF_8))).isEqualTo(new BadSignature());
+        assertThat(provider.parseWebhook(headers, body.getBytes(UTF_8)))
+                .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken(ID)));
+        assertThat(provider.parseWebhook(headers, "{}".getBytes(UTF_8))).isEqualTo(new BadSignature());
     }
 
     @Test
     void webhooks_about_something_else_are_ignored() throws Exception {
         for (var body : List.of("{\"type\": \"BillingKey.Issued\", \"data\": {}}", "no json")) {
-            assertThat(provider.read(signed(body), body.getBytes(UTF_8)))
+            assertThat(provider.parseWebhook(signed(body), body.getBytes(UTF_8)))
                     .isEqualTo(new Irrelevant());
         }
     }
@@ -410,7 +410,7 @@ class PortOneProviderTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " "})
     void without_its_settings_there_are_no_payments(String storeId) {
-        assertThatThrownBy(() -> provider(storeId, PATIENT))
+        assertThatThrownBy(() -> provider(storeId, LONG_TIMEOUT))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.payments.portone.store-id is not set");
     }

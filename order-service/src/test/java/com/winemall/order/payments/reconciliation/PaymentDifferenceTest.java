@@ -1,6 +1,6 @@
 package com.winemall.order.payments.reconciliation;
 
-import static com.winemall.order.payments.RememberingProvider.WON;
+import static com.winemall.order.payments.InMemoryPaymentProvider.WON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;

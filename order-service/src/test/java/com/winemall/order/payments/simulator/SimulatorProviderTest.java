@@ -1,6 +1,6 @@
 package com.winemall.order.payments.simulator;
 
-import static com.winemall.order.payments.RememberingProvider.WON;
+import static com.winemall.order.payments.InMemoryPaymentProvider.WON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.About;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
-import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
@@ -21,12 +21,12 @@ import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Released;
@@ -74,8 +74,8 @@ class SimulatorProviderTest {
     private final PaymentProvider provider = provider(Duration.ofSeconds(30));
 
     @Test
-    void each_call_succeeds_with_a_key_that_a_repetition_has_too() {
-        answerAllPosts(
+    void each_call_succeeds_with_a_key_that_a_retry_reuses() {
+        stubAllPosts(
                 200, "{\"aftermath\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"SUCCEEDED\"}]}}");
 
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized(ORDER.toString()));
@@ -98,11 +98,11 @@ class SimulatorProviderTest {
 
     @Test
     void a_refund_may_be_pending_or_never_possible() {
-        simulator.answer(
+        simulator.respond(
                 REFUND,
                 200,
                 "{\"aftermath\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"PENDING\"}]}}");
-        simulator.answer(REFUND, 409, "{\"code\":\"TOO_MANY_CANCELLATIONS\"}");
+        simulator.respond(REFUND, 409, "{\"code\":\"TOO_MANY_CANCELLATIONS\"}");
 
         assertThat(provider.refund(CHARGE, PART)).isEqualTo(new RefundPending());
         assertThat(provider.refund(CHARGE, PART))
@@ -111,7 +111,7 @@ class SimulatorProviderTest {
 
     @Test
     void a_provider_that_charges_at_once_says_so() {
-        answerAllPosts(200, "{\"status\":\"CAPTURED\"}");
+        stubAllPosts(200, "{\"status\":\"CAPTURED\"}");
 
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Charged(ORDER.toString()));
     }
@@ -125,41 +125,41 @@ class SimulatorProviderTest {
         "422, AMOUNT_MISMATCH"
     })
     void a_card_is_declined_for_a_reason(int answered, String code) {
-        answerAllPosts(answered, "{\"code\":\"" + code + "\"}");
+        stubAllPosts(answered, "{\"code\":\"" + code + "\"}");
 
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Declined(code));
     }
 
     @Test
     void impossible_operations_are_recognised() {
-        answerAllPosts(409, "{\"code\":\"NO\"}");
+        stubAllPosts(409, "{\"code\":\"NO\"}");
 
-        assertThat(provider.capture(CHARGE)).isEqualTo(new CaptureRefused("NO"));
+        assertThat(provider.capture(CHARGE)).isEqualTo(new CaptureRejected("NO"));
         assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
-        assertThat(provider.refund(CHARGE, PART)).isEqualTo(new RefundRefused("NO"));
+        assertThat(provider.refund(CHARGE, PART)).isEqualTo(new RefundRejected("NO"));
     }
 
     @Test
     void only_503_and_429_say_that_nothing_was_done() {
-        answerAllPosts(503, "{\"code\":\"SERVICE_UNAVAILABLE\"}");
-        simulator.answer(AUTHORIZE, 429, "");
-        simulator.answer(AUTHORIZE, 500, "<html>");
-        simulator.answer(AUTHORIZE, 408, "");
+        stubAllPosts(503, "{\"code\":\"SERVICE_UNAVAILABLE\"}");
+        simulator.respond(AUTHORIZE, 429, "");
+        simulator.respond(AUTHORIZE, 500, "<html>");
+        simulator.respond(AUTHORIZE, 408, "");
 
         assertThat(Stream.generate(() -> provider.authorize(CHARGE, CARD)).limit(4))
                 .containsExactly(
-                        new NotDone("SERVICE_UNAVAILABLE"),
-                        new NotDone("HTTP 429"),
+                        new NotProcessed("SERVICE_UNAVAILABLE"),
+                        new NotProcessed("HTTP 429"),
                         new Unknown("HTTP 500"),
                         new Unknown("HTTP 408"));
         assertThat(provider.capture(CHARGE)).isInstanceOf(Unknown.class);
     }
 
     @Test
-    void a_wrong_key_alerts_the_operator_and_no_card_is_declined_for_it() {
-        answerAllPosts(401, "{\"code\":\"UNAUTHORIZED\"}");
+    void an_invalid_key_alerts_the_operator_and_no_card_is_declined_for_it() {
+        stubAllPosts(401, "{\"code\":\"UNAUTHORIZED\"}");
 
-        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new NotDone("UNAUTHORIZED"));
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new NotProcessed("UNAUTHORIZED"));
         assertThat(provider.capture(CHARGE)).isEqualTo(new Unknown("UNAUTHORIZED"));
 
         assertThat(meters.get("winemall.payment.key.refused").counter().count()).isEqualTo(2);
@@ -169,7 +169,7 @@ class SimulatorProviderTest {
     void an_unreachable_provider_has_done_nothing() {
         simulator.close();
 
-        assertThat(provider.authorize(CHARGE, CARD)).isInstanceOf(NotDone.class);
+        assertThat(provider.authorize(CHARGE, CARD)).isInstanceOf(NotProcessed.class);
         assertThat(provider.capture(CHARGE)).isInstanceOf(Unknown.class);
         assertThat(provider.find(CHARGE)).isInstanceOf(Unknown.class);
     }
@@ -177,15 +177,15 @@ class SimulatorProviderTest {
     /// Spring 7.0 reports an error in the body of a response with another exception than one before
     /// its headers.
     @Test
-    void after_half_an_answer_the_result_is_unknown() {
-        simulator.breakOff(AUTHORIZE);
+    void after_half_a_response_the_result_is_unknown() {
+        simulator.truncateResponse(AUTHORIZE);
 
         assertThat(provider.authorize(CHARGE, CARD)).isInstanceOf(Unknown.class);
     }
 
     @Test
     void after_a_timeout_the_result_is_unknown() {
-        simulator.keepSilent(AUTHORIZE);
+        simulator.neverRespond(AUTHORIZE);
 
         assertThat(provider(Duration.ofMillis(300)).authorize(CHARGE, CARD))
                 .isInstanceOf(Unknown.class);
@@ -200,7 +200,7 @@ class SimulatorProviderTest {
         "REFUNDED, RETURNED"
     })
     void the_state_of_an_intent_is_read(String answered, Money money) {
-        simulator.answer(
+        simulator.respond(
                 LOOK,
                 200,
                 """
@@ -216,28 +216,28 @@ class SimulatorProviderTest {
 
     @Test
     void an_unknown_intent_is_not_a_failure() {
-        simulator.answer(LOOK, 404, "{\"code\":\"NOT_FOUND\"}");
-        simulator.answer(LOOK, 200, "{\"status\":\"WHATEVER\"}");
+        simulator.respond(LOOK, 404, "{\"code\":\"NOT_FOUND\"}");
+        simulator.respond(LOOK, 200, "{\"status\":\"WHATEVER\"}");
 
-        assertThat(provider.find(CHARGE)).isEqualTo(new NotKnown());
+        assertThat(provider.find(CHARGE)).isEqualTo(new IntentNotFound());
         assertThat(provider.find(CHARGE)).isInstanceOf(Unknown.class);
     }
 
     @Test
     void the_circuit_breaker_opens_after_repeated_failures() {
-        answerAllPosts(500, "");
+        stubAllPosts(500, "");
 
         IntStream.range(0, 10).forEach(_ -> provider.capture(CHARGE));
 
-        var refused = provider.authorize(CHARGE, CARD);
+        var rejected = provider.authorize(CHARGE, CARD);
 
-        assertThat(refused).isInstanceOf(NotDone.class);
+        assertThat(rejected).isInstanceOf(NotProcessed.class);
         assertThat(simulator.requests()).hasSize(10);
     }
 
     @Test
     void a_declined_card_does_not_count_against_the_provider() {
-        answerAllPosts(402, "{\"code\":\"CARD_DECLINED\"}");
+        stubAllPosts(402, "{\"code\":\"CARD_DECLINED\"}");
 
         IntStream.range(0, 20).forEach(_ -> provider.authorize(CHARGE, CARD));
 
@@ -246,7 +246,7 @@ class SimulatorProviderTest {
 
     @Test
     void a_payment_begins_at_the_providers_page() {
-        simulator.answer("POST /payment-sessions", 200, "{\"url\":\"http://pay.test/pay/pay_1\"}");
+        simulator.respond("POST /payment-sessions", 200, "{\"url\":\"http://pay.test/pay/pay_1\"}");
 
         var begun = provider.begin(CHARGE, URI.create("http://shop.test/orders/1"));
 
@@ -258,14 +258,14 @@ class SimulatorProviderTest {
 
     @Test
     void the_ledger_is_read_by_time_and_cursor() {
-        simulator.answer(
+        simulator.respond(
                 CHANGES,
                 200,
                 """
                 {"content":[{"id":"%s","status":"CAPTURED","amount":100,"refunded":10}],"next":"a b"}
                 """
                         .formatted(ORDER));
-        simulator.answer(CHANGES, 503, "");
+        simulator.respond(CHANGES, 503, "");
         var from = Instant.parse("2026-12-01T00:00:00Z");
 
         var page = provider.ledger(from, from.plusSeconds(600), null);
@@ -296,15 +296,15 @@ class SimulatorProviderTest {
                         "webhook-signature",
                         "v1,z79EVCP8fH/PnbtDKV438VQ6Trzz4Mlt70ZQj+Qpbm4=");
 
-        assertThat(provider.read(headers, body))
-                .isEqualTo(new About(ORDER, new PaymentToken("pay_1")));
-        assertThat(provider.read(headers, "{}".getBytes(UTF_8))).isEqualTo(new BadSignature());
-        assertThat(provider.read(Map.of(), body)).isEqualTo(new BadSignature());
+        assertThat(provider.parseWebhook(headers, body))
+                .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken("pay_1")));
+        assertThat(provider.parseWebhook(headers, "{}".getBytes(UTF_8))).isEqualTo(new BadSignature());
+        assertThat(provider.parseWebhook(Map.of(), body)).isEqualTo(new BadSignature());
     }
 
-    private void answerAllPosts(int status, String body) {
+    private void stubAllPosts(int status, String body) {
         List.of(AUTHORIZE, CAPTURE, VOID, REFUND)
-                .forEach(request -> simulator.answer(request, status, body));
+                .forEach(request -> simulator.respond(request, status, body));
     }
 
     private PaymentProvider provider(Duration timeLimit) {

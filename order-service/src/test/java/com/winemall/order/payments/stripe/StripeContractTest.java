@@ -15,14 +15,14 @@ import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Released;
@@ -88,7 +88,7 @@ class StripeContractTest {
         assertThat(stripe.refund(charge, first)).isEqualTo(new Refunded());
         assertThat(stripe.refund(charge, first)).isEqualTo(new Refunded());
         assertThat(stripe.refund(charge, new RefundRequest("excess", 3_001, 3_000)))
-                .isInstanceOf(RefundRefused.class);
+                .isInstanceOf(RefundRejected.class);
         assertMoney(charge, Money.CAPTURED, 2_000);
 
         assertThat(stripe.refund(charge, new RefundRequest("rest", 3_000, 3_000)))
@@ -116,7 +116,7 @@ class StripeContractTest {
         assertThat(stripe.release(charge)).isEqualTo(new Released());
         assertThat(stripe.release(charge)).isEqualTo(new Released());
 
-        assertThat(stripe.capture(charge)).isInstanceOf(CaptureRefused.class);
+        assertThat(stripe.capture(charge)).isInstanceOf(CaptureRejected.class);
         assertMoney(charge, Money.RETURNED, 0);
     }
 

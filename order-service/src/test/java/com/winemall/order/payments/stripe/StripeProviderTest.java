@@ -1,6 +1,6 @@
 package com.winemall.order.payments.stripe;
 
-import static com.winemall.order.payments.RememberingProvider.WON;
+import static com.winemall.order.payments.InMemoryPaymentProvider.WON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,12 +10,12 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.About;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
-import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
@@ -24,8 +24,8 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
@@ -72,21 +72,21 @@ class StripeProviderTest {
     private static final String CAPTURE = "POST /v1/payment_intents/pi_1/capture";
     private static final String CANCEL = "POST /v1/payment_intents/pi_1/cancel";
     private static final String REFUND = "POST /v1/refunds";
-    private static final Duration PATIENT = Duration.ofSeconds(10);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
     private static final String SECRET = "whsec_test";
 
     @AutoClose private final ScriptedServer stripe = new ScriptedServer();
     private final TestClock clock = new TestClock(Instant.parse("2026-12-20T08:05:00Z"));
-    private final PaymentProvider provider = provider("pk_live_1", PATIENT);
+    private final PaymentProvider provider = provider("pk_live_1", LONG_TIMEOUT);
 
     @BeforeEach
     void create_the_payment() {
-        stripe.answer(CREATE, 200, intent("requires_payment_method", ""));
+        stripe.respond(CREATE, 200, intent("requires_payment_method", ""));
     }
 
     @Test
     void our_amount_is_authorised_and_captured_later() {
-        stripe.answer(CONFIRM, 200, intent("requires_capture", ""));
+        stripe.respond(CONFIRM, 200, intent("requires_capture", ""));
 
         assertThat(provider.open(UNOPENED)).isEqualTo(new Opened("pi_1"));
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized("pi_1"));
@@ -107,7 +107,7 @@ class StripeProviderTest {
 
     @Test
     void the_bank_may_want_to_see_the_customer_first() {
-        stripe.answer(
+        stripe.respond(
                 CONFIRM,
                 200,
                 intent(
@@ -116,7 +116,7 @@ class StripeProviderTest {
                         "next_action": {"type": "redirect_to_url", "redirect_to_url":
                           {"url": "https://hooks.stripe.com/3d", "return_url": "https://shop"}},\
                         """));
-        stripe.answer(LOOK, 200, intent("requires_capture", ""));
+        stripe.respond(LOOK, 200, intent("requires_capture", ""));
 
         assertThat(provider.authorize(CHARGE, CARD))
                 .isEqualTo(new ActionRequired(URI.create("https://hooks.stripe.com/3d")));
@@ -131,7 +131,7 @@ class StripeProviderTest {
 
     @Test
     void declined_cards_do_not_count_against_stripe() {
-        stripe.answer(
+        stripe.respond(
                 CONFIRM,
                 402,
                 error(
@@ -143,14 +143,14 @@ class StripeProviderTest {
                                   "message": "Your card has insufficient funds."},\
                                 """)));
 
-        var answers = IntStream.range(0, 200).mapToObj(_ -> provider.authorize(CHARGE, CARD));
+        var respondsWith = IntStream.range(0, 200).mapToObj(_ -> provider.authorize(CHARGE, CARD));
 
-        assertThat(answers).containsOnly(new Declined("Your card has insufficient funds."));
+        assertThat(respondsWith).containsOnly(new Declined("Your card has insufficient funds."));
     }
 
     @Test
     void a_retried_confirmation_keeps_its_idempotency_key_and_a_new_attempt_gets_another() {
-        stripe.answer(CONFIRM, 409, error("idempotency_key_in_use", "null"));
+        stripe.respond(CONFIRM, 409, error("idempotency_key_in_use", "null"));
 
         assertThat(provider.authorize(CHARGE, CARD)).isInstanceOf(Unknown.class);
         provider.authorize(CHARGE, CARD);
@@ -163,7 +163,7 @@ class StripeProviderTest {
 
     @Test
     void a_second_window_does_not_pay_twice() {
-        stripe.answer(
+        stripe.respond(
                 CONFIRM,
                 400,
                 error("payment_intent_unexpected_state", intent("requires_capture", "")));
@@ -172,49 +172,49 @@ class StripeProviderTest {
     }
 
     @Test
-    void a_lost_answer_is_unknown() {
-        stripe.keepSilent(CONFIRM);
+    void a_lost_response_is_unknown() {
+        stripe.neverRespond(CONFIRM);
         var impatient = provider("pk_live_1", Duration.ofMillis(300));
         assertThat(impatient.authorize(CHARGE, CARD)).isInstanceOf(Unknown.class);
 
-        stripe.answer(CAPTURE, 500, "{\"error\": {\"type\": \"api_error\"}}");
+        stripe.respond(CAPTURE, 500, "{\"error\": {\"type\": \"api_error\"}}");
         assertThat(provider.capture(CHARGE)).isInstanceOf(Unknown.class);
     }
 
     @ParameterizedTest
     @CsvSource({"401, true", "403, true", "500, false"})
-    void a_ledger_that_cannot_be_read_says_whether_the_key_is_wrong(
-            int status, boolean isKeyRefused) {
-        stripe.answer("GET /v1/events", status, "{\"error\": {\"type\": \"api_error\"}}");
+    void a_ledger_that_cannot_be_read_says_whether_the_key_is_invalid(
+            int status, boolean isKeyRejected) {
+        stripe.respond("GET /v1/events", status, "{\"error\": {\"type\": \"api_error\"}}");
 
         assertThatThrownBy(() -> provider.ledger(Instant.EPOCH, Instant.EPOCH, null))
                 .isInstanceOfSatisfying(
                         PaymentProvider.LedgerUnavailableException.class,
-                        e -> assertThat(e.isKeyRefused()).isEqualTo(isKeyRefused));
+                        e -> assertThat(e.isKeyRejected()).isEqualTo(isKeyRejected));
     }
 
     @Test
-    void a_wrong_key_is_not_the_customers_fault() {
-        stripe.answer(CONFIRM, 401, "{\"error\": {\"type\": \"invalid_request_error\"}}");
+    void an_invalid_key_is_not_the_customers_fault() {
+        stripe.respond(CONFIRM, 401, "{\"error\": {\"type\": \"invalid_request_error\"}}");
 
         assertThat(provider.authorize(CHARGE, CARD))
-                .isEqualTo(new NotDone("AuthenticationException"));
+                .isEqualTo(new NotProcessed("AuthenticationException"));
     }
 
     @Test
     void money_is_captured_or_its_authorisation_has_ended() {
-        stripe.answer(CAPTURE, 200, intent("succeeded", ""));
-        stripe.answer(
+        stripe.respond(CAPTURE, 200, intent("succeeded", ""));
+        stripe.respond(
                 CAPTURE, 400, error("payment_intent_unexpected_state", intent("canceled", "")));
 
         assertThat(provider.capture(CHARGE)).isEqualTo(new Captured());
-        assertThat(provider.capture(CHARGE)).isInstanceOf(CaptureRefused.class);
+        assertThat(provider.capture(CHARGE)).isInstanceOf(CaptureRejected.class);
     }
 
     @Test
     void a_payment_is_closed_unless_it_was_captured() {
-        stripe.answer(CANCEL, 200, intent("canceled", ""));
-        stripe.answer(
+        stripe.respond(CANCEL, 200, intent("canceled", ""));
+        stripe.respond(
                 CANCEL, 400, error("payment_intent_unexpected_state", intent("succeeded", "")));
 
         assertThat(provider.release(CHARGE)).isEqualTo(new Released());
@@ -238,7 +238,7 @@ class StripeProviderTest {
         var abroad = provider("pk_live_1", mode);
         var charge = new Charge(ORDER, ours, 1, null);
         var code = currency.toLowerCase(Locale.ROOT);
-        stripe.answer(
+        stripe.respond(
                 LOOK,
                 200,
                 intent("requires_capture", "").replace("55000", "" + theirs).replace("krw", code));
@@ -270,7 +270,7 @@ class StripeProviderTest {
 
     @Test
     void another_attempt_uses_the_same_payment_intent() {
-        stripe.answer(LOOK, 200, intent("requires_action", ""));
+        stripe.respond(LOOK, 200, intent("requires_action", ""));
 
         assertThat(provider.open(CHARGE)).isEqualTo(new Opened("pi_1"));
 
@@ -282,12 +282,12 @@ class StripeProviderTest {
     @ParameterizedTest
     @ValueSource(strings = {"requires_action", "requires_capture"})
     void an_authorisation_of_an_earlier_total_is_released_before_the_next_one(String status) {
-        stripe.answer(LOOK, 200, intent(status, ""));
-        stripe.answer(CANCEL, 500, "{\"error\": {\"type\": \"api_error\"}}");
-        stripe.answer(CANCEL, 200, intent("canceled", ""));
+        stripe.respond(LOOK, 200, intent(status, ""));
+        stripe.respond(CANCEL, 500, "{\"error\": {\"type\": \"api_error\"}}");
+        stripe.respond(CANCEL, 200, intent("canceled", ""));
         var dearer = new Charge(ORDER, 58_000, 3, "pi_1");
 
-        assertThat(provider.open(dearer)).isInstanceOf(NotDone.class);
+        assertThat(provider.open(dearer)).isInstanceOf(NotProcessed.class);
         assertThat(provider.open(dearer)).isInstanceOf(Opened.class);
 
         assertThat(stripe.requests())
@@ -298,7 +298,7 @@ class StripeProviderTest {
 
     @Test
     void a_payment_that_was_never_opened_is_not_made_by_looking_for_it() {
-        assertThat(provider.find(UNOPENED)).isEqualTo(new NotKnown());
+        assertThat(provider.find(UNOPENED)).isEqualTo(new IntentNotFound());
         assertThat(provider.release(UNOPENED)).isEqualTo(new Released());
 
         assertThat(stripe.requests()).isEmpty();
@@ -306,10 +306,10 @@ class StripeProviderTest {
 
     @Test
     void live_keys_do_not_know_test_payments() {
-        stripe.answer(LOOK, 404, error("resource_missing", "null"));
-        stripe.answer(CANCEL, 404, error("resource_missing", "null"));
+        stripe.respond(LOOK, 404, error("resource_missing", "null"));
+        stripe.respond(CANCEL, 404, error("resource_missing", "null"));
 
-        assertThat(provider.find(CHARGE)).isEqualTo(new NotKnown());
+        assertThat(provider.find(CHARGE)).isEqualTo(new IntentNotFound());
         assertThat(provider.release(CHARGE)).isEqualTo(new Released());
     }
 
@@ -323,14 +323,14 @@ class StripeProviderTest {
     })
     void a_refund_is_found_again_by_its_name_in_each_of_its_statuses(
             String status, String meaning) {
-        stripe.answer(REFUND, 200, refund(status, "r-1"));
-        stripe.answer(LOOK, 200, intent("succeeded", charge(5_000, refund(status, "r-1"))));
+        stripe.respond(REFUND, 200, refund(status, "r-1"));
+        stripe.respond(LOOK, 200, intent("succeeded", charge(5_000, refund(status, "r-1"))));
 
-        var answer = provider.refund(CHARGE, PART);
+        var response = provider.refund(CHARGE, PART);
 
-        assertThat(answer.getClass().getSimpleName()).isEqualTo(meaning);
+        assertThat(response.getClass().getSimpleName()).isEqualTo(meaning);
         assertThat(((Intent) provider.find(CHARGE)).refunds())
-                .containsExactly(Map.entry("r-1", answer));
+                .containsExactly(Map.entry("r-1", response));
         var request = stripe.requests().getFirst();
         assertThat(request.body().split("&"))
                 .containsExactlyInAnyOrder(
@@ -344,13 +344,13 @@ class StripeProviderTest {
     @ParameterizedTest
     @CsvSource({
         "400, charge_not_refundable, RefundFailed",
-        "400, charge_disputed, RefundRefused",
-        "400, balance_insufficient, RefundRefused",
+        "400, charge_disputed, RefundRejected",
+        "400, balance_insufficient, RefundRejected",
         "429, rate_limit, Unknown",
         "409, idempotency_key_in_use, Unknown"
     })
-    void a_refusal_tells_whether_another_attempt_may_work(int status, String code, String meaning) {
-        stripe.answer(REFUND, status, error(code, "null"));
+    void a_rejection_shows_whether_another_attempt_may_work(int status, String code, String meaning) {
+        stripe.respond(REFUND, status, error(code, "null"));
 
         assertThat(provider.refund(CHARGE, PART).getClass().getSimpleName()).isEqualTo(meaning);
     }
@@ -379,22 +379,22 @@ class StripeProviderTest {
 """
                         .formatted(theirs);
         var created = event("charge.dispute.created", dispute);
-        stripe.answer(LOOK, 500, "{\"error\": {\"type\": \"api_error\"}}");
-        stripe.answer(
+        stripe.respond(LOOK, 500, "{\"error\": {\"type\": \"api_error\"}}");
+        stripe.respond(
                 LOOK,
                 200,
                 intent(
                         "succeeded",
                         charge(0, "").replace("\"disputed\": false", "\"disputed\": true")));
-        stripe.answer(
+        stripe.respond(
                 "GET /v1/disputes",
                 200,
                 "{\"object\": \"list\", \"data\": [%s]}".formatted(dispute));
 
-        assertThat(provider.read(signed(created), created.getBytes(UTF_8)))
+        assertThat(provider.parseWebhook(signed(created), created.getBytes(UTF_8)))
                 .isInstanceOf(Unknown.class);
-        assertThat(provider.read(signed(created), created.getBytes(UTF_8)))
-                .isEqualTo(new About(ORDER, null));
+        assertThat(provider.parseWebhook(signed(created), created.getBytes(UTF_8)))
+                .isEqualTo(new PaymentUpdated(ORDER, null));
         assertThat(((Intent) provider.find(CHARGE)).disputes())
                 .containsExactly(
                         new Dispute(
@@ -414,8 +414,8 @@ class StripeProviderTest {
         "succeeded, RETURNED, 55000",
         "canceled, RETURNED, 0"
     })
-    void a_payment_tells_where_its_money_is(String status, Money money, long refunded) {
-        stripe.answer(LOOK, 200, intent(status, charge(refunded, "")));
+    void a_payment_shows_where_its_money_is(String status, Money money, long refunded) {
+        stripe.respond(LOOK, 200, intent(status, charge(refunded, "")));
 
         assertThat(provider.find(CHARGE))
                 .isEqualTo(
@@ -424,7 +424,7 @@ class StripeProviderTest {
 
     @Test
     void the_books_are_read_by_time_and_cursor() {
-        stripe.answer(
+        stripe.respond(
                 "GET /v1/events",
                 200,
                 """
@@ -453,19 +453,19 @@ class StripeProviderTest {
                 event("payment_intent.amount_capturable_updated", intent("requires_capture", ""));
         var refunded = event("charge.refunded", refundedCharge());
 
-        assertThat(provider.read(signed(approved), approved.getBytes(UTF_8)))
-                .isEqualTo(new About(ORDER, new PaymentToken("pi_1")));
-        assertThat(provider.read(signed(refunded), refunded.getBytes(UTF_8)))
-                .isEqualTo(new About(ORDER, null));
-        assertThat(provider.read(signed("{}"), "{}".getBytes(UTF_8))).isEqualTo(new Irrelevant());
-        assertThat(provider.read(signed("{}"), refunded.getBytes(UTF_8)))
+        assertThat(provider.parseWebhook(signed(approved), approved.getBytes(UTF_8)))
+                .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken("pi_1")));
+        assertThat(provider.parseWebhook(signed(refunded), refunded.getBytes(UTF_8)))
+                .isEqualTo(new PaymentUpdated(ORDER, null));
+        assertThat(provider.parseWebhook(signed("{}"), "{}".getBytes(UTF_8))).isEqualTo(new Irrelevant());
+        assertThat(provider.parseWebhook(signed("{}"), refunded.getBytes(UTF_8)))
                 .isEqualTo(new BadSignature());
-        assertThat(provider.read(Map.of(), refunded.getBytes(UTF_8))).isEqualTo(new BadSignature());
+        assertThat(provider.parseWebhook(Map.of(), refunded.getBytes(UTF_8))).isEqualTo(new BadSignature());
     }
 
     @Test
     void without_its_settings_there_are_no_payments() {
-        assertThatThrownBy(() -> provider(null, PATIENT))
+        assertThatThrownBy(() -> provider(null, LONG_TIMEOUT))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.payments.stripe.publishable-key is not set");
     }
@@ -531,7 +531,7 @@ class StripeProviderTest {
     }
 
     private PaymentProvider provider(String publishableKey, PaymentMode mode) {
-        return provider(publishableKey, PATIENT, mode);
+        return provider(publishableKey, LONG_TIMEOUT, mode);
     }
 
     private PaymentProvider provider(

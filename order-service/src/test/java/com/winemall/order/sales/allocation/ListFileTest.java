@@ -86,7 +86,7 @@ class ListFileTest {
     }
 
     @Test
-    void an_open_quote_is_refused() {
+    void an_open_quote_is_rejected() {
         assertThatThrownBy(() -> read("\"kim@example.com,3\nlee@example.com,1"))
                 .isInstanceOf(ProblemException.class);
     }

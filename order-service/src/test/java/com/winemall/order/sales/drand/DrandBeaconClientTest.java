@@ -73,7 +73,7 @@ class DrandBeaconClientTest {
     }
 
     @Test
-    void relays_that_fail_or_answer_wrongly_are_passed_over() {
+    void relays_that_fail_or_respond_incorrectly_are_skipped() {
         var bad =
                 String.join(
                         ",",
@@ -90,7 +90,7 @@ class DrandBeaconClientTest {
 
     @ParameterizedTest
     @CsvSource({"relays,api.drand.sh", "chain.hash,52db", "chain.public-key,83", "chain.period,0"})
-    void a_wrong_setting_stops_the_start(String setting, String value) {
+    void an_invalid_setting_stops_the_start(String setting, String value) {
         assertThatThrownBy(() -> beacon(setting, value))
                 .hasRootCauseInstanceOf(InvalidSettingException.class);
     }

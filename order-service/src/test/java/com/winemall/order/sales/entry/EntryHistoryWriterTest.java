@@ -46,7 +46,7 @@ class EntryHistoryWriterTest {
     void a_result_is_retried_through_an_outage_and_a_lock_timeout() {
         failures.addAll(List.of(outage, new CannotAcquireLockException("timeout")));
 
-        var result = refuseACustomer();
+        var result = rejectACustomer();
 
         await().untilAsserted(() -> assertThat(stored).containsExactly(result));
         assertThat(dropped()).isZero();
@@ -55,17 +55,17 @@ class EntryHistoryWriterTest {
     @Test
     void a_result_that_the_database_rejects_is_dropped_and_blocks_no_later_one() {
         failures.add(new DataIntegrityViolationException("constraint"));
-        refuseACustomer();
+        rejectACustomer();
         await().until(() -> dropped() == 1);
 
-        var later = refuseACustomer();
+        var later = rejectACustomer();
 
         await().untilAsserted(() -> assertThat(stored).containsExactly(later));
     }
 
     @Test
     void a_shutdown_stores_the_queued_results() {
-        var result = refuseACustomer();
+        var result = rejectACustomer();
 
         writer.stop();
 
@@ -75,7 +75,7 @@ class EntryHistoryWriterTest {
     @Test
     void a_shutdown_ends_the_retries_and_counts_the_result_as_dropped() {
         failures.addAll(Collections.nCopies(100, outage));
-        refuseACustomer();
+        rejectACustomer();
         await().until(() -> failures.size() < 100);
 
         writer.stop();
@@ -84,7 +84,7 @@ class EntryHistoryWriterTest {
         assertThat(dropped()).isEqualTo(1);
     }
 
-    private EntryResult refuseACustomer() {
+    private EntryResult rejectACustomer() {
         var customer = new CustomerId(UUID.randomUUID());
         writer.add(RELEASE, customer, EntryOutcome.SOLD_OUT, NOON);
         return EntryResult.withoutOrder(RELEASE, customer, "SOLD_OUT", NOON);

@@ -12,12 +12,12 @@ class RelationsTest {
 
     @Test
     void a_member_joins_two_groups_that_share_nothing_with_each_other() {
-        relations.note(relations.add("Kim"), MatchAttribute.PHONE, hash(1));
-        relations.note(relations.add("Lee"), MatchAttribute.CARD, hash(2));
+        relations.addAttribute(relations.add("Kim"), MatchAttribute.PHONE, hash(1));
+        relations.addAttribute(relations.add("Lee"), MatchAttribute.CARD, hash(2));
         int park = relations.add("Park");
-        relations.note(park, MatchAttribute.PHONE, hash(1));
-        relations.note(park, MatchAttribute.CARD, hash(2));
-        relations.note(park, MatchAttribute.ADDRESS, hash(3));
+        relations.addAttribute(park, MatchAttribute.PHONE, hash(1));
+        relations.addAttribute(park, MatchAttribute.CARD, hash(2));
+        relations.addAttribute(park, MatchAttribute.ADDRESS, hash(3));
 
         assertThat(relations.groups(_ -> false))
                 .containsExactly(
@@ -29,9 +29,9 @@ class RelationsTest {
     @Test
     void a_members_own_values_and_those_of_other_traits_are_not_shared() {
         int kim = relations.add("Kim");
-        relations.note(kim, MatchAttribute.PHONE, hash(1));
-        relations.note(kim, MatchAttribute.PHONE, hash(1));
-        relations.note(relations.add("Lee"), MatchAttribute.CARD, hash(1));
+        relations.addAttribute(kim, MatchAttribute.PHONE, hash(1));
+        relations.addAttribute(kim, MatchAttribute.PHONE, hash(1));
+        relations.addAttribute(relations.add("Lee"), MatchAttribute.CARD, hash(1));
 
         assertThat(relations.groups("Lee"::equals))
                 .containsExactly(new Relations.Group<>(Set.of(), List.of("Lee")));

@@ -51,6 +51,6 @@ class SaleEntryHandlerTest {
 
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> entries.check(UUID.randomUUID(), caller, null, null, null, null))
-                .matches(refusal -> refusal.problem().code().equals(code));
+                .matches(rejection -> rejection.problem().code().equals(code));
     }
 }

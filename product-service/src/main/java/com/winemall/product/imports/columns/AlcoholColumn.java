@@ -47,7 +47,7 @@ final class AlcoholColumn {
             row.put(FIELD, percent);
             row.warnIf(!isUsual(percent), FIELD);
         } else if (!text.isEmpty()) {
-            row.refuse(FIELD, "must be a percentage such as 12.5, 12,5% or 13~14");
+            row.reject(FIELD, "must be a percentage such as 12.5, 12,5% or 13~14");
         }
     }
 

@@ -204,7 +204,7 @@ final class BottlingColumns {
             row.ask(Question.aboutWord(VINTAGE, VINTAGE, text, meanings, null))
                     .ifPresent(stated.vintages::add);
         } else {
-            row.refuse(VINTAGE, "must be a year of four digits, or NV");
+            row.reject(VINTAGE, "must be a year of four digits, or NV");
         }
     }
 
@@ -225,7 +225,7 @@ final class BottlingColumns {
     private void readSizeWithWords(WrittenRow row, String text, Stated stated) {
         var parts = cell(text);
         stated.packs.addAll(parts.packs());
-        boolean hasOtherNumber = parts.rest().chars().anyMatch(Character::isDigit);
+        boolean hasOtherNumber = parts.remainder().chars().anyMatch(Character::isDigit);
         if (parts.millilitres().size() == 1 && !hasOtherNumber) {
             stated.sizes.addAll(parts.millilitres());
         } else if (parts.isUnderstood() && parts.size().isEmpty()) {
@@ -279,13 +279,13 @@ final class BottlingColumns {
         if (row.isGuided() && name.unclearSize().isEmpty()) {
             SHELVES.forEach(field -> readShelf(row, field, stated));
         }
-        if (stated.sizes.isEmpty() && stated.isPlainBottle && !row.hasFault(SIZE)) {
+        if (stated.sizes.isEmpty() && stated.isPlainBottle && !row.hasError(SIZE)) {
             stated.sizes.add(Bottling.BOTTLE_ML_DEFAULT);
         }
-        if (stated.sizes.isEmpty() && !row.hasFault(SIZE)) {
+        if (stated.sizes.isEmpty() && !row.hasError(SIZE)) {
             name.unclearSize().flatMap(it -> ask(row, SIZE, it)).ifPresent(stated.sizes::add);
         }
-        if (stated.packs.isEmpty() && !row.hasFault(PACK)) {
+        if (stated.packs.isEmpty() && !row.hasError(PACK)) {
             name.unclearCase()
                     .or(() ->
                             PricePer.notedIn(row.text("price"))
@@ -304,7 +304,7 @@ final class BottlingColumns {
     /// one gives a warning, because variants share their categories, and a list does not show where
     /// a heading ends.
     private void readShelf(WrittenRow row, String field, Stated stated) {
-        if (!stated.sizes.isEmpty() || row.hasFault(SIZE)) {
+        if (!stated.sizes.isEmpty() || row.hasError(SIZE)) {
             return;
         }
         var parts = Shelf.parts(row.text(field)).filter(it -> shelf(it).hasSize()).toList();
@@ -351,17 +351,17 @@ final class BottlingColumns {
                             || millilitres == CASE_OF_SIX_ML,
                     SIZE);
         } else {
-            row.refuse(
+            row.reject(
                     SIZE,
                     "must be a size such as 750ml, 75cl or 6x75cl, or a number in the unit of the other rows");
         }
     }
 
     private static Optional<Integer> ask(WrittenRow row, String field, String word) {
-        var known = word.equals(row.text(SIZE)) ? SIZE_CELLS.get(NumberParser.plain(word)) : null;
+        var standardSize = word.equals(row.text(SIZE)) ? SIZE_CELLS.get(NumberParser.plain(word)) : null;
         var offered = field.equals(SIZE) ? OFFERED_SIZES : CasePriceResolver.USUAL_PACKS;
-        return known != null
-                ? Optional.of(known)
+        return standardSize != null
+                ? Optional.of(standardSize)
                 : row.ask(Question.aboutWord(field, field, word, offered, null))
                         .map(Integer::valueOf);
     }

@@ -89,7 +89,7 @@ final class CasePriceResolver {
             return;
         }
         var bottles =
-                answer.equals(ALWAYS_CASE) && named.isEmpty() && !row.hasFault(PACK)
+                answer.equals(ALWAYS_CASE) && named.isEmpty() && !row.hasError(PACK)
                         ? row.ask(caseSize).map(Integer::valueOf)
                         : named;
         bottles.ifPresent(it -> {

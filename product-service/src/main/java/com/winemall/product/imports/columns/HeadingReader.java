@@ -51,16 +51,16 @@ final class HeadingReader {
                     null);
 
     private final List<String> titles;
-    private final QuestionResolver readings;
+    private final QuestionResolver questionResolver;
 
     /// The values of each heading that is in force, the outermost first.
     private final List<Map<String, String>> levels = new ArrayList<>();
 
     private boolean followsWine;
 
-    HeadingReader(List<String> titles, QuestionResolver readings) {
+    HeadingReader(List<String> titles, QuestionResolver questionResolver) {
         this.titles = titles;
-        this.readings = readings;
+        this.questionResolver = questionResolver;
     }
 
     /// Returns false if the row is to be read as a wine.
@@ -91,7 +91,7 @@ final class HeadingReader {
         if (answer == null) {
             leftOut.accept(leftOut(row, text, Code.OPEN_QUESTION, text));
         }
-        var values = values(text, shelf.rest(), answer);
+        var values = values(text, shelf.remainder(), answer);
         if (shelf.hasSize()) {
             values.put(SIZE, text);
         }
@@ -106,11 +106,11 @@ final class HeadingReader {
 
     /// A heading that names only a size raises its question in the rows that depend on it.
     private @Nullable String answer(String text, Shelf shelf) {
-        return shelf.hasSize() && shelf.rest().chars().noneMatch(Character::isLetter)
+        return shelf.hasSize() && shelf.remainder().chars().noneMatch(Character::isLetter)
                 ? Question.NONE
-                : readings.ask(
+                : questionResolver.ask(
                         Question.aboutWord(
-                                KIND_FIELD, KIND_FIELD, text, MEANINGS, presumed(shelf.rest())));
+                                KIND_FIELD, KIND_FIELD, text, MEANINGS, presumed(shelf.remainder())));
     }
 
     private @Nullable String presumed(String text) {
@@ -129,14 +129,14 @@ final class HeadingReader {
             } else if (Places.isPlace(text)) {
                 presumed = REGION;
             } else if (presumed == null) {
-                presumed = readings.ask(OTHERS);
+                presumed = questionResolver.ask(OTHERS);
             }
         }
         return presumed;
     }
 
-    /// @param rest the text without its sizes
-    private static Map<String, String> values(String text, String rest, @Nullable String answer) {
+    /// @param remainder the text without its sizes
+    private static Map<String, String> values(String text, String remainder, @Nullable String answer) {
         Map<String, String> values = new HashMap<>();
         // `Dessert & Fortified` gives no type, but ends that of an earlier heading.
         if (!PRODUCER.equals(answer) && !TypeWords.of(text).types().isEmpty()) {
@@ -147,15 +147,15 @@ final class HeadingReader {
             case Question.NONE -> {}
             case Question.SKIP -> values.putAll(Map.of(TYPE, "", Question.SKIP, text));
             case PRODUCER -> values.put("producer", text);
-            case REGION -> values.put("region", rest);
+            case REGION -> values.put("region", remainder);
             default -> {
                 values.put(
                         answer.equals(COUNTRY) ? "country" : TYPE,
-                        answer.equals(COUNTRY) ? rest : answer);
-                WordParser.countryAmong(rest)
-                        .or(() -> Places.countryIn(rest))
+                        answer.equals(COUNTRY) ? remainder : answer);
+                WordParser.countryAmong(remainder)
+                        .or(() -> Places.countryIn(remainder))
                         .ifPresent(it -> values.put("country", it));
-                Stream.of(rest.split("[>:/,;()|·–]| - "))
+                Stream.of(remainder.split("[>:/,;()|·–]| - "))
                         .map(String::strip)
                         .filter(it ->
                                 Places.isPlace(it) && !TermList.REGIONS.recognised(it).isEmpty())

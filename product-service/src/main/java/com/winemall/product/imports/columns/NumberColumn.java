@@ -102,7 +102,7 @@ final class NumberColumn {
                         : Optional.of(DecimalMark.POINT);
         var number = chosen.flatMap(it -> reader.apply(text, it));
         if (chosen.isPresent() && number.isEmpty()) {
-            row.refuse(mark.field(), rule + ", with the same decimal mark as the other rows");
+            row.reject(mark.field(), rule + ", with the same decimal mark as the other rows");
         }
         return number;
     }

@@ -81,15 +81,15 @@ final class PriceColumn {
         var title = file.title(FIELD);
         var cells = WineList.values(file, FIELD);
         boolean areWhole = cells.stream().allMatch(WHOLE.asMatchPredicate());
-        boolean isProgram = mode == ImportMode.ALL_OR_NOTHING;
+        boolean isIntegration = mode == ImportMode.ALL_OR_NOTHING;
         // The shop's own file counts minor units, and so do integrations, which use its titles.
-        this.isOwnFormat = isOwnFile(file) || (title.equals(FIELD) && isProgram && areWhole);
+        this.isOwnFormat = isOwnFile(file) || (title.equals(FIELD) && isIntegration && areWhole);
         this.hasForeignTitle =
                 WineList.priceFields(file).stream()
                         .map(field -> file.title(field).toLowerCase(Locale.ROOT))
                         .flatMap(it -> SIGN_IN_TITLE.matcher(it).results())
                         .map(MatchResult::group)
-                        .anyMatch(it -> isCurrency(it) && !isOurs(it));
+                        .anyMatch(it -> isCurrency(it) && !isShopCurrency(it));
         this.numbers =
                 new NumberColumn(
                         file,
@@ -100,7 +100,7 @@ final class PriceColumn {
         var certain = certainNumbers(cells);
         this.median = certain.isEmpty() ? 0 : certain.get(certain.size() / 2).doubleValue();
         this.unit =
-                areWhole && !isOwnFormat && !isProgram && currency.digits() > 0
+                areWhole && !isOwnFormat && !isIntegration && currency.digits() > 0
                         ? unit(title, certain)
                         : null;
         this.vat = isAskedAbout(file, mode) ? vat(title, certain) : null;
@@ -166,7 +166,7 @@ final class PriceColumn {
                     Code.OTHER_CURRENCY,
                     "must be in the shop's currency, unless a priceFactor converts it");
         } else if (isOwnFormat && options.priceFactor() == null && !NumberParser.isWhole(number)) {
-            row.refuse(FIELD, "must be a whole number of minor units, such as 2299 for 22.99");
+            row.reject(FIELD, "must be a whole number of minor units, such as 2299 for 22.99");
         } else if (unit == null) {
             put(row, number, usualUnit(), tax.get());
         } else {
@@ -177,7 +177,7 @@ final class PriceColumn {
     private void put(WrittenRow row, BigDecimal number, Unit chosen, Vat tax) {
         var minor = gross(number, chosen, tax);
         if (minor.compareTo(BigDecimal.valueOf(Wine.PRICE_MAX)) > 0) {
-            row.refuse(FIELD, "is higher than any price that the shop allows");
+            row.reject(FIELD, "is higher than any price that the shop allows");
             return;
         }
         row.put(FIELD, minor.longValue());
@@ -199,7 +199,7 @@ final class PriceColumn {
                         matched(row.text(FIELD)).stream().flatMap(PriceColumn::signs),
                         Stream.of(NumberParser.plain(row.text("currency"))));
         return hasForeignTitle
-                || signs.anyMatch(it -> !it.isEmpty() && !isOurs(it))
+                || signs.anyMatch(it -> !it.isEmpty() && !isShopCurrency(it))
                 || (currency.digits() == 0 && !NumberParser.isWhole(number));
     }
 
@@ -254,7 +254,7 @@ final class PriceColumn {
                 .map(it -> it.replace(".", ""));
     }
 
-    private boolean isOurs(String sign) {
+    private boolean isShopCurrency(String sign) {
         return sign.equalsIgnoreCase(code())
                 || SIGNS.getOrDefault(code(), List.of()).contains(sign);
     }

@@ -26,17 +26,17 @@ public final class QuestionResolver {
     /// A wrongly chosen column may have another word in each row.
     private static final int QUESTIONS_SHOWN_MAX = 150;
 
-    private final Map<String, String> given;
-    private final Map<String, String> remembered;
+    private final Map<String, String> providedAnswers;
+    private final Map<String, String> savedAnswers;
     private final Map<String, Question> asked = new LinkedHashMap<>();
     private final Map<String, Integer> rows = new HashMap<>();
     private final Map<String, BigDecimal> lowest = new HashMap<>();
     private final Map<String, BigDecimal> highest = new HashMap<>();
 
     /// Both maps have answers by the ids of their questions.
-    public QuestionResolver(Map<String, String> given, Map<String, String> remembered) {
-        this.given = given;
-        this.remembered = remembered;
+    public QuestionResolver(Map<String, String> providedAnswers, Map<String, String> savedAnswers) {
+        this.providedAnswers = providedAnswers;
+        this.savedAnswers = savedAnswers;
     }
 
     /// @throws ProblemException `INVALID_REQUEST` unless the text is like `id:RED,id:COMMA`
@@ -57,9 +57,9 @@ public final class QuestionResolver {
     ///
     /// @throws ProblemException `INVALID_REQUEST` if the merchant's answer is not among the options
     @Nullable String answer(Question question) {
-        var answer = given.get(question.id());
+        var answer = providedAnswers.get(question.id());
         if (answer == null) {
-            var earlier = remembered.get(question.id());
+            var earlier = savedAnswers.get(question.id());
             return earlier != null && !question.isProven() && question.answers().contains(earlier)
                     ? earlier
                     : question.presumed();
@@ -79,7 +79,7 @@ public final class QuestionResolver {
         return answer(question);
     }
 
-    void noteResults(SheetRow row) {
+    void recordResults(SheetRow row) {
         for (var field : NUMBERS) {
             if (!row.text(field).isEmpty()) {
                 var number = new BigDecimal(row.text(field));
@@ -91,7 +91,7 @@ public final class QuestionResolver {
 
     /// Returns the merchant's answers to the questions that the rows have raised.
     Map<String, String> answersUsed() {
-        Map<String, String> used = new HashMap<>(given);
+        Map<String, String> used = new HashMap<>(providedAnswers);
         used.keySet().retainAll(asked.keySet());
         return used;
     }

@@ -29,12 +29,12 @@ final class TypeColumns {
                     FIELD, "", ReadingOption.all(List.of(true, false)), null);
 
     private final List<String> sources;
-    private final QuestionResolver readings;
+    private final QuestionResolver questionResolver;
     private final Map<String, TypeWords> wordsRead = new HashMap<>();
 
-    TypeColumns(MappedFile file, QuestionResolver readings) {
+    TypeColumns(MappedFile file, QuestionResolver questionResolver) {
         this.sources = SOURCES.stream().filter(it -> !WineList.values(file, it).isEmpty()).toList();
-        this.readings = readings;
+        this.questionResolver = questionResolver;
     }
 
     void read(WrittenRow row) {
@@ -54,7 +54,7 @@ final class TypeColumns {
                         .toList();
         // If one column says beer, the merchant need not explain the words in the others.
         var skipping =
-                asked.stream().filter(it -> Question.SKIP.equals(readings.answer(it))).findFirst();
+                asked.stream().filter(it -> Question.SKIP.equals(questionResolver.answer(it))).findFirst();
         var answers =
                 skipping.map(List::of).orElse(asked).stream().flatMap(it -> row.ask(it).stream());
         var types =
@@ -63,7 +63,7 @@ final class TypeColumns {
                         .map(WineType::valueOf)
                         .distinct()
                         .toList();
-        if (row.hasFault(FIELD)) {
+        if (row.hasError(FIELD)) {
             return;
         }
         if (types.isEmpty()) {
@@ -131,11 +131,11 @@ final class TypeColumns {
     /// An unconfirmed proposal is not an error in its row, which may update a wine that has its
     /// type.
     private void propose(WrittenRow row, TypeProposal proposal) {
-        var confirmed = readings.ask(USES_PROPOSALS);
+        var confirmed = questionResolver.ask(USES_PROPOSALS);
         var question =
                 Question.aboutWord(FIELD, "name", proposal.phrase(), TYPES, proposal.type().name());
         if (confirmed == null) {
-            readings.ask(question);
+            questionResolver.ask(question);
         } else if (Boolean.parseBoolean(confirmed)) {
             row.ask(question).ifPresent(it -> row.infer(FIELD, it));
         }

@@ -60,7 +60,7 @@ public final class WineList {
     private final MappedFile file;
     private final ImportOptions options;
     private final ImportMode mode;
-    private final QuestionResolver readings;
+    private final QuestionResolver questionResolver;
     private final TypeColumns types;
     private final TextColumns texts;
     private final BottlingColumns bottlings;
@@ -72,15 +72,15 @@ public final class WineList {
             MappedFile file,
             ImportOptions options,
             ImportMode mode,
-            QuestionResolver readings,
+            QuestionResolver questionResolver,
             ShopCurrency currency,
             @Nullable BigDecimal vatPercent,
             int thisYear) {
-        this.readings = readings;
+        this.questionResolver = questionResolver;
         this.file = file;
         this.options = options;
         this.mode = mode;
-        this.types = new TypeColumns(file, readings);
+        this.types = new TypeColumns(file, questionResolver);
         this.texts = new TextColumns(file);
         this.bottlings = new BottlingColumns(file, mode, thisYear);
         this.alcohol = new AlcoholColumn(file);
@@ -108,7 +108,7 @@ public final class WineList {
     /// Converts the rows one after the other, so that a large list is not held in memory twice.
     public void forEachRow(Consumer<SheetRow> action) {
         Map<String, MappedFile.Row> firstVariants = new HashMap<>();
-        var headings = new HeadingReader(file.titles(), readings);
+        var headings = new HeadingReader(file.titles(), questionResolver);
         boolean mayHaveHeadings =
                 mode == ImportMode.GUIDED
                         && file.has("name")
@@ -170,7 +170,7 @@ public final class WineList {
 
     /// Reads all cells of a wine, so that all its errors are named at once.
     private SheetRow read(MappedFile.Row source, UnaryOperator<String> written) {
-        var row = new WrittenRow(source.number(), written, readings, mode);
+        var row = new WrittenRow(source.number(), written, questionResolver, mode);
         ProductSheet.COLUMNS.stream()
                 .filter(column -> file.has(column) || !written.apply(column).isEmpty())
                 .forEach(column -> row.put(column, row.text(column)));
@@ -187,7 +187,7 @@ public final class WineList {
         numbers.forEach(column -> column.convert(row));
         checkStock(row);
         checkDamage(source, row);
-        readings.noteResults(row.converted());
+        questionResolver.recordResults(row.converted());
         return row.converted();
     }
 
@@ -199,7 +199,7 @@ public final class WineList {
             row.remark(stock, Code.IGNORED, "is negative, so the wine starts without stock");
         } else if (!Set.of("", "1").contains(row.cell("packSize"))
                 && NumberParser.countsBottles(row.text(stock))) {
-            row.refuse(stock, "must count cases, because the wine is sold in cases");
+            row.reject(stock, "must count cases, because the wine is sold in cases");
         }
     }
 
@@ -230,6 +230,6 @@ public final class WineList {
 
     /// They are complete when [#forEachRow] has returned.
     public QuestionResolver readings() {
-        return readings;
+        return questionResolver;
     }
 }

@@ -24,13 +24,13 @@ public class WineListReader {
     private static final PhraseMatcher OTHER_PRICES =
             new PhraseMatcher(WordLists.read("other-prices"));
 
-    private final RememberedAnswerRepository remembered;
+    private final SavedAnswerRepository remembered;
     private final ColumnChoiceService choices;
     private final CurrentSettings settings;
     private final Clock clock;
 
     WineListReader(
-            RememberedAnswerRepository remembered,
+            SavedAnswerRepository remembered,
             ColumnChoiceService choices,
             CurrentSettings settings,
             Clock clock) {
@@ -53,28 +53,28 @@ public class WineListReader {
             boolean isGuided) {
         var sheet = sheet(file);
         var mapped = choices.read(WineListLayout.LAYOUT, sheet, choice);
-        if (!isGuided && choice.columns() == null && hasDoubtfulPrice(mapped)) {
+        if (!isGuided && choice.columns() == null && hasAmbiguousPrice(mapped)) {
             throw ProblemException.invalid("columns", "must name the column of the selling price");
         }
-        var readings =
+        var questionResolver =
                 new QuestionResolver(
                         QuestionResolver.parse(answers),
                         mapped.fingerprint().map(remembered::of).orElse(Map.of()));
         var mode = isGuided ? ImportMode.GUIDED : ImportMode.ROW_BY_ROW;
-        return list(sheet, mapped, options, mode, readings);
+        return list(sheet, mapped, options, mode, questionResolver);
     }
 
     /// Whether the proposed prices may be something else, such as a cost or the stock of magnums.
     /// Only a merchant who confirms the columns would notice that.
-    static boolean hasDoubtfulPrice(MappedFile file) {
+    static boolean hasAmbiguousPrice(MappedFile file) {
         return WineList.priceFields(file).stream()
                 .anyMatch(it ->
                         !it.equals("price") || OTHER_PRICES.in(file.title(it)).contains("OTHER"));
     }
 
     /// Saves the choice of columns and the answers of a list that has been planned.
-    public void remember(WineList list) {
-        choices.remember(list.file());
+    public void saveChoices(WineList list) {
+        choices.save(list.file());
         list.file()
                 .fingerprint()
                 .ifPresent(it -> remembered.add(it, list.readings().answersUsed()));
@@ -86,7 +86,7 @@ public class WineListReader {
         var sheet = SpreadsheetReader.read(file);
         return list(
                 sheet,
-                ColumnMapping.read(WineListLayout.OF_PROGRAMS, sheet, ColumnChoice.NONE),
+                ColumnMapping.read(WineListLayout.FOR_INTEGRATIONS, sheet, ColumnChoice.NONE),
                 ImportOptions.NONE,
                 ImportMode.ALL_OR_NOTHING,
                 new QuestionResolver(Map.of(), Map.of()));
@@ -97,7 +97,7 @@ public class WineListReader {
             MappedFile file,
             ImportOptions options,
             ImportMode mode,
-            QuestionResolver readings) {
+            QuestionResolver questionResolver) {
         if (Stream.of("name", "sku", "barcode", "lwin", WineListLayout.SHOP_ID).noneMatch(file::has)
                 && sheet.size() > 1) {
             throw ProblemException.invalid(
@@ -108,7 +108,7 @@ public class WineListReader {
                 file,
                 options,
                 mode,
-                readings,
+                questionResolver,
                 shop.currency(),
                 shop.vat().percentOn(clock.instant().atZone(shop.zone()).toLocalDate()),
                 clock.instant().atZone(shop.region().zone()).getYear());

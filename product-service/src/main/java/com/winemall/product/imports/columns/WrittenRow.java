@@ -20,7 +20,7 @@ final class WrittenRow {
 
     private final int number;
     private final UnaryOperator<String> written;
-    private final QuestionResolver readings;
+    private final QuestionResolver questionResolver;
     private final ImportMode mode;
     private final Map<String, String> cells = new HashMap<>();
     private final Map<String, String> inferred = new LinkedHashMap<>();
@@ -28,10 +28,10 @@ final class WrittenRow {
 
     /// @param written a function that returns the text of a field
     WrittenRow(
-            int number, UnaryOperator<String> written, QuestionResolver readings, ImportMode mode) {
+            int number, UnaryOperator<String> written, QuestionResolver questionResolver, ImportMode mode) {
         this.number = number;
         this.written = written;
-        this.readings = readings;
+        this.questionResolver = questionResolver;
         this.mode = mode;
     }
 
@@ -87,7 +87,7 @@ final class WrittenRow {
 
     /// Returns the answer if it gives a value. An open question keeps the row out.
     Optional<String> ask(Question question) {
-        var answer = readings.ask(question);
+        var answer = questionResolver.ask(question);
         var field = question.field();
         var value = Objects.requireNonNullElse(question.word(), written.apply(field));
         if (answer == null) {
@@ -105,11 +105,11 @@ final class WrittenRow {
         return Optional.empty();
     }
 
-    boolean hasFault(String field) {
-        return remarks.stream().anyMatch(it -> it.fault() && it.field().equals(field));
+    boolean hasError(String field) {
+        return remarks.stream().anyMatch(it -> it.error() && it.field().equals(field));
     }
 
-    void refuse(String field, String rule) {
+    void reject(String field, String rule) {
         cells.remove(field);
         remark(field, Code.INVALID, rule);
     }

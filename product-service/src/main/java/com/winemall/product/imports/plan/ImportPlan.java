@@ -38,7 +38,7 @@ public final class ImportPlan {
                     .flatMap(it -> Translations.namesOf(it).stream())
                     .toList();
 
-    private final KnownWines known;
+    private final KnownWines knownWines;
     private final ImportRules rules;
     private final IdGenerator ids;
     private final ImportMode mode;
@@ -53,18 +53,18 @@ public final class ImportPlan {
     /// does not take the place of a Bourgogne that a later row names.
     private final List<SheetRow> postponed = new ArrayList<>();
 
-    private ImportPlan(WineList list, KnownWines known, ImportRules rules, IdGenerator ids) {
-        this.known = known;
+    private ImportPlan(WineList list, KnownWines knownWines, ImportRules rules, IdGenerator ids) {
+        this.knownWines = knownWines;
         this.rules = rules;
         this.ids = ids;
         this.mode = list.mode();
         this.defaults = list.options().cells();
     }
 
-    /// @param known the existing wines, to which this method adds the file's new ones
+    /// @param knownWines the existing wines, to which this method adds the file's new ones
     public static List<PlannedRow> of(
-            WineList list, KnownWines known, ImportRules rules, IdGenerator ids) {
-        var plan = new ImportPlan(list, known, rules, ids);
+            WineList list, KnownWines knownWines, ImportRules rules, IdGenerator ids) {
+        var plan = new ImportPlan(list, knownWines, rules, ids);
         list.forEachRow(row -> plan.plan(row, true));
         plan.postponed.forEach(row -> plan.plan(row, false));
         plan.rows.sort(Comparator.comparingInt(PlannedRow::number));
@@ -83,7 +83,7 @@ public final class ImportPlan {
 
     private PlannedRow withId(SheetRow row) {
         List<ImportRemark> remarks = new ArrayList<>(row.remarks());
-        var wine = known.withId(row.text(ProductSheet.ID));
+        var wine = knownWines.withId(row.text(ProductSheet.ID));
         if (wine == null) {
             remarks.add(
                     Code.UNKNOWN_ID.on(
@@ -108,10 +108,10 @@ public final class ImportPlan {
         Map<String, String> cells = new HashMap<>(row.cells());
         cells.values().removeIf(String::isEmpty);
         boolean isGuided = mode == ImportMode.GUIDED;
-        boolean mayBeHidden = isGuided && IncompleteWine.ignoreOptionalFaults(cells, remarks);
+        boolean mayBeHidden = isGuided && IncompleteWine.ignoreOptionalErrors(cells, remarks);
         // Without its size, a Jeroboam would pass for the bottle of the same wine.
         boolean isUnclear = isGuided && IncompleteWine.lacksIdentity(remarks);
-        var found = isUnclear ? known.withSku(KnownWines.sku(cells)) : find(cells);
+        var found = isUnclear ? knownWines.withSku(KnownWines.sku(cells)) : find(cells);
         if (isGuided
                 && found.stream().noneMatch(wine -> hasSameNames(wine, cells))
                 && ProducerNames.align(cells)
@@ -119,7 +119,7 @@ public final class ImportPlan {
             found = find(cells);
         }
         if (mayPostpone
-                && known.withSku(KnownWines.sku(cells)).isEmpty()
+                && knownWines.withSku(KnownWines.sku(cells)).isEmpty()
                 && found.stream()
                         .anyMatch(wine -> !KnownWines.keeps(KnownWines.region(wine), cells))) {
             return Optional.empty();
@@ -141,7 +141,7 @@ public final class ImportPlan {
 
     /// Returns the wine that has the row's SKU, if the row is another vintage or size of it.
     private @Nullable Map<String, String> sibling(Map<String, String> cells) {
-        return known.withSku(KnownWines.sku(cells)).stream()
+        return knownWines.withSku(KnownWines.sku(cells)).stream()
                 .filter(wine ->
                         !KnownWines.otherBottling(wine, cells).isEmpty()
                                 && !KnownWines.isOtherWine(wine, cells))
@@ -166,7 +166,7 @@ public final class ImportPlan {
         }
         completed.putAll(cells);
         completed.remove("sku");
-        var found = known.withSku(number).isEmpty() ? find(completed) : known.withSku(number);
+        var found = knownWines.withSku(number).isEmpty() ? find(completed) : knownWines.withSku(number);
         if (!found.isEmpty()) {
             cells.remove("sku");
             return addOrChange(row, cells, found, remarks);
@@ -187,7 +187,7 @@ public final class ImportPlan {
         identity.putIfAbsent(
                 "producer", defaults.getOrDefault("producer", cells.getOrDefault("name", "")));
         identity.computeIfAbsent("bottleMl", defaults::get);
-        return known.find(identity, wine -> mayChangeRegion(wine, cells));
+        return knownWines.find(identity, wine -> mayChangeRegion(wine, cells));
     }
 
     /// Within a list, each region is another wine. A stored wine may have a wider or narrower
@@ -265,15 +265,15 @@ public final class ImportPlan {
             if (mode != ImportMode.GUIDED || !cells.containsKey("name")) {
                 return PlannedRow.leftOut(row.number(), cells, remarks);
             }
-            step = IncompleteWine.withoutFaultyCells(step.with(cells), remarks);
+            step = IncompleteWine.withoutInvalidCells(step.with(cells), remarks);
         }
         if (!IncompleteWine.lacksIdentity(remarks)) {
-            known.add(step.cells());
+            knownWines.add(step.cells());
         } else if (cells.containsKey("sku")) {
-            known.addSku(KnownWines.sku(cells), step.cells());
+            knownWines.addSku(KnownWines.sku(cells), step.cells());
         }
         firstRows.put(id.toString(), new FirstRow(row));
-        var outcome = ImportRemark.hasFault(remarks) ? Outcome.INCOMPLETE : Outcome.CREATED;
+        var outcome = ImportRemark.hasError(remarks) ? Outcome.INCOMPLETE : Outcome.CREATED;
         return new PlannedRow(row.number(), outcome, step.cells(), step, List.of(), remarks);
     }
 
@@ -324,8 +324,8 @@ public final class ImportPlan {
                             stock,
                             "is not added, because the shop has this wine already; enter a receipt"));
         }
-        if (!known.withSku(KnownWines.sku(cells)).isEmpty()) {
-            var holder = known.withSku(KnownWines.sku(cells)).getFirst();
+        if (!knownWines.withSku(KnownWines.sku(cells)).isEmpty()) {
+            var holder = knownWines.withSku(KnownWines.sku(cells)).getFirst();
             remarks.add(
                     Code.OTHER_WINE.on("sku", KnownWines.label(holder), "is that of another wine"));
         }
@@ -337,12 +337,12 @@ public final class ImportPlan {
                         row.hasId(),
                         Map.copyOf(cells));
         var product = cells.isEmpty() ? null : rules.apply(step, wine, remarks);
-        if (ImportRemark.hasFault(remarks)) {
+        if (ImportRemark.hasError(remarks)) {
             return PlannedRow.leftOut(row.number(), wine, remarks);
         }
         firstRows.put(idOf(wine), new FirstRow(row));
         if (!KnownWines.sku(cells).isEmpty()) {
-            known.addSku(KnownWines.sku(cells), wine);
+            knownWines.addSku(KnownWines.sku(cells), wine);
         }
         var changes = product == null ? List.<ChangedCell>of() : rules.changes(wine, product);
         return changes.isEmpty()

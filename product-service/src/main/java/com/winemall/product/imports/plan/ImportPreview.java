@@ -40,7 +40,7 @@ public record ImportPreview(
 
     private static final int NEW_WINES_MAX = 100;
     private static final int CHANGES_MAX = 1_000;
-    public static final List<String> SHOWN =
+    public static final List<String> DISPLAYED_FIELDS =
             Stream.concat(
                             ProductSheet.IDENTITY.stream(),
                             Stream.of("abv", "price", ProductSheet.INITIAL_STOCK))
@@ -71,7 +71,7 @@ public record ImportPreview(
                 .map(row ->
                         new ExampleRow(
                                 row.number(),
-                                SHOWN.stream()
+                                DISPLAYED_FIELDS.stream()
                                         .collect(Collectors.toMap(column -> column, row::after)),
                                 row.changes()));
     }

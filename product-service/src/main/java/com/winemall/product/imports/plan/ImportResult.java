@@ -26,11 +26,11 @@ public interface ImportResult {
     }
 
     /// Returns the errors of the rows, or else their warnings.
-    static List<InvalidCell> cells(List<RemarkedRow> rows, boolean areFaults) {
+    static List<InvalidCell> cells(List<RemarkedRow> rows, boolean areErrors) {
         return rows.stream()
                 .flatMap(row ->
                         row.remarks().stream()
-                                .filter(it -> it.fault() == areFaults)
+                                .filter(it -> it.error() == areErrors)
                                 .map(it -> new InvalidCell(row.row(), it.field(), it.message())))
                 .toList();
     }

@@ -29,7 +29,7 @@ public class ImportRules {
 
     @Autowired
     ImportRules(ProductSheet sheet, ProductUsageRepository usage) {
-        this(sheet, usage::existFor);
+        this(sheet, usage::isInUse);
     }
 
     ImportRules(ProductSheet sheet, Predicate<ProductId> isOfferedOrOrdered) {
@@ -54,7 +54,7 @@ public class ImportRules {
         errors.sort(Comparator.comparingInt(error -> ProductSheet.COLUMNS.indexOf(error.field())));
         for (var error : errors) {
             var value = cells.getOrDefault(error.field(), "");
-            addFault(
+            addError(
                     remarks,
                     value.isEmpty()
                             ? Code.MISSING.on(error.field(), "", "is needed")
@@ -63,7 +63,7 @@ public class ImportRules {
         if (product != null && before != null) {
             requireSameWine(step, before, product, remarks);
         }
-        return ImportRemark.hasFault(remarks) ? null : product;
+        return ImportRemark.hasError(remarks) ? null : product;
     }
 
     List<ChangedCell> changes(Map<String, String> before, NewProduct product) {
@@ -89,7 +89,7 @@ public class ImportRules {
             return;
         }
         for (var column : differences) {
-            addFault(
+            addError(
                     remarks,
                     step.hasId()
                             ? Code.WINE_IN_USE.on(
@@ -108,10 +108,10 @@ public class ImportRules {
     }
 
     /// An error replaces the warnings about its field.
-    private static void addFault(List<ImportRemark> remarks, ImportRemark fault) {
-        remarks.removeIf(it -> !it.fault() && it.field().equals(fault.field()));
-        if (remarks.stream().noneMatch(it -> it.field().equals(fault.field()))) {
-            remarks.add(fault);
+    private static void addError(List<ImportRemark> remarks, ImportRemark error) {
+        remarks.removeIf(it -> !it.error() && it.field().equals(error.field()));
+        if (remarks.stream().noneMatch(it -> it.field().equals(error.field()))) {
+            remarks.add(error);
         }
     }
 }

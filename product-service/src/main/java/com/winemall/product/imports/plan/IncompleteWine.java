@@ -41,11 +41,11 @@ public record IncompleteWine(
     /// into warnings.
     ///
     /// @return whether such a cell may hide the wine, so that a new one must not be published
-    static boolean ignoreOptionalFaults(Map<String, String> cells, List<ImportRemark> remarks) {
+    static boolean ignoreOptionalErrors(Map<String, String> cells, List<ImportRemark> remarks) {
         boolean mayBeHidden = !Collections.disjoint(lacking(remarks), VISIBILITY);
         remarks.replaceAll(remark -> {
             var field = remark.field();
-            if (!remark.fault() || ESSENTIAL.contains(field)) {
+            if (!remark.error() || ESSENTIAL.contains(field)) {
                 return remark;
             }
             cells.remove(field);
@@ -59,15 +59,15 @@ public record IncompleteWine(
 
     /// Returns the step without the cells that have errors. The name stays, because the merchant
     /// knows the draft by it.
-    public static ImportStep withoutFaultyCells(ImportStep step, List<ImportRemark> remarks) {
+    public static ImportStep withoutInvalidCells(ImportStep step, List<ImportRemark> remarks) {
         Map<String, String> cells = new HashMap<>(step.cells());
-        if (ignoreOptionalFaults(cells, remarks)) {
+        if (ignoreOptionalErrors(cells, remarks)) {
             cells.put(ProductSheet.STATUS, WineStatus.DRAFT.name());
         }
         cells.putIfAbsent(ProductSheet.INITIAL_STOCK, "0");
         var lacking = lacking(remarks);
         cells.keySet().removeIf(it -> lacking.contains(it) && !it.equals("name"));
-        remarks.removeIf(it -> !it.fault() && lacking.contains(it.field()));
+        remarks.removeIf(it -> !it.error() && lacking.contains(it.field()));
         return step.with(cells);
     }
 
@@ -77,7 +77,7 @@ public record IncompleteWine(
     }
 
     private static List<String> lacking(List<ImportRemark> remarks) {
-        return remarks.stream().filter(ImportRemark::fault).map(ImportRemark::field).toList();
+        return remarks.stream().filter(ImportRemark::error).map(ImportRemark::field).toList();
     }
 
     /// Fills in what the draft lacks, and a producer for which its name was taken. What the file
@@ -87,7 +87,7 @@ public record IncompleteWine(
         List<ImportRemark> open = new ArrayList<>();
         for (var remark : remarks) {
             var value = values.get(remark.field());
-            if (value == null || !(remark.fault() || remark.code() == Code.NO_PRODUCER)) {
+            if (value == null || !(remark.error() || remark.code() == Code.NO_PRODUCER)) {
                 open.add(remark);
             } else if (remark.field().equals("vintage") && value.equals(NumberParser.NON_VINTAGE)) {
                 cells.put("nonVintage", "true");

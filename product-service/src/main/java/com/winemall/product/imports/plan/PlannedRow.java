@@ -36,7 +36,7 @@ public record PlannedRow(
                 Map.of("name", KnownWines.label(wine)),
                 null,
                 List.of(),
-                remarks.stream().filter(ImportRemark::fault).toList());
+                remarks.stream().filter(ImportRemark::error).toList());
     }
 
     public static int count(List<PlannedRow> rows, Outcome outcome) {

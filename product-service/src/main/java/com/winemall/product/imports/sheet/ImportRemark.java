@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 ///
 /// @param field the column name in the export format
 /// @param code the error or warning code
-/// @param fault true for an error, false for a warning
+/// @param error true for an error, false for a warning
 /// @param value the original cell value, unless the code specifies otherwise
 /// @param message an English explanation of what is allowed or what was done
-public record ImportRemark(String field, Code code, boolean fault, String value, String message) {
+public record ImportRemark(String field, Code code, boolean error, String value, String message) {
 
     private static final int VALUE_LENGTH_MAX = 100;
 
@@ -26,8 +26,8 @@ public record ImportRemark(String field, Code code, boolean fault, String value,
                 .collect(Collectors.joining());
     }
 
-    public static boolean hasFault(List<ImportRemark> remarks) {
-        return remarks.stream().anyMatch(ImportRemark::fault);
+    public static boolean hasError(List<ImportRemark> remarks) {
+        return remarks.stream().anyMatch(ImportRemark::error);
     }
 
     /// A row with an error is skipped, or becomes an `IncompleteWine`. A row that has only warnings
@@ -71,14 +71,14 @@ public record ImportRemark(String field, Code code, boolean fault, String value,
         /// The row has more cells than the file has titles, so its cells may have slipped.
         EXTRA_CELLS(false);
 
-        private final boolean isFault;
+        private final boolean isError;
 
-        Code(boolean isFault) {
-            this.isFault = isFault;
+        Code(boolean isError) {
+            this.isError = isError;
         }
 
         public ImportRemark on(String field, String value, String message) {
-            return new ImportRemark(field, this, isFault, shortened(value), message);
+            return new ImportRemark(field, this, isError, shortened(value), message);
         }
     }
 }

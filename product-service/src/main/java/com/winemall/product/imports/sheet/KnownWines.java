@@ -137,9 +137,9 @@ public final class KnownWines {
     }
 
     private static Set<String> without(String text, List<String> words) {
-        Set<String> rest = new HashSet<>(words);
-        SearchText.words(text).forEach(rest::remove);
-        return rest;
+        Set<String> remaining = new HashSet<>(words);
+        SearchText.words(text).forEach(remaining::remove);
+        return remaining;
     }
 
     /// Returns the columns in which a row describes another wine than the stored one. A new name or

@@ -93,10 +93,10 @@ public class ProductSheet {
         file.flush();
     }
 
-    public KnownWines known() {
-        var known = new KnownWines();
-        rows().forEach(known::add);
-        return known;
+    public KnownWines knownWines() {
+        var knownWines = new KnownWines();
+        rows().forEach(knownWines::add);
+        return knownWines;
     }
 
     /// Reads all products in batches, so that the driver does not hold them all, and no database
@@ -178,12 +178,12 @@ public class ProductSheet {
         });
         try {
             var product = reader.read(fields);
-            for (var wrong : reader.violations(product)) {
-                var column = wrong.field().replaceFirst("\\[.*", "");
-                errors.add(new InvalidCell(row, column, wrong.message()));
+            for (var violation : reader.violations(product)) {
+                var column = violation.field().replaceFirst("\\[.*", "");
+                errors.add(new InvalidCell(row, column, violation.message()));
             }
-            for (var wrong : product.wine().bottling().contradictions()) {
-                errors.add(new InvalidCell(row, wrong.field(), wrong.message()));
+            for (var violation : product.wine().bottling().contradictions()) {
+                errors.add(new InvalidCell(row, violation.field(), violation.message()));
             }
             return product;
         } catch (JacksonException e) {

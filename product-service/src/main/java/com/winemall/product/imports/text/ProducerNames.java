@@ -19,7 +19,7 @@ public final class ProducerNames {
     private static final int LENGTH_MAX = 200;
 
     /// Shorter words are mostly articles, which two names share by chance.
-    private static final int TELLING_WORD_MIN = 4;
+    private static final int SIGNIFICANT_WORD_MIN = 4;
 
     private static final List<String> KINDS_OF_HOUSE =
             WordLists.read("houses").getOrDefault("HOUSE", List.of());
@@ -75,7 +75,7 @@ public final class ProducerNames {
                         });
         return !isMerged
                 && ofProducer.stream()
-                        .filter(it -> it.length() >= TELLING_WORD_MIN && !isKindOfHouse(it))
+                        .filter(it -> it.length() >= SIGNIFICANT_WORD_MIN && !isKindOfHouse(it))
                         .anyMatch(ofName::contains);
     }
 
@@ -84,10 +84,10 @@ public final class ProducerNames {
         var folded = name.stream().map(SearchText::joined).toList();
         for (int skipped = 0; skipped < producer.size(); skipped++) {
             var shared = producer.subList(skipped, producer.size());
-            var wanted = SearchText.joined(String.join(" ", shared));
+            var target = SearchText.joined(String.join(" ", shared));
             for (int from = 0; from < (skipped == 0 ? name.size() : 1); from++) {
                 for (int to = name.size(); to > from && !folded.get(from).isEmpty(); to--) {
-                    if (String.join("", folded.subList(from, to)).equals(wanted)) {
+                    if (String.join("", folded.subList(from, to)).equals(target)) {
                         return Stream.of(
                                         name.subList(0, from),
                                         shared,
@@ -104,19 +104,19 @@ public final class ProducerNames {
     /// Turns `Heron Merlot` into `Heron Cellars Merlot`. Other words at the end of a producer may
     /// tell two producers apart, as in `Santa Ana` and `Santa Clara`.
     private static String withKindOfHouse(List<String> name, List<String> producer) {
-        int own = producer.size();
-        while (own > 1 && isKindOfHouse(producer.get(own - 1))) {
-            own--;
+        int distinctiveWords = producer.size();
+        while (distinctiveWords > 1 && isKindOfHouse(producer.get(distinctiveWords - 1))) {
+            distinctiveWords--;
         }
-        var rest = name.stream().skip(own).toList();
+        var remainder = name.stream().skip(distinctiveWords).toList();
         boolean isShortened =
-                SearchText.joined(String.join(" ", name.stream().limit(own).toList()))
+                SearchText.joined(String.join(" ", name.stream().limit(distinctiveWords).toList()))
                                 .equals(
                                         SearchText.joined(
-                                                String.join(" ", producer.subList(0, own))))
-                        && rest.stream().limit(1).noneMatch(ProducerNames::isKindOfHouse);
+                                                String.join(" ", producer.subList(0, distinctiveWords))))
+                        && remainder.stream().limit(1).noneMatch(ProducerNames::isKindOfHouse);
         return String.join(
-                " ", isShortened ? Stream.concat(producer.stream(), rest.stream()).toList() : name);
+                " ", isShortened ? Stream.concat(producer.stream(), remainder.stream()).toList() : name);
     }
 
     private static boolean isKindOfHouse(String word) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param hasSize whether the text has any word for a size
 /// @param millilitres the bottle size; null unless the text names exactly one size
-/// @param rest the text without its sizes
-public record Shelf(boolean hasSize, @Nullable Integer millilitres, String rest) {
+/// @param remainder the text without its sizes
+public record Shelf(boolean hasSize, @Nullable Integer millilitres, String remainder) {
 
     private static final String SOME_SIZE = "SOME_SIZE";
     private static final Pattern SEPARATOR = Pattern.compile("[|;>]|(?<!\\d),|,(?!\\d)");
@@ -32,15 +32,15 @@ public record Shelf(boolean hasSize, @Nullable Integer millilitres, String rest)
 
     public static Shelf of(String text) {
         Set<String> sizes = new HashSet<>();
-        var rest = text;
+        var remainder = text;
         for (var words : WORDS) {
-            var found = words.getKey().matcher(rest);
+            var found = words.getKey().matcher(remainder);
             if (found.find()) {
                 sizes.add(words.getValue());
-                rest = found.replaceAll(" ");
+                remainder = found.replaceAll(" ");
             }
         }
-        var parts = WrittenName.of(rest);
+        var parts = WrittenName.of(remainder);
         parts.millilitres().forEach(it -> sizes.add(it.toString()));
         parts.unclearSize().ifPresent(_ -> sizes.add(SOME_SIZE));
         if (sizes.isEmpty()) {
@@ -50,6 +50,6 @@ public record Shelf(boolean hasSize, @Nullable Integer millilitres, String rest)
         return new Shelf(
                 true,
                 isClear ? Integer.valueOf(sizes.iterator().next()) : null,
-                parts.rest().strip());
+                parts.remainder().strip());
     }
 }

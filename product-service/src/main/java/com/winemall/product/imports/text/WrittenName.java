@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 /// @param vintage the only year in the text, or `NV`; otherwise empty
 /// @param size the sizes and cases as they are written; empty if the text has none
 /// @param packs the case sizes, in bottles
-/// @param rest the text without all that was understood
+/// @param remainder the text without all that was understood
 public record WrittenName(
         String name,
         String vintage,
         String size,
         List<Integer> millilitres,
         List<Integer> packs,
-        String rest) {
+        String remainder) {
 
     private static final Map<String, List<String>> WORDS = WordLists.read("bottles");
     private static final String NUMBER =
@@ -103,12 +103,12 @@ public record WrittenName(
     private static final String GAP = " ,()[]–-/|";
 
     public static WrittenName of(String text) {
-        var rest = new StringBuilder(text);
+        var remainder = new StringBuilder(text);
         List<Integer> sizes = new ArrayList<>();
         List<Integer> packs = new ArrayList<>();
         List<String> written = new ArrayList<>();
         for (var form : FORMS) {
-            for (var found : cut(form, rest)) {
+            for (var found : cut(form, remainder)) {
                 written.add(found.group());
                 group(found, "pack").map(Integer::valueOf).ifPresent(packs::add);
                 millilitres(found).ifPresent(sizes::add);
@@ -116,7 +116,7 @@ public record WrittenName(
         }
         boolean isMeasured = !sizes.isEmpty();
         for (var named : NAMED) {
-            for (var found : cut(named.getKey(), rest)) {
+            for (var found : cut(named.getKey(), remainder)) {
                 written.add(found.group());
                 if (!isMeasured) {
                     sizes.add(named.getValue());
@@ -124,22 +124,22 @@ public record WrittenName(
             }
         }
         var years =
-                VINTAGE.matcher(rest)
+                VINTAGE.matcher(remainder)
                         .results()
                         .map(it -> group(it, "year").orElse(NumberParser.NON_VINTAGE))
                         .distinct()
                         .toList();
-        var first = years.size() == 1 ? cut(VINTAGE, rest).getFirst() : null;
+        var first = years.size() == 1 ? cut(VINTAGE, remainder).getFirst() : null;
         return new WrittenName(
                 shortened(
                         text,
-                        rest.toString(),
+                        remainder.toString(),
                         first != null && first.start() == 0 ? first.end() : 0),
                 first == null ? "" : years.getFirst(),
                 String.join(" ", written),
                 sizes.stream().distinct().toList(),
                 packs.stream().distinct().toList(),
-                rest.toString());
+                remainder.toString());
     }
 
     /// Returns a word such as `Jeroboam`, which means different sizes in different places.
@@ -159,11 +159,11 @@ public record WrittenName(
 
     /// Whether the text has nothing but a year, a size, a case and the word for a bottle.
     public boolean isUnderstood() {
-        return BOTTLE.matcher(rest).replaceAll("").chars().noneMatch(Character::isLetterOrDigit);
+        return BOTTLE.matcher(remainder).replaceAll("").chars().noneMatch(Character::isLetterOrDigit);
     }
 
     private Optional<String> first(Pattern pattern) {
-        return pattern.matcher(rest).results().map(MatchResult::group).findFirst();
+        return pattern.matcher(remainder).results().map(MatchResult::group).findFirst();
     }
 
     private static Optional<Integer> millilitres(MatchResult found) {
@@ -183,12 +183,12 @@ public record WrittenName(
     }
 
     /// @param from the end of the year with which the text begins, or 0
-    private static String shortened(String text, String rest, int from) {
+    private static String shortened(String text, String remainder, int from) {
         int end = text.length();
-        for (int at = end - 1; at >= 0 && GAP.indexOf(rest.charAt(at)) >= 0; at--) {
+        for (int at = end - 1; at >= 0 && GAP.indexOf(remainder.charAt(at)) >= 0; at--) {
             boolean isGapBeforeCut =
                     end == at + 1 && end < text.length() && ")]".indexOf(text.charAt(at)) < 0;
-            if (rest.charAt(at) != text.charAt(at) || isGapBeforeCut) {
+            if (remainder.charAt(at) != text.charAt(at) || isGapBeforeCut) {
                 end = at;
             }
         }

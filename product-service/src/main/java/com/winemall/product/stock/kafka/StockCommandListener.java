@@ -44,7 +44,7 @@ class StockCommandListener implements PollListener<ProductCommand> {
     /// other commands are handled, because cancellations and repairs need them.
     @Override
     public List<Outgoing> onPoll(List<Received<ProductCommand>> poll) {
-        return answer(
+        return handleAll(
                 dataLosses.checkInTransaction()
                         ? poll.stream()
                                 .filter(it -> !(it.message() instanceof ReserveStock))
@@ -52,14 +52,14 @@ class StockCommandListener implements PollListener<ProductCommand> {
                         : poll);
     }
 
-    private List<Outgoing> answer(List<Received<ProductCommand>> poll) {
-        var answers = handler.handle(poll.stream().map(Received::message).toList());
+    private List<Outgoing> handleAll(List<Received<ProductCommand>> poll) {
+        var replies = handler.handle(poll.stream().map(Received::message).toList());
         List<Outgoing> traced = new ArrayList<>(poll.size());
         for (int i = 0; i < poll.size(); i++) {
-            traced.add(answers.get(i).causedBy(poll.get(i)));
+            traced.add(replies.get(i).causedBy(poll.get(i)));
         }
         // Logging before the commit would prolong the stock's locks.
-        AfterCommit.run(() -> logReplies(poll, answers));
+        AfterCommit.run(() -> logReplies(poll, replies));
         return traced;
     }
 

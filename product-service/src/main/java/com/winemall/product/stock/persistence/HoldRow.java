@@ -29,7 +29,7 @@ record HoldRow(
         @Nullable Long holdWhenServed,
         @Nullable CancelReason reason,
         @Nullable Integer available,
-        int givenBack,
+        int restocked,
         int writtenOff) {
 
     static final String COLUMNS =
@@ -42,24 +42,24 @@ record HoldRow(
     static HoldRow of(Hold hold) {
         return switch (hold.state()) {
             case State.Held(var expiresAt) -> ofUnits(hold, "HELD", expiresAt, 0, 0);
-            case State.Committed(var heldUntil, var givenBack, var writtenOff) ->
-                    ofUnits(hold, "COMMITTED", heldUntil, givenBack, writtenOff);
+            case State.Committed(var heldUntil, var restocked, var writtenOff) ->
+                    ofUnits(hold, "COMMITTED", heldUntil, restocked, writtenOff);
             case State.Expired(var expiredAt) -> ofUnits(hold, "EXPIRED", expiredAt, 0, 0);
             case State.Taken _ -> ofUnits(hold, "TAKEN", null, 0, 0);
             case State.Released _ -> ofUnits(hold, "RELEASED", null, 0, 0);
             case State.Returned(var writtenOff) -> ofUnits(hold, "RETURNED", null, 0, writtenOff);
-            case State.Refused(var reason, var available) ->
+            case State.Rejected(var reason, var available) ->
                     new HoldRow(
                             hold, "REFUSED", null, null, null, null, null, reason, available, 0, 0);
-            case State.Backordered waiting ->
+            case State.Backordered backordered ->
                     new HoldRow(
                             hold,
                             "BACKORDERED",
                             null,
-                            waiting.sequence(),
-                            waiting.position(),
-                            waiting.waitUntil(),
-                            waiting.holdWhenServed().toMillis(),
+                            backordered.sequence(),
+                            backordered.position(),
+                            backordered.waitUntil(),
+                            backordered.holdWhenServed().toMillis(),
                             null,
                             null,
                             0,
@@ -89,9 +89,9 @@ record HoldRow(
     }
 
     private static HoldRow ofUnits(
-            Hold hold, String state, @Nullable Instant expiresAt, int givenBack, int writtenOff) {
+            Hold hold, String state, @Nullable Instant expiresAt, int restocked, int writtenOff) {
         return new HoldRow(
-                hold, state, expiresAt, null, null, null, null, null, null, givenBack, writtenOff);
+                hold, state, expiresAt, null, null, null, null, null, null, restocked, writtenOff);
     }
 
     private static State state(ResultSet row) throws SQLException {
@@ -108,7 +108,7 @@ record HoldRow(
             case "RELEASED" -> new State.Released();
             case "RETURNED" -> new State.Returned(row.getInt("written_off"));
             case "REFUSED" ->
-                    new State.Refused(
+                    new State.Rejected(
                             CancelReason.valueOf(row.getString("reason")), row.getInt("available"));
             case "BACKORDERED" ->
                     new State.Backordered(

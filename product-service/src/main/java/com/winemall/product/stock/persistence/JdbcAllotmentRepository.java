@@ -97,9 +97,9 @@ class JdbcAllotmentRepository {
                 .param("products", texts(rows, AllotmentRow::productId))
                 .param("quantities", texts(rows, AllotmentRow::quantity))
                 .param("prices", texts(rows, AllotmentRow::price))
-                .param("rests", texts(rows, AllotmentRow::rest))
+                .param("rests", texts(rows, AllotmentRow::remaining))
                 .param("availables", texts(rows, AllotmentRow::available))
-                .param("givenBacks", ints(rows, AllotmentRow::givenBack))
+                .param("givenBacks", ints(rows, AllotmentRow::returned))
                 .param("writtenOffs", ints(rows, AllotmentRow::writtenOff))
                 .param("elsewheres", ints(rows, AllotmentRow::writtenOffElsewhere))
                 .param("takens", ints(rows, AllotmentRow::taken))
@@ -121,7 +121,7 @@ class JdbcAllotmentRepository {
         return switch (state) {
             case "OPEN" -> new State.Open(units(row), row.getInt("rest"));
             case "RETURNED" -> new State.Returned(units(row), row.getInt("rest"));
-            case "REFUSED" -> new State.Refused(row.getInt("quantity"), row.getInt("available"));
+            case "REFUSED" -> new State.Rejected(row.getInt("quantity"), row.getInt("available"));
             case "FORGONE" -> new State.Forgone();
             default -> throw new IllegalStateException("unknown allotment state " + state);
         };
@@ -147,9 +147,9 @@ class JdbcAllotmentRepository {
             @Nullable ProductId productId,
             @Nullable Integer quantity,
             @Nullable Long price,
-            @Nullable Integer rest,
+            @Nullable Integer remaining,
             @Nullable Integer available,
-            int givenBack,
+            int returned,
             int writtenOff,
             int writtenOffElsewhere,
             int taken,
@@ -158,10 +158,10 @@ class JdbcAllotmentRepository {
 
         static AllotmentRow of(Allotment allotment) {
             return switch (allotment.state()) {
-                case State.Open(var units, var rest) -> ofUnits(allotment, "OPEN", units, rest);
-                case State.Returned(var units, var rest) ->
-                        ofUnits(allotment, "RETURNED", units, rest);
-                case State.Refused(var requested, var available) ->
+                case State.Open(var units, var remaining) -> ofUnits(allotment, "OPEN", units, remaining);
+                case State.Returned(var units, var remaining) ->
+                        ofUnits(allotment, "RETURNED", units, remaining);
+                case State.Rejected(var requested, var available) ->
                         new AllotmentRow(
                                 allotment,
                                 "REFUSED",
@@ -195,16 +195,16 @@ class JdbcAllotmentRepository {
         }
 
         private static AllotmentRow ofUnits(
-                Allotment allotment, String state, Units units, int rest) {
+                Allotment allotment, String state, Units units, int remaining) {
             return new AllotmentRow(
                     allotment,
                     state,
                     units.productId(),
                     units.quantity(),
                     units.price(),
-                    rest,
+                    remaining,
                     null,
-                    units.givenBack(),
+                    units.returned(),
                     units.writtenOff(),
                     units.writtenOffElsewhere(),
                     units.taken(),

@@ -60,7 +60,7 @@ class JdbcEarmarkRepository {
                 .param("product", earmark.productId().value())
                 .param("command", earmark.commandId().value())
                 .param("version", earmark.version())
-                .param("wanted", earmark.wanted())
+                .param("wanted", earmark.requested())
                 .param("units", earmark.units())
                 .param("behind", earmark.behind())
                 .update();

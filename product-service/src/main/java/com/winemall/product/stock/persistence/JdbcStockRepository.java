@@ -59,12 +59,12 @@ class JdbcStockRepository implements StockRepository {
         List<Stock> stocks = lockStocks(products, sales);
         List<Hold> expired = holds.endOverdue(stocks, now);
         List<Hold> claims = new ArrayList<>(holds.of(orders));
-        Set<SaleId> concerned = new HashSet<>(sales);
+        Set<SaleId> affectedSales = new HashSet<>(sales);
         if (withAllClaims) {
             claims.addAll(holds.unpaid(stocks));
-            stocks.forEach(stock -> concerned.addAll(allotments.openSales(stock.productId())));
+            stocks.forEach(stock -> affectedSales.addAll(allotments.openSales(stock.productId())));
         }
-        var batch = batch(stocks, claims, expired, concerned, now);
+        var batch = batch(stocks, claims, expired, affectedSales, now);
         var mayLack =
                 stocks.stream().filter(stock -> withAllClaims || stock.missing() > 0).toList();
         if (!mayLack.isEmpty()) {
@@ -75,7 +75,7 @@ class JdbcStockRepository implements StockRepository {
 
     private StockBatch batch(
             List<Stock> stocks,
-            List<Hold> ofOrders,
+            List<Hold> orderHolds,
             List<Hold> expired,
             Set<SaleId> sales,
             Instant now) {
@@ -86,12 +86,12 @@ class JdbcStockRepository implements StockRepository {
                     stock.loadBackorders(heads.getOrDefault(stock.productId(), List.of())));
         }
 
-        Set<SaleId> concerned = new HashSet<>(sales);
-        Stream.concat(ofOrders.stream(), expired.stream())
+        Set<SaleId> affectedSales = new HashSet<>(sales);
+        Stream.concat(orderHolds.stream(), expired.stream())
                 .flatMap(hold -> Stream.ofNullable(hold.saleId()))
-                .forEach(concerned::add);
+                .forEach(affectedSales::add);
         return new StockBatch(
-                now, stocks, allotments.of(concerned), earmarks.of(stocks), ofOrders, expired);
+                now, stocks, allotments.of(affectedSales), earmarks.of(stocks), orderHolds, expired);
     }
 
     private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> sales) {

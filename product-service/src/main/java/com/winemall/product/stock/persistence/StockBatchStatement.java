@@ -101,7 +101,7 @@ final class StockBatchStatement {
                 .addValue("holdsWhenServed", texts(rows, HoldRow::holdWhenServed))
                 .addValue("reasons", texts(rows, HoldRow::reason))
                 .addValue("availables", texts(rows, HoldRow::available))
-                .addValue("givenBacks", ints(rows, HoldRow::givenBack))
+                .addValue("givenBacks", ints(rows, HoldRow::restocked))
                 .addValue("writtenOffs", ints(rows, HoldRow::writtenOff));
     }
 

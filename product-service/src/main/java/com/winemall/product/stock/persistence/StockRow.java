@@ -42,7 +42,7 @@ final class StockRow {
                                 : new ReorderPolicy(row.getInt("reorder_point"), reorderQuantity))
                 .inPacksOf(row.getInt("pack_size"))
                 .inBottlesOf(row.getInt("bottle_ml"))
-                .lacking(deficit(row));
+                .withDeficit(deficit(row));
     }
 
     private static Deficit deficit(ResultSet row) throws SQLException {

@@ -122,21 +122,21 @@ class StockController {
     }
 
     private StockView received(UUID id, StockReceipt receipt, Caller caller) {
-        return switch (count(new ProductId(id), receipt)) {
-            case COUNTED -> {
-                authors.note(
+        return switch (receiveStock(new ProductId(id), receipt)) {
+            case RECEIVED -> {
+                authors.recordAuthor(
                         new ProductId(id),
                         StockMovement.Kind.RECEIVED,
                         receipt.reference(),
                         caller.name());
                 yield stock(id);
             }
-            case COUNTED_BEFORE -> stock(id);
+            case DUPLICATE -> stock(id);
             case UNKNOWN_PRODUCT -> throw ProductProblem.notFound(id);
         };
     }
 
-    private ReceiveStockHandler.Outcome count(ProductId product, StockReceipt receipt) {
+    private ReceiveStockHandler.Outcome receiveStock(ProductId product, StockReceipt receipt) {
         if (receipt.saleId() == null) {
             return receiving.handle(product, receipt.quantity(), receipt.reference());
         }

@@ -51,7 +51,7 @@ class GuessedColumnsTest {
         var file = ColumnMapping.read(WineListLayout.LAYOUT, sheet, ColumnChoice.NONE);
 
         assertThat(WineList.priceFields(file)).hasSize(1);
-        assertThat(WineListReader.hasDoubtfulPrice(file)).isEqualTo(isDoubtful);
+        assertThat(WineListReader.hasAmbiguousPrice(file)).isEqualTo(isDoubtful);
     }
 
     @Test

@@ -196,7 +196,7 @@ class AppellationsTest {
     }
 
     @Test
-    void a_program_still_changes_the_region_of_the_wine_that_it_names() {
+    void an_integration_still_changes_the_region_of_the_wine_that_it_names() {
         shop.store(plan(oldVines("Pommard;55")));
         var file = "name,producer,vintage,region\nVieilles Vignes,Domaine Exemple,2020,Jura";
 

@@ -223,8 +223,8 @@ class ColumnReadingsTest {
     }
 
     private ImportPreview preview(
-            String file, Map<String, String> given, Map<String, String> remembered) {
-        return shop.preview(file, new QuestionResolver(given, remembered));
+            String file, Map<String, String> providedAnswers, Map<String, String> savedAnswers) {
+        return shop.preview(file, new QuestionResolver(providedAnswers, savedAnswers));
     }
 
     private static ReadingQuestion question(ImportPreview preview, String field) {

@@ -155,7 +155,7 @@ class GuidedListsTest {
     }
 
     @Test
-    void the_variations_of_a_till_give_size_and_case() {
+    void the_variations_of_the_pos_give_size_and_case() {
         var file =
                 """
                 Item Name;Variation Name;Vendor;Categories;Country;Archived;Price
@@ -456,10 +456,10 @@ class GuidedListsTest {
     /// @param answers pairs of a question and its answer. Otherwise the prices are for what each
     ///   row names, and include VAT
     private List<PlannedRow> plan(String file, String columns, String... answers) {
-        var given = new HashMap<>(USUAL_ANSWERS);
+        var providedAnswers = new HashMap<>(USUAL_ANSWERS);
         for (int at = 0; at < answers.length; at += 2) {
-            given.put(answers[at], answers[at + 1]);
+            providedAnswers.put(answers[at], answers[at + 1]);
         }
-        return shop.guided(file, columns, given);
+        return shop.guided(file, columns, providedAnswers);
     }
 }

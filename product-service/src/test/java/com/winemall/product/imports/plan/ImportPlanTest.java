@@ -118,7 +118,7 @@ class ImportPlanTest {
     }
 
     @Test
-    void all_faults_of_a_row_are_named_and_the_other_rows_go_on() {
+    void all_errors_of_a_row_are_named_and_the_other_rows_go_on() {
         var rows =
                 shop.plan(
                         """
@@ -164,7 +164,7 @@ class ImportPlanTest {
     }
 
     @Test
-    void the_shops_own_file_and_those_of_programs_have_minor_units() {
+    void the_shops_own_file_and_those_of_integrations_have_minor_units() {
         var program =
                 shop.plan(
                         "sku,price\nEX-1,2100".getBytes(UTF_8),

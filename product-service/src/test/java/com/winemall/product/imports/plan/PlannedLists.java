@@ -55,13 +55,13 @@ public final class PlannedLists {
         return plan(list(file, options, mode, new QuestionResolver(Map.of(), Map.of()), null));
     }
 
-    ImportPreview preview(String file, QuestionResolver readings) {
+    ImportPreview preview(String file, QuestionResolver questionResolver) {
         var list =
                 list(
                         file.getBytes(UTF_8),
                         ImportOptions.NONE,
                         ImportMode.ROW_BY_ROW,
-                        readings,
+                        questionResolver,
                         null);
         return ImportPreview.of(plan(list), list);
     }
@@ -76,27 +76,27 @@ public final class PlannedLists {
 
     List<PlannedRow> guided(
             String file, String columns, ImportOptions options, Map<String, String> answers) {
-        Map<String, String> given = new HashMap<>();
+        Map<String, String> providedAnswers = new HashMap<>();
         while (true) {
             var list =
                     list(
                             file.getBytes(UTF_8),
                             options,
                             ImportMode.GUIDED,
-                            new QuestionResolver(given, Map.of()),
+                            new QuestionResolver(providedAnswers, Map.of()),
                             columns);
             var planned = plan(list);
-            var before = Map.copyOf(given);
+            var before = Map.copyOf(providedAnswers);
             for (var reading : list.readings().of(list.file())) {
                 for (var question : reading.questions()) {
                     var subject =
                             question.word() == null ? question.kind().name() : question.word();
-                    given.computeIfAbsent(
+                    providedAnswers.computeIfAbsent(
                             question.id(),
                             _ -> answers.getOrDefault(subject, answers.get(reading.field())));
                 }
             }
-            if (given.equals(before)) {
+            if (providedAnswers.equals(before)) {
                 return planned;
             }
         }
@@ -106,19 +106,19 @@ public final class PlannedLists {
             byte[] file,
             ImportOptions options,
             ImportMode mode,
-            QuestionResolver readings,
+            QuestionResolver questionResolver,
             String columns) {
         var sheet = WineListReader.sheet(file);
         var mapped =
                 ColumnMapping.read(WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns));
         return new WineList(
-                mapped, options, mode, readings, currency, BigDecimal.valueOf(20), 2026);
+                mapped, options, mode, questionResolver, currency, BigDecimal.valueOf(20), 2026);
     }
 
     private List<PlannedRow> plan(WineList list) {
-        var known = new KnownWines();
-        wines.forEach(known::add);
-        return ImportPlan.of(list, known, RULES, UUID::randomUUID);
+        var knownWines = new KnownWines();
+        wines.forEach(knownWines::add);
+        return ImportPlan.of(list, knownWines, RULES, UUID::randomUUID);
     }
 
     /// Gives the shop the wines that the rows add.

@@ -134,13 +134,13 @@ class WrittenValuesTest {
                     price        = BRL 5600    = LEFT_OUT price:OTHER_CURRENCY
                     price        = 3,90,00     = LEFT_OUT price:INVALID
                     """)
-    void an_unlikely_value_gets_a_warning_and_an_impossible_one_a_fault(
+    void an_unlikely_value_gets_a_warning_and_an_impossible_one_an_error(
             String column, String written, String verdict) {
         assertThat(verdict(plan("KRW", column, written).getFirst())).isEqualTo(verdict);
     }
 
     @Test
-    void prices_are_in_major_units_and_their_column_tells_the_decimal_mark() {
+    void prices_are_in_major_units_and_their_column_determines_the_decimal_mark() {
         assertThat(plan("EUR", "price", "22.99", "25", "€1,250.50", "1,250", "32.333"))
                 .extracting(row -> row.after("price"))
                 .containsExactly("2299", "2500", "125050", "125000", "3233");

@@ -115,7 +115,7 @@ class GrowthIT {
     }
 
     /// A request that is rejected or times out reads little, and must not pass for that reason.
-    private void check(String name, MallClient.Answer response) {
+    private void check(String name, MallClient.MallResponse response) {
         if (response.status() >= (matches(MAY_BE_REJECTED, name) ? 500 : 300)) {
             failures.add(
                     "%s: status %d, %s"

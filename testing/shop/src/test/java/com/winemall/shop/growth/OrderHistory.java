@@ -39,7 +39,7 @@ final class OrderHistory {
     private final String ofOrder;
     private final Map<String, String> ids;
     private int stored;
-    private int wanted;
+    private int target;
 
     /// @param interval the time between two orders
     OrderHistory(Shop shop, Duration interval) {
@@ -69,7 +69,7 @@ final class OrderHistory {
     }
 
     void growTo(int orders) {
-        wanted = orders;
+        target = orders;
         List<Runnable> parts = List.of(this::addOrders, this::addEmails, this::addOthers);
         parts.parallelStream().forEach(Runnable::run);
         stored = orders;
@@ -301,7 +301,7 @@ final class OrderHistory {
          offset 0) as copies
         """
                 .formatted(
-                        idPer(1), idPer(3), idPer(1000), stored + 1, wanted, interval, condition);
+                        idPer(1), idPer(3), idPer(1000), stored + 1, target, interval, condition);
     }
 
     /// Returns SQL for a UUIDv7 that this many consecutive orders share.

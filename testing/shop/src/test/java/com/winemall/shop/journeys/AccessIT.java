@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 class AccessIT extends Journey {
 
     @Test
-    void an_old_token_changes_no_bank_account_and_the_administrator_hears_of_a_real_change() {
+    void an_old_token_changes_no_bank_account_and_the_administrator_is_notified_of_a_real_change() {
         var number = "110-" + UUID.randomUUID().toString();
         var stolen = merchant.login().token();
         shop.advanceClock(Duration.ofMinutes(6));
@@ -25,10 +25,10 @@ class AccessIT extends Journey {
                 .put("holder", "Cave");
         var edit = Map.of("basedOn", settings.get("version"), "value", methods);
 
-        var refusal = shop.gateway().put("/api/settings/payment-methods", stolen, edit);
+        var rejection = shop.gateway().put("/api/settings/payment-methods", stolen, edit);
         merchant.changeSettings("paymentMethods", section -> section.setAll(methods));
 
-        assertThat(outcomeOf(refusal)).isEqualTo("INSUFFICIENT_USER_AUTHENTICATION");
+        assertThat(outcomeOf(rejection)).isEqualTo("INSUFFICIENT_USER_AUTHENTICATION");
         eventually()
                 .untilAsserted(() ->
                         assertThat(shop.mailbox().to(merchant.login().email()))
@@ -77,15 +77,15 @@ class AccessIT extends Journey {
     /// Reads the changed orders until one of them has its payment.
     private boolean hasPayments(String key) {
         var cursor = "";
-        JsonNode answer;
+        JsonNode response;
         do {
-            answer =
+            response =
                     shop.gateway()
                             .get("/api/orders/changes?cursor=" + cursor, key)
                             .expect(200)
                             .body();
-            cursor = answer.get("cursor").asString();
-        } while (answer.findValue("payment") == null && answer.get("hasMore").asBoolean());
-        return answer.findValue("payment") != null;
+            cursor = response.get("cursor").asString();
+        } while (response.findValue("payment") == null && response.get("hasMore").asBoolean());
+        return response.findValue("payment") != null;
     }
 }

@@ -90,8 +90,8 @@ class AfterPayingIT extends Journey {
 
         shop.advanceClockTo(Instant.parse(until.asString()));
 
-        var refusal = login.post(order.path() + "/withdrawals", wine.line(1));
-        assertThat(outcomeOf(refusal)).isEqualTo("NOT_WITHDRAWABLE");
+        var rejection = login.post(order.path() + "/withdrawals", wine.line(1));
+        assertThat(outcomeOf(rejection)).isEqualTo("NOT_WITHDRAWABLE");
     }
 
     private Order delivered(Wine wine, int bottles) {

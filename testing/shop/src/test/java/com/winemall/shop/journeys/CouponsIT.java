@@ -31,7 +31,7 @@ class CouponsIT extends Journey {
     }
 
     @Test
-    void a_refused_coupon_gives_the_stock_of_its_order_back() {
+    void a_rejected_coupon_releases_the_stock_of_its_order() {
         var wine = merchant.addWine(1);
         var shopper = shop.newShopper();
         var coupon = couponOf(shopper, Map.of("minimumSubtotal", 2 * PRICE));
@@ -75,7 +75,7 @@ class CouponsIT extends Journey {
     }
 
     @Test
-    void a_coupon_is_refused_after_its_campaign_has_ended() {
+    void a_coupon_is_rejected_after_its_campaign_has_ended() {
         var wine = merchant.addWine(1);
         var shopper = shop.newShopper();
         var end = shop.now().plus(Duration.ofMinutes(10));
@@ -88,7 +88,7 @@ class CouponsIT extends Journey {
     }
 
     @Test
-    void of_30_customers_in_a_rush_10_get_a_coupon_and_the_first_on_the_waitlist_gets_the_next() {
+    void of_30_customers_at_once_10_get_a_coupon_and_the_first_on_the_waitlist_gets_the_next() {
         var campaign = merchant.startCampaign(10, DISCOUNT, Map.of());
         var crowd = shop.newShoppers(30);
 

@@ -4,7 +4,7 @@ import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.LedgerClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.shop.Merchant;
 import com.winemall.shop.Shop;
 import com.winemall.shop.ShopTest;
@@ -48,7 +48,7 @@ abstract class Journey {
     }
 
     /// Returns the outcome of an entry or a claim, or the code of any rejection.
-    static String outcomeOf(Answer answer) {
-        return answer.body().path(answer.status() < 400 ? "outcome" : "code").asString("");
+    static String outcomeOf(MallResponse response) {
+        return response.body().path(response.status() < 400 ? "outcome" : "code").asString("");
     }
 }

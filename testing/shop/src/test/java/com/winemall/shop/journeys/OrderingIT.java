@@ -131,15 +131,15 @@ class OrderingIT extends Journey {
         merchant.login().put("/api/holiday", holiday).expect(200);
         merchant.afterTest(() -> merchant.login().delete("/api/holiday").expect(204));
 
-        var refusal = shopper.tryToOrder(wine, 1, Map.of(), "during the holiday");
-        assertThat(outcomeOf(refusal)).isEqualTo("SHOP_ON_HOLIDAY");
+        var rejection = shopper.tryToOrder(wine, 1, Map.of(), "during the holiday");
+        assertThat(outcomeOf(rejection)).isEqualTo("SHOP_ON_HOLIDAY");
 
         shop.advanceClockTo(until);
         assertThat(shopper.order(wine, 1).status()).isEqualTo("NOTPAYED");
     }
 
     @Test
-    void a_customer_who_deletes_the_account_gives_the_unpaid_bottles_back() {
+    void a_customer_who_deletes_the_account_releases_the_unpaid_bottles() {
         var wine = merchant.addWine(3);
         var login = shop.newShopper().order(wine, 3).customer().login();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0).andHeld(3));

@@ -34,7 +34,7 @@ class PayingIT extends Journey {
     }
 
     @Test
-    void a_card_is_charged_once_although_the_answer_of_the_provider_is_lost() {
+    void a_card_is_charged_once_although_the_response_of_the_provider_is_lost() {
         var wine = merchant.addWine(1);
         var order = shop.newShopper().order(wine, 1);
 
@@ -149,7 +149,7 @@ class PayingIT extends Journey {
     }
 
     @Test
-    void a_transfer_that_never_comes_is_asked_for_again_and_then_frees_the_bottle() {
+    void a_transfer_that_never_comes_gets_a_reminder_and_then_frees_the_bottle() {
         var wine = merchant.addWine(1);
         var order = orderToPayByTransfer(wine);
 
@@ -230,7 +230,7 @@ class PayingIT extends Journey {
     }
 
     @Test
-    void a_new_bank_account_is_told_and_no_earlier_request_to_pay_can_be_sent_again() {
+    void a_new_bank_account_is_announced_and_no_earlier_request_to_pay_can_be_sent_again() {
         var order = orderToPayByTransfer(merchant.addWine(1));
         var first = emailAbout(order, "PAYMENT_INSTRUCTIONS");
 

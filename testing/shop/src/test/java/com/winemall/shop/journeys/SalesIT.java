@@ -76,7 +76,7 @@ class SalesIT extends Journey {
     }
 
     @Test
-    void a_release_that_is_cancelled_refunds_its_winners_and_tells_them_why() {
+    void a_release_that_is_cancelled_refunds_its_winners_and_notifies_them() {
         var wine = merchant.addWine(6);
         var release = merchant.openSale(wine, 6, Map.of());
         var winner = shop.newShopper();
@@ -94,7 +94,7 @@ class SalesIT extends Journey {
     }
 
     @Test
-    void a_ballot_draws_2_winners_of_6_entrants_and_tells_the_others() {
+    void a_ballot_draws_2_winners_of_6_entrants_and_notifies_the_others() {
         var wine = merchant.addWine(2);
         var drawAt = shop.now().plus(Duration.ofMinutes(10));
         var entriesUntil = drawAt.minus(Duration.ofMinutes(5));

@@ -42,7 +42,7 @@ class SupplierIT extends Journey {
         retryUntil("FAILED", wine);
 
         shop.awaitEmails(stockManager, "REPLENISHMENT_FAILED");
-        assertThat(LoggedErrors.take())
+        assertThat(LoggedErrors.drain())
                 .singleElement()
                 .asString()
                 .endsWith("replenishment request failed");

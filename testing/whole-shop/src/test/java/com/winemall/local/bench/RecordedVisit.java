@@ -34,7 +34,7 @@ public final class RecordedVisit {
                 visit.pay(order, 0);
             }
         }
-        assertThat(results.setbacks).isEmpty();
+        assertThat(results.retries).isEmpty();
         return sent;
     }
 }

@@ -232,7 +232,7 @@ class ComposeFilesTest {
         return containers
                 .valueStream()
                 .flatMap(container -> container.path("environment").propertyNames().stream())
-                .filter(name -> name.startsWith("WINEMALL_") && !KNOWN.knows(name))
+                .filter(name -> name.startsWith("WINEMALL_") && !KNOWN.isKnown(name))
                 .toList();
     }
 
@@ -247,7 +247,7 @@ class ComposeFilesTest {
     private JsonNode containers(String file) {
         var compose =
                 Stream.of(List.of("docker", "compose"), List.of("docker-compose"))
-                        .filter(command -> ComposedMall.answers(with(command, "version")))
+                        .filter(command -> ComposedMall.succeeds(with(command, "version")))
                         .findFirst()
                         .orElseGet(() -> abort("compose is not installed"));
         var path = DIRECTORY.resolve(file).toString();

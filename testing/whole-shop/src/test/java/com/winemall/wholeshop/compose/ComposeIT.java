@@ -45,11 +45,11 @@ class ComposeIT {
 
     private static final Duration WINDOW = Duration.ofSeconds(45);
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(200);
     private static final int CUSTOMERS = 20;
     private static final int ORDERS_EACH = 15;
     private static final int UNITS = 100;
-    private static final int AT_ONCE = 32;
+    private static final int CONCURRENCY = 32;
     private static final int PLACED_BEFORE_THE_KILL = 60;
     private static final PrintWriter OUT = new PrintWriter(System.out, true, UTF_8);
 
@@ -85,7 +85,7 @@ class ComposeIT {
                         new MailboxClient(composed.mailbox()),
                         new LedgerClient(composed.payments()),
                         admin(),
-                        new SignUpClient(mall)::make,
+                        new SignUpClient(mall)::create,
                         WINDOW,
                         OUT);
 
@@ -113,7 +113,7 @@ class ComposeIT {
     ///
     /// @param disturbance the fault to inject while the orders are placed
     private static void everyOrderEnds(Runnable disturbance) {
-        var customers = new SignUpClient(mall).make(CUSTOMERS);
+        var customers = new SignUpClient(mall).create(CUSTOMERS);
         var wine = new OfferClient(mall, admin()).wine("Scarce", UNITS);
         var placed = new AtomicInteger();
 
@@ -143,7 +143,7 @@ class ComposeIT {
 
     @Test
     void data_in_volumes_survive_new_containers() {
-        var customers = new SignUpClient(mall).make(1);
+        var customers = new SignUpClient(mall).create(1);
         var wine = new OfferClient(mall, admin()).wine("Kept", 1);
         var order = place(customers.getFirst(), wine, UUID.randomUUID());
 
@@ -159,7 +159,7 @@ class ComposeIT {
 
     private static CompletableFuture<Void> placeAll(
             List<Customer> customers, String wine, ExecutorService threads, AtomicInteger placed) {
-        var turns = new Semaphore(AT_ONCE);
+        var permits = new Semaphore(CONCURRENCY);
         var orders =
                 customers.stream()
                         .flatMap(customer ->
@@ -167,7 +167,7 @@ class ComposeIT {
                                         .mapToObj(_ ->
                                                 CompletableFuture.runAsync(
                                                         () -> {
-                                                            turns.acquireUninterruptibly();
+                                                            permits.acquireUninterruptibly();
                                                             try {
                                                                 place(
                                                                         customer,
@@ -175,7 +175,7 @@ class ComposeIT {
                                                                         UUID.randomUUID());
                                                                 placed.incrementAndGet();
                                                             } finally {
-                                                                turns.release();
+                                                                permits.release();
                                                             }
                                                         },
                                                         threads)));
@@ -188,24 +188,24 @@ class ComposeIT {
         var body = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            String refusal;
+            String rejection;
             try {
-                var answer =
+                var response =
                         mall.post(
                                 "/api/orders",
                                 customer.accessToken(),
                                 body,
                                 Map.of("Idempotency-Key", key.toString()));
-                if (answer.status() == 202) {
-                    return answer.body().get("id").asString();
+                if (response.status() == 202) {
+                    return response.body().get("id").asString();
                 }
-                refusal = answer.toString();
-                assertThat(answer.status()).as(refusal).isIn(409, 500, 502, 503, 504);
+                rejection = response.toString();
+                assertThat(response.status()).as(rejection).isIn(409, 500, 502, 503, 504);
             } catch (UncheckedIOException e) {
-                refusal = e.toString();
+                rejection = e.toString();
             }
-            assertThat(System.nanoTime()).as(refusal).isLessThan(deadline);
-            LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+            assertThat(System.nanoTime()).as(rejection).isLessThan(deadline);
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
     }
 

@@ -34,10 +34,10 @@ final class ComposedMall {
     private final Path directory;
     private final Path secrets;
     private final Map<String, String> settings;
-    private final int gatewayPort = FreePorts.one();
-    private final int mailboxPort = FreePorts.one();
-    private final int supplierPort = FreePorts.one();
-    private final int paymentsPort = FreePorts.one();
+    private final int gatewayPort = FreePorts.next();
+    private final int mailboxPort = FreePorts.next();
+    private final int supplierPort = FreePorts.next();
+    private final int paymentsPort = FreePorts.next();
     private String file = SEPARATE;
 
     private ComposedMall(Path directory, Path secrets) {
@@ -86,7 +86,7 @@ final class ComposedMall {
         var mall = new ComposedMall(directory, secrets);
         for (var image : mall.compose("config", "--images").lines().sorted().distinct().toList()) {
             assumeTrue(
-                    answers("docker", "image", "inspect", image),
+                    succeeds("docker", "image", "inspect", image),
                     "there is no image " + image + " here; deploy/images/build makes the mall's");
         }
         mall.downWithVolumes();
@@ -98,8 +98,8 @@ final class ComposedMall {
         assumeTrue(
                 "containers".equals(System.getProperty("winemall.test.backends")),
                 "Run with -Pcontainers to test with containers");
-        assumeTrue(answers("docker", "version"), "no Docker engine is running");
-        assumeTrue(answers("docker", "compose", "version"), "docker has no compose");
+        assumeTrue(succeeds("docker", "version"), "no Docker engine is running");
+        assumeTrue(succeeds("docker", "compose", "version"), "docker has no compose");
     }
 
     /// Starts the containers of this file with the existing volumes, and removes all others.
@@ -179,7 +179,7 @@ final class ComposedMall {
         return Path.of(System.getProperty("basedir", "")).toAbsolutePath().getParent().getParent();
     }
 
-    static boolean answers(String... command) {
+    static boolean succeeds(String... command) {
         try {
             return run(new ProcessBuilder(command)).exitCode() == 0;
         } catch (UncheckedIOException _) {
@@ -191,20 +191,20 @@ final class ComposedMall {
     static String run(Map<String, String> settings, String... command) {
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(settings);
-        var ended = run(builder);
-        assertThat(ended.exitCode()).as(String.join(" ", command) + "\n" + ended.said()).isZero();
-        return ended.said();
+        var result = run(builder);
+        assertThat(result.exitCode()).as(String.join(" ", command) + "\n" + result.output()).isZero();
+        return result.output();
     }
 
-    private static Ended run(ProcessBuilder builder) {
+    private static Result run(ProcessBuilder builder) {
         try {
             var process =
                     builder.redirectError(ProcessBuilder.Redirect.INHERIT)
                             .redirectInput(
                                     ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                             .start();
-            var said = new String(process.getInputStream().readAllBytes(), UTF_8);
-            return new Ended(process.waitFor(), said);
+            var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            return new Result(process.waitFor(), output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -213,5 +213,5 @@ final class ComposedMall {
         }
     }
 
-    private record Ended(int exitCode, String said) {}
+    private record Result(int exitCode, String output) {}
 }

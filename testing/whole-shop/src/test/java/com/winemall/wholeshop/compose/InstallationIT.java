@@ -95,7 +95,7 @@ class InstallationIT {
         merchant.awaitStatus(earlier, "PREPARING");
         merchant.awaitStock(wine, BOTTLES - 1);
         assertThat(merchant.get(later).status()).isEqualTo(404);
-        merchant.awaitAnswer("/api/databases", it -> !it.findValues("lostAfter").isEmpty());
+        merchant.awaitResponse("/api/databases", it -> !it.findValues("lostAfter").isEmpty());
     }
 
     @Test
@@ -160,7 +160,7 @@ class InstallationIT {
 
     private String invoiceOf(String order, Merchant merchant) {
         var issued =
-                merchant.awaitAnswer(order + "/invoices", it -> !it.path("invoices").isEmpty());
+                merchant.awaitResponse(order + "/invoices", it -> !it.path("invoices").isEmpty());
         var id = issued.at("/invoices/0/id").asString();
         return server.getByHttps("/api/invoices/" + id + "/pdf", merchant.token());
     }

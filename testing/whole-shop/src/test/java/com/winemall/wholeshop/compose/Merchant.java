@@ -3,7 +3,7 @@ package com.winemall.wholeshop.compose;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ final class Merchant {
 
     /// Logs in for the first time, and sets up two-factor authentication.
     Merchant(MallClient shop, String email, String password) throws GeneralSecurityException {
-        this.shop = shop.patient();
+        this.shop = shop.withRetries();
         this.email = email;
         this.password = password;
         this.token = this.shop.login(email, password);
@@ -48,8 +48,8 @@ final class Merchant {
     /// Uses a recovery code, because the app's next code would take half a minute.
     void logIn() {
         var login = Map.of("email", email, "password", password, "code", recoveryCodes.next());
-        var answer = shop.post("/api/auth/login", null, login).expect(200);
-        token = answer.body().get("accessToken").asString();
+        var response = shop.post("/api/auth/login", null, login).expect(200);
+        token = response.body().get("accessToken").asString();
     }
 
     String token() {
@@ -127,26 +127,26 @@ final class Merchant {
     }
 
     void awaitStatus(String order, String status) {
-        awaitAnswer(order, it -> it.path("status").asString("").equals(status));
+        awaitResponse(order, it -> it.path("status").asString("").equals(status));
     }
 
     void awaitStock(String wine, int onHand) {
-        awaitAnswer(
+        awaitResponse(
                 "/api/products/" + wine + "/stock", it -> it.path("onHand").asInt(-1) == onHand);
     }
 
-    JsonNode awaitAnswer(String path, Predicate<JsonNode> condition) {
+    JsonNode awaitResponse(String path, Predicate<JsonNode> condition) {
         return await(path)
                 .atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> get(path).body(), condition);
     }
 
-    Answer get(String path) {
+    MallResponse get(String path) {
         return shop.get(path, token);
     }
 
-    private Answer post(String path, Object body) {
+    private MallResponse post(String path, Object body) {
         return shop.post(path, token, body);
     }
 

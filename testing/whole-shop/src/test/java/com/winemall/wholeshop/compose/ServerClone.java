@@ -69,10 +69,10 @@ final class ServerClone implements AutoCloseable {
 
     /// Ports 80 and 443 would be open to the network, and may be taken.
     void useFreePorts() {
-        gatewayPort = FreePorts.one();
-        httpsPort = FreePorts.one();
+        gatewayPort = FreePorts.next();
+        httpsPort = FreePorts.next();
         environment.put("WINEMALL_GATEWAY_AT", "127.0.0.1:" + gatewayPort);
-        environment.put("WINEMALL_HTTP_AT", "127.0.0.1:" + FreePorts.one());
+        environment.put("WINEMALL_HTTP_AT", "127.0.0.1:" + FreePorts.next());
         environment.put("WINEMALL_HTTPS_AT", "127.0.0.1:" + httpsPort);
     }
 

@@ -2,8 +2,8 @@ package com.winemall.wholeshop.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.wholeshop.monitoring.Watched.Alert;
-import com.winemall.wholeshop.monitoring.Watched.Panel;
+import com.winemall.wholeshop.monitoring.MonitoringConfig.Alert;
+import com.winemall.wholeshop.monitoring.MonitoringConfig.Panel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +22,17 @@ class MonitoringTest {
 
     @Test
     void every_alert_has_a_section_in_the_runbook() {
-        var watched = Watched.in(PROJECT);
+        var config = MonitoringConfig.in(PROJECT);
 
-        assertThat(watched.alerts()).hasSizeGreaterThan(20);
-        assertThat(watched.helpless()).isEmpty();
-        assertThat(watched.alerts()).extracting(Alert::name).doesNotHaveDuplicates();
+        assertThat(config.alerts()).hasSizeGreaterThan(20);
+        assertThat(config.invalidAlerts()).isEmpty();
+        assertThat(config.alerts()).extracting(Alert::name).doesNotHaveDuplicates();
     }
 
     @Test
     void an_alert_without_its_section_is_found() {
         var planted =
-                watched(
+                config(
                         alert("NoSection", "docs/operations/runbook.md#nowhere"),
                         alert("NotNamed", "docs/operations/runbook.md#service-down"),
                         alert("NoRunbook", "null"),
@@ -43,7 +43,7 @@ class MonitoringTest {
                                 "shrug",
                                 "docs/operations/runbook.md#service-down"));
 
-        assertThat(planted.helpless())
+        assertThat(planted.invalidAlerts())
                 .containsExactly(
                         "NoSection: there is no docs/operations/runbook.md#nowhere",
                         "NotNamed: docs/operations/runbook.md#service-down does not name it",
@@ -54,7 +54,7 @@ class MonitoringTest {
     @Test
     void a_metric_that_no_service_has_is_reported_with_its_dashboard() {
         var planted =
-                new Watched(
+                new MonitoringConfig(
                         List.of(
                                 new Alert("Renamed", "max(winemall_sagas_stock) > 0", "page", ""),
                                 new Alert("Down", "up == 0", "page", "")),
@@ -98,8 +98,8 @@ class MonitoringTest {
                 Arguments.of("max_over_time(a[30s]) == bool 1", Set.of("a")));
     }
 
-    private static Watched watched(Alert... alerts) {
-        return new Watched(
+    private static MonitoringConfig config(Alert... alerts) {
+        return new MonitoringConfig(
                 List.of(alerts),
                 List.of(),
                 Map.of("service-down", "Service down\n\nAlerts: `Fine`, `Unclear`."));

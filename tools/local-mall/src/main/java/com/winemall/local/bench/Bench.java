@@ -65,21 +65,21 @@ public final class Bench {
             IntPredicate manyProducts = i -> isPlaced(client, customers, many, null, i);
             measureCold(manyProducts);
             warmUp(client, warmup, someWithCoupons(client, customers, many, warmup));
-            boolean allRight = place("many products", client, orders, manyProducts);
-            allRight &=
+            boolean passed = place("many products", client, orders, manyProducts);
+            passed &=
                     place(
                             "one hot product",
                             client,
                             orders,
                             i -> isPlaced(client, customers, hot, null, i));
             var coupons = coupons(customers, orders);
-            allRight &=
+            passed &=
                     place(
                             "with coupons",
                             client,
                             orders,
                             i -> isPlaced(client, customers, many, coupons.get(i), i));
-            return allRight;
+            return passed;
         }
     }
 
@@ -97,41 +97,41 @@ public final class Bench {
             measureCold(new Purchases(client, customers, many));
             var someCoupons = coupons(customers, warmup / KINDS_OF_ORDERS);
             warmUp(client, warmup, new Purchases(client, customers, many, someCoupons));
-            boolean allRight =
+            boolean passed =
                     sell("many products", client, orders, new Purchases(client, customers, many));
-            allRight &=
+            passed &=
                     sell("one hot product", client, orders, new Purchases(client, customers, hot));
             var withCoupons = new Purchases(client, customers, many, coupons(customers, orders));
-            allRight &=
+            passed &=
                     meter.measureUntilIdle(
                             orders, () -> sell("with coupons", client, orders, withCoupons));
-            return allRight;
+            return passed;
         }
     }
 
     private boolean place(String kind, OrderClient client, int orders, IntPredicate call) {
-        boolean allRight = meter.measure(kind, "completed", orders, call);
-        tellWrong(client);
-        return allRight;
+        boolean passed = meter.measure(kind, "completed", orders, call);
+        printErrors(client);
+        return passed;
     }
 
     private boolean sell(String kind, OrderClient client, int orders, Purchases purchases) {
         long before = ledger.totals().captured();
-        boolean allRight = meter.measure(kind, "paid", orders, purchases);
+        boolean passed = meter.measure(kind, "paid", orders, purchases);
         long expected = purchases.total();
-        long taken = ledger.totals().captured() - before;
+        long captured = ledger.totals().captured() - before;
         out.printf("    pay to PREPARING   %s%n", purchases.latencies());
         out.printf(
                 "    amount captured    %,d won%s%n",
-                taken, taken == expected ? "" : ", but paid orders total %,d".formatted(expected));
-        tellWrong(client);
-        return allRight && taken == expected;
+                captured, captured == expected ? "" : ", but paid orders total %,d".formatted(expected));
+        printErrors(client);
+        return passed && captured == expected;
     }
 
-    private void tellWrong(OrderClient client) {
-        client.wrongAnswers()
-                .forEach((answer, times) ->
-                        out.printf("    errors             %s, %d times%n", answer, times));
+    private void printErrors(OrderClient client) {
+        client.drainErrors()
+                .forEach((response, times) ->
+                        out.printf("    errors             %s, %d times%n", response, times));
         out.flush();
     }
 
@@ -144,7 +144,7 @@ public final class Bench {
                 load.perSecond() == 0 ? "" : ", " + load.perSecond() + " orders per second",
                 warmup);
         out.flush();
-        return CustomerFactory.make(CUSTOMERS, admin);
+        return CustomerFactory.create(CUSTOMERS, admin);
     }
 
     private List<String> wines(int count) {
@@ -172,7 +172,7 @@ public final class Bench {
         if (orders > 0) {
             load.run(orders, call);
         }
-        tellWrong(client);
+        printErrors(client);
     }
 
     private static boolean isPlaced(

@@ -16,7 +16,7 @@ import java.util.Set;
 public record Costs(Map<String, ProcessCost> parts, Duration generator) {
 
     /// Simulators and the fault panel, which do not count as the mall's CPU time.
-    static final Set<String> NOT_THE_MALL = Set.of("simulators", "payments", Parts.FAULT_PANEL);
+    static final Set<String> EXCLUDED_FROM_TOTAL = Set.of("simulators", "payments", Parts.FAULT_PANEL);
 
     public static Costs now(Parts parts) {
         Map<String, ProcessCost> costs = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ public record Costs(Map<String, ProcessCost> parts, Duration generator) {
     /// CPU time of the services and their servers.
     public Duration mallSince(Costs earlier) {
         return parts.keySet().stream()
-                .filter(part -> !NOT_THE_MALL.contains(part))
+                .filter(part -> !EXCLUDED_FROM_TOTAL.contains(part))
                 .map(part -> since(earlier, part))
                 .reduce(Duration.ZERO, Duration::plus);
     }

@@ -23,16 +23,16 @@ public record Load(int clients, int perSecond) {
     Result run(int calls, IntPredicate call) {
         var latencies = histogram();
         var next = new AtomicInteger();
-        var wrong = new AtomicInteger();
-        long began = System.nanoTime();
+        var failed = new AtomicInteger();
+        long startedAt = System.nanoTime();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int client = 0; client < clients; client++) {
                 threads.execute(() -> {
                     for (int i = next.getAndIncrement(); i < calls; i = next.getAndIncrement()) {
-                        long start = perSecond == 0 ? System.nanoTime() : began + startOf(i);
+                        long start = perSecond == 0 ? System.nanoTime() : startedAt + startOf(i);
                         awaitMoment(start);
                         if (!call.test(i)) {
-                            wrong.incrementAndGet();
+                            failed.incrementAndGet();
                         }
                         record(latencies, start);
                     }
@@ -40,9 +40,9 @@ public record Load(int clients, int perSecond) {
             }
         }
         return new Result(
-                calls - wrong.get(),
-                wrong.get(),
-                Duration.ofNanos(System.nanoTime() - began),
+                calls - failed.get(),
+                failed.get(),
+                Duration.ofNanos(System.nanoTime() - startedAt),
                 latencies);
     }
 
@@ -63,16 +63,16 @@ public record Load(int clients, int perSecond) {
     }
 
     static void awaitMoment(long moment) {
-        for (long left = moment - System.nanoTime(); left > 0; left = moment - System.nanoTime()) {
-            LockSupport.parkNanos(left);
+        for (long remaining = moment - System.nanoTime(); remaining > 0; remaining = moment - System.nanoTime()) {
+            LockSupport.parkNanos(remaining);
         }
     }
 
     /// @param latencies the latencies from request to outcome, in microseconds
-    record Result(int right, int wrong, Duration took, Histogram latencies) {
+    record Result(int succeeded, int failed, Duration elapsed, Histogram latencies) {
 
         double perSecond() {
-            return right / (took.toNanos() / 1e9);
+            return succeeded / (elapsed.toNanos() / 1e9);
         }
 
         double millisAt(double percentile) {

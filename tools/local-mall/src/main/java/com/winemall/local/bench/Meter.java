@@ -20,14 +20,14 @@ final class Meter {
         this.out = out;
     }
 
-    /// @param done the expected outcome in one word, for the output
+    /// @param outcome the expected outcome in one word, for the output
     /// @return whether all calls were as expected
-    boolean measure(String kind, String done, int calls, IntPredicate call) {
+    boolean measure(String kind, String outcome, int calls, IntPredicate call) {
         var before = Costs.now(parts);
         var result = load.run(calls, call);
         var after = Costs.now(parts);
-        print(kind, done, result, before, after);
-        return result.wrong() == 0;
+        print(kind, outcome, result, before, after);
+        return result.failed() == 0;
     }
 
     /// Runs a scenario, and prints its cost per order, including the work that follows the
@@ -37,7 +37,7 @@ final class Meter {
     boolean measureUntilIdle(int orders, BooleanSupplier scenario) {
         var start = DatabaseWrites.whenIdle();
         var before = Costs.now(parts);
-        boolean allRight = scenario.getAsBoolean();
+        boolean passed = scenario.getAsBoolean();
         var end = DatabaseWrites.whenIdle();
         var cpu = Costs.now(parts).mallSince(before);
         out.printf("    CPU, until idle    %8.2f s per 1,000%n", (double) cpu.toMillis() / orders);
@@ -51,10 +51,10 @@ final class Meter {
                 start.lsn(),
                 end.lsn());
         out.flush();
-        return allRight;
+        return passed;
     }
 
-    private void print(String kind, String done, Load.Result result, Costs before, Costs after) {
+    private void print(String kind, String outcome, Load.Result result, Costs before, Costs after) {
 
         var perPart = new StringBuilder();
         for (var part : after.parts().keySet()) {
@@ -64,7 +64,7 @@ final class Meter {
                             .formatted(
                                     part,
                                     perThousand(cpu, result),
-                                    Costs.NOT_THE_MALL.contains(part)
+                                    Costs.EXCLUDED_FROM_TOTAL.contains(part)
                                             ? "  (excluded from the total)"
                                             : ""));
         }
@@ -79,11 +79,11 @@ final class Meter {
                 %s\
                 """,
                 kind,
-                done,
+                outcome,
                 result.perSecond(),
-                result.right(),
-                result.took().toMillis() / 1000.0,
-                result.wrong(),
+                result.succeeded(),
+                result.elapsed().toMillis() / 1000.0,
+                result.failed(),
                 result.millisAt(50),
                 result.millisAt(99),
                 perThousand(after.mallSince(before), result),
@@ -94,6 +94,6 @@ final class Meter {
     }
 
     private static double perThousand(Duration cpu, Load.Result result) {
-        return cpu.toMillis() / 1000.0 / Math.max(result.right(), 1) * 1000;
+        return cpu.toMillis() / 1000.0 / Math.max(result.succeeded(), 1) * 1000;
     }
 }

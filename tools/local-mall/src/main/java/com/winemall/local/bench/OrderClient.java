@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class OrderClient implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    private static final int NO_ANSWER = 0;
+    private static final int NO_RESPONSE = 0;
     private static final int OK = 200;
     private static final int ACCEPTED = 202;
 
@@ -37,7 +37,7 @@ final class OrderClient implements AutoCloseable {
 
     private final URI orders;
     private final HttpClient http;
-    private final Map<String, Integer> wrong = new ConcurrentHashMap<>();
+    private final Map<String, Integer> errors = new ConcurrentHashMap<>();
 
     OrderClient(URI gateway) {
         this.orders = gateway.resolve("/api/orders");
@@ -58,12 +58,12 @@ final class OrderClient implements AutoCloseable {
                         + "\",\"quantity\":1}]"
                         + (coupon == null ? "" : ",\"promoCode\":\"" + coupon + "\"")
                         + "}";
-        var answer = send(post(orders, customer, body).header("Prefer", "wait=30").build());
-        if (answer.status() != ACCEPTED || !answer.is("NOTPAYED") || !answer.isOrder()) {
-            wrong("an order", answer);
+        var response = send(post(orders, customer, body).header("Prefer", "wait=30").build());
+        if (response.status() != ACCEPTED || !response.is("NOTPAYED") || !response.isOrder()) {
+            recordError("an order", response);
             return Optional.empty();
         }
-        return Optional.of(answer.body().substring(ID.length(), ID.length() + ID_LENGTH));
+        return Optional.of(response.body().substring(ID.length(), ID.length() + ID_LENGTH));
     }
 
     /// Pays an order.
@@ -71,24 +71,24 @@ final class OrderClient implements AutoCloseable {
     /// @return whether its stock was committed and the money captured
     boolean pay(Customer customer, String order) {
         var one = URI.create(orders + "/" + order);
-        var answer = send(post(URI.create(one + "/payment"), customer, PAYMENT).build());
+        var response = send(post(URI.create(one + "/payment"), customer, PAYMENT).build());
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (answer.isUnderWay() && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-            answer = send(request(one, customer).GET().build());
+        while (response.isPaying() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            response = send(request(one, customer).GET().build());
         }
-        if (answer.status() != OK || !answer.is("PREPARING")) {
-            wrong("a payment", answer);
+        if (response.status() != OK || !response.is("PREPARING")) {
+            recordError("a payment", response);
             return false;
         }
         return true;
     }
 
     /// Unexpected responses since the last call, with the number of each.
-    Map<String, Integer> wrongAnswers() {
-        Map<String, Integer> answers = new TreeMap<>(wrong);
-        wrong.clear();
-        return answers;
+    Map<String, Integer> drainErrors() {
+        Map<String, Integer> counts = new TreeMap<>(errors);
+        errors.clear();
+        return counts;
     }
 
     @Override
@@ -96,8 +96,8 @@ final class OrderClient implements AutoCloseable {
         http.close();
     }
 
-    private void wrong(String wanted, Answer answer) {
-        wrong.merge(wanted + " returned " + answer.inShort(), 1, Integer::sum);
+    private void recordError(String operation, Response response) {
+        errors.merge(operation + " returned " + response.summary(), 1, Integer::sum);
     }
 
     private static HttpRequest.Builder post(URI uri, Customer customer, String body) {
@@ -112,29 +112,29 @@ final class OrderClient implements AutoCloseable {
                 .header("Authorization", "Bearer " + customer.accessToken());
     }
 
-    private Answer send(HttpRequest request) {
+    private Response send(HttpRequest request) {
         try {
             var response = http.send(request, BodyHandlers.ofString());
-            return new Answer(response.statusCode(), response.body());
+            return new Response(response.statusCode(), response.body());
         } catch (IOException e) {
-            return new Answer(NO_ANSWER, e.toString());
+            return new Response(NO_RESPONSE, e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Answer(NO_ANSWER, e.toString());
+            return new Response(NO_RESPONSE, e.toString());
         }
     }
 
     /// @param body the error, if there was no response
-    private record Answer(int status, String body) {
+    private record Response(int status, String body) {
 
-        private static final Pattern WORDS =
+        private static final Pattern CODES =
                 Pattern.compile("\"(?:status|code|orderStatus)\":\"([A-Z_]+)\"");
 
         boolean isOrder() {
             return body.startsWith(ID);
         }
 
-        boolean isUnderWay() {
+        boolean isPaying() {
             return (status == OK || status == ACCEPTED) && is("PAYING");
         }
 
@@ -144,13 +144,13 @@ final class OrderClient implements AutoCloseable {
 
         /// The status and the codes in the response, without ids, so that equal responses are counted
         /// together.
-        String inShort() {
-            if (status == NO_ANSWER) {
+        String summary() {
+            if (status == NO_RESPONSE) {
                 return "no response: " + body;
             }
-            var words = new StringBuilder().append(status);
-            WORDS.matcher(body).results().forEach(word -> words.append(' ').append(word.group(1)));
-            return words.toString();
+            var summary = new StringBuilder().append(status);
+            CODES.matcher(body).results().forEach(word -> summary.append(' ').append(word.group(1)));
+            return summary.toString();
         }
     }
 }

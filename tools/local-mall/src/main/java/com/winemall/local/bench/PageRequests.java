@@ -30,7 +30,7 @@ final class PageRequests {
 
     /// A browser notices at once that the gateway has closed an idle connection. This class has no
     /// thread for that, and checks at this interval.
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
+    private static final Duration STALE_CHECK_INTERVAL = Duration.ofSeconds(15);
 
     /// The cookies that the gateway reads on every path.
     private static final Set<String> SITE_WIDE = Set.of("access", "waiting-room");
@@ -65,9 +65,9 @@ final class PageRequests {
     /// @return a response with status 0 if the shop cannot be reached
     Response send(String method, String path, @Nullable String body, Map<String, String> headers) {
         recorder.accept(method + " " + path);
-        boolean isKept = connection != null;
+        boolean isReused = connection != null;
         var response = sendOnce(method, path, body, headers);
-        return response.status() == 0 && isKept ? sendOnce(method, path, body, headers) : response;
+        return response.status() == 0 && isReused ? sendOnce(method, path, body, headers) : response;
     }
 
     private Response sendOnce(
@@ -133,8 +133,8 @@ final class PageRequests {
     }
 
     /// When [#closeIfEnded] is due, in milliseconds since 1970.
-    long nextLookAt() {
-        return connection == null ? Long.MAX_VALUE : seenOpenAt + BETWEEN_LOOKS.toMillis();
+    long nextCheckAt() {
+        return connection == null ? Long.MAX_VALUE : seenOpenAt + STALE_CHECK_INTERVAL.toMillis();
     }
 
     void closeIfEnded() {

@@ -41,7 +41,7 @@ final class PageSocket implements AutoCloseable {
     static PageSocket open(Network network, String cookies) throws IOException {
         var opened = new PageSocket(network.connect());
         try {
-            opened.shakeHands(network.host(), cookies);
+            opened.handshake(network.host(), cookies);
             return opened;
         } catch (IOException e) {
             opened.close();
@@ -49,7 +49,7 @@ final class PageSocket implements AutoCloseable {
         }
     }
 
-    private void shakeHands(String host, String cookies) throws IOException {
+    private void handshake(String host, String cookies) throws IOException {
         var request =
                 """
                 GET %s HTTP/1.1\r
@@ -85,12 +85,12 @@ final class PageSocket implements AutoCloseable {
     /// @return null if the time is over
     /// @throws IOException if the connection has ended
     @Nullable String receive(long until) throws IOException {
-        for (long left = until - System.currentTimeMillis();
-                left > 0;
-                left = until - System.currentTimeMillis()) {
+        for (long remaining = until - System.currentTimeMillis();
+                remaining > 0;
+                remaining = until - System.currentTimeMillis()) {
             int opcode;
             try {
-                socket.setSoTimeout((int) Math.min(left, Integer.MAX_VALUE));
+                socket.setSoTimeout((int) Math.min(remaining, Integer.MAX_VALUE));
                 opcode = in.readUnsignedByte() & ~FINAL;
             } catch (SocketTimeoutException _) {
                 continue;

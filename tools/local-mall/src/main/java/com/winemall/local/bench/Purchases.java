@@ -42,11 +42,11 @@ final class Purchases implements IntPredicate {
     }
 
     private boolean isPaid(Customer customer, String order) {
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         if (!client.pay(customer, order)) {
             return false;
         }
-        Load.record(latencies, began);
+        Load.record(latencies, startedAt);
         return true;
     }
 

@@ -161,7 +161,7 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
         if (!seen.has("responded")) {
             throw new IllegalStateException("a page in Chromium showed no result");
         }
-        results.answers.add(seen.path("responded").asLong() - clickAt);
+        results.responses.add(seen.path("responded").asLong() - clickAt);
         if (seen.has("won")) {
             results.wins.add(seen.path("won").asLong() - clickAt);
         }
@@ -170,7 +170,7 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
 
     /// Each refresh of the waiting page would abort a script that runs in it.
     private void awaitAdmission(String session) {
-        long deadline = Tab.now() + Tab.WAITING_ROOM_PATIENCE;
+        long deadline = Tab.now() + Tab.WAITING_ROOM_TIMEOUT;
         Map<String, Object> check =
                 Map.of(
                         "expression",

@@ -10,12 +10,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// What the simulated buyers have observed.
 final class Results {
 
-    final Times logins = new Times();
-    final Times loads = new Times();
-    final Times answers = new Times();
-    final Times wins = new Times();
-    final Times checkouts = new Times();
-    final Times payments = new Times();
+    final Latencies logins = new Latencies();
+    final Latencies loads = new Latencies();
+    final Latencies responses = new Latencies();
+    final Latencies wins = new Latencies();
+    final Latencies checkouts = new Latencies();
+    final Latencies payments = new Latencies();
 
     /// The customers who came in time, and whose page was not ready when the sale started.
     final AtomicInteger withoutPage = new AtomicInteger();
@@ -27,18 +27,18 @@ final class Results {
     final Map<String, Integer> errors = new ConcurrentSkipListMap<>();
 
     /// What a page recovered from by itself, and how often.
-    final Map<String, Integer> setbacks = new ConcurrentSkipListMap<>();
+    final Map<String, Integer> retries = new ConcurrentSkipListMap<>();
 
-    void error(String what) {
-        errors.merge(what, 1, Integer::sum);
+    void error(String description) {
+        errors.merge(description, 1, Integer::sum);
     }
 
-    void setback(String what) {
-        setbacks.merge(what, 1, Integer::sum);
+    void recordRetry(String description) {
+        retries.merge(description, 1, Integer::sum);
     }
 
     /// Durations of one kind.
-    static final class Times {
+    static final class Latencies {
 
         private final Queue<Long> millis = new ConcurrentLinkedQueue<>();
 
@@ -46,9 +46,9 @@ final class Results {
             millis.add(duration);
         }
 
-        /// @param began the start time, in epoch milliseconds
-        void addSince(long began) {
-            add(System.currentTimeMillis() - began);
+        /// @param startedAt the start time, in epoch milliseconds
+        void addSince(long startedAt) {
+            add(System.currentTimeMillis() - startedAt);
         }
 
         int count() {

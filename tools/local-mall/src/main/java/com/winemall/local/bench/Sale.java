@@ -39,7 +39,7 @@ public record Sale(
     }
 
     /// The API resources that the page needs. It fetches those that are not in its document.
-    List<String> answers() {
+    List<String> resources() {
         return isRelease()
                 ? Stream.concat(
                                 Stream.of(

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class Tab implements AutoCloseable {
 
     private static final long RETRY_MAX = 10_000;
-    static final long WAITING_ROOM_PATIENCE = 300_000;
-    private static final long POLL_PACE = 5_000;
+    static final long WAITING_ROOM_TIMEOUT = 300_000;
+    private static final long POLL_INTERVAL = 5_000;
     private static final Map<String, String> POLL = Map.of("Priority", "u=7");
 
     /// The benchmark abandons a request that has failed so often.
@@ -29,7 +29,7 @@ final class Tab implements AutoCloseable {
     private final Results results;
     private final Consumer<String> recorder;
 
-    private List<String> watched = List.of();
+    private List<String> subscriptions = List.of();
     private @Nullable PageSocket socket;
     private int retries;
     private long connectAt = Long.MAX_VALUE;
@@ -75,7 +75,7 @@ final class Tab implements AutoCloseable {
                     || (response.status() == 409 && response.text().contains("NOT_PAYABLE"))) {
                 return response;
             }
-            var what =
+            var failure =
                     method
                             + " "
                             + path.replaceAll("[0-9a-f-]{36}|\\?.*", "…")
@@ -85,9 +85,9 @@ final class Tab implements AutoCloseable {
             boolean isShown =
                     path.endsWith("/payment") && response.text().contains("PAYMENT_UNAVAILABLE");
             if (!response.isTemporary() || isShown || attempt == attempts) {
-                throw new IllegalStateException(what);
+                throw new IllegalStateException(failure);
             }
-            results.setback(what);
+            results.recordRetry(failure);
             long wait =
                     method.equals("GET")
                             ? response.retryAfter() * 1000L + Math.min(RETRY_MAX, 500L << attempt)
@@ -98,13 +98,13 @@ final class Tab implements AutoCloseable {
 
     /// Reloads a document for as long as it has the header `Refresh`, as the waiting room's does.
     private Response followRefresh(String path, Response first) {
-        long deadline = now() + WAITING_ROOM_PATIENCE;
+        long deadline = now() + WAITING_ROOM_TIMEOUT;
         var response = first;
         while (response.refresh() > 0) {
             if (now() > deadline) {
                 throw new IllegalStateException("not admitted from the waiting room");
             }
-            results.setback("waiting page refreshed");
+            results.recordRetry("waiting page refreshed");
             idleUntil(now() + response.refresh() * 1000L);
             response = send("GET", path, null, Map.of());
         }
@@ -117,7 +117,7 @@ final class Tab implements AutoCloseable {
 
     /// Opens the page's connection, and again whenever it is lost.
     void connect(List<String> paths) {
-        watched = paths;
+        subscriptions = paths;
         connectAt = Long.MAX_VALUE;
         recorder.accept("GET " + PageSocket.PATH);
         try {
@@ -125,9 +125,9 @@ final class Tab implements AutoCloseable {
             retries = 0;
             pollAt = Long.MAX_VALUE;
         } catch (IOException e) {
-            lose("connection refused: " + e.getMessage());
+            onDisconnect("connection refused: " + e.getMessage());
         }
-        say(
+        sendFrame(
                 paths.stream()
                         .map(path -> '"' + path + '"')
                         .collect(Collectors.joining(",", "{\"type\":\"watch\",\"paths\":[", "]}")));
@@ -138,14 +138,14 @@ final class Tab implements AutoCloseable {
     }
 
     /// Has no effect without a connection.
-    void say(String frame) {
+    void sendFrame(String frame) {
         try {
             if (socket != null) {
                 recorder.accept(frame);
                 socket.send(frame);
             }
         } catch (IOException _) {
-            lose("connection lost");
+            onDisconnect("connection lost");
         }
     }
 
@@ -158,38 +158,38 @@ final class Tab implements AutoCloseable {
     /// Waits for a frame.
     ///
     /// @return null if the time is over, or the connection was lost
-    @Nullable String await(long until, Predicate<String> isWanted) {
+    @Nullable String await(long until, Predicate<String> filter) {
         while (now() < until) {
             long next =
-                    Math.min(Math.min(until, requests.nextLookAt()), Math.min(connectAt, pollAt));
+                    Math.min(Math.min(until, requests.nextCheckAt()), Math.min(connectAt, pollAt));
             if (socket == null) {
                 LockSupport.parkUntil(next);
             } else {
                 try {
                     var frame = socket.receive(next);
-                    if (frame != null && isWanted.test(frame)) {
+                    if (frame != null && filter.test(frame)) {
                         return frame;
                     }
                 } catch (IOException _) {
-                    lose("connection lost");
+                    onDisconnect("connection lost");
                     return null;
                 }
             }
-            doWhatIsDue();
+            runDueTasks();
         }
         return null;
     }
 
-    private void doWhatIsDue() {
-        if (now() >= requests.nextLookAt()) {
+    private void runDueTasks() {
+        if (now() >= requests.nextCheckAt()) {
             requests.closeIfEnded();
         }
         if (now() >= connectAt) {
-            connect(watched);
+            connect(subscriptions);
         }
         if (now() >= pollAt) {
-            int retryAfter = poll(watched.getFirst()).retryAfter();
-            pollAt = now() + retryAfter * 1000L + between(POLL_PACE * 3 / 4, POLL_PACE * 5 / 4);
+            int retryAfter = poll(subscriptions.getFirst()).retryAfter();
+            pollAt = now() + retryAfter * 1000L + between(POLL_INTERVAL * 3 / 4, POLL_INTERVAL * 5 / 4);
         }
     }
 
@@ -197,19 +197,19 @@ final class Tab implements AutoCloseable {
         return send("GET", path, null, POLL);
     }
 
-    private void lose(String how) {
-        results.setback(how);
+    private void onDisconnect(String reason) {
+        results.recordRetry(reason);
         long polling = pollAt;
-        leavePage();
+        disconnect();
         long wait = Math.min(RETRY_MAX, 2000L << Math.min(retries++, 3));
         connectAt = now() + between(wait / 4, wait);
-        if (!watched.isEmpty()) {
-            pollAt = Math.min(polling, now() + between(POLL_PACE * 3 / 4, POLL_PACE * 5 / 4));
+        if (!subscriptions.isEmpty()) {
+            pollAt = Math.min(polling, now() + between(POLL_INTERVAL * 3 / 4, POLL_INTERVAL * 5 / 4));
         }
     }
 
     /// Closes the page's connection.
-    void leavePage() {
+    void disconnect() {
         if (socket != null) {
             socket.close();
             socket = null;
@@ -220,7 +220,7 @@ final class Tab implements AutoCloseable {
 
     @Override
     public void close() {
-        leavePage();
+        disconnect();
         requests.close();
     }
 }

@@ -27,15 +27,15 @@ final class Visit {
     private static final int REFRESH_BACKOFF_SECONDS_MAX = 5;
     private static final int CHECKOUT_ATTEMPTS = 6;
     private static final int PAYMENT_ATTEMPTS = 10;
-    private static final long LOGIN_PATIENCE = 120_000;
+    private static final long LOGIN_TIMEOUT = 120_000;
     private static final int LOGIN_PAUSE_SECONDS_MAX = 5;
-    private static final long ANSWER_TIMEOUT = 40_000;
+    private static final long RESPONSE_TIMEOUT = 40_000;
     private static final long OPENS_WITHIN = 10_000;
-    private static final long ORDER_PACE = 10_000;
-    private static final long POSITION_PACE = 20_000;
+    private static final long ORDER_POLL_INTERVAL = 10_000;
+    private static final long POSITION_POLL_INTERVAL = 20_000;
     private static final int POSITIONS_PUSHED = 200;
     private static final Pattern POSITION = Pattern.compile("\"position\":(\\d+)");
-    private static final long PATIENCE = 100_000;
+    private static final long ORDER_TIMEOUT = 100_000;
     private static final String STORES = "/api/stores";
 
     /// How a customer comes to be logged in.
@@ -76,24 +76,24 @@ final class Visit {
             case REFRESHING ->
                     tab.setCookie("refresh", Objects.requireNonNull(login.refreshToken()));
             case WITH_PASSWORD -> {
-                long came = now();
+                long arrivedAt = now();
                 logIn(login, assets);
-                results.logins.addSince(came);
+                results.logins.addSince(arrivedAt);
             }
         }
-        long began = now();
+        long startedAt = now();
         var document = tab.get(sale.page()).text();
         if (arrival != Arrival.WITH_PASSWORD) {
             assets.forEach(tab::get);
         }
         var refreshKey = UUID.randomUUID().toString();
         long refreshAgainAt = arrival == Arrival.REFRESHING ? refresh(refreshKey, 1) : 0;
-        sale.answers().stream()
+        sale.resources().stream()
                 .filter(path -> !document.contains('"' + path + '"'))
                 .forEach(tab::get);
         int stores = document.indexOf('"' + STORES + '"');
         store = stores < 0 ? null : field(document.substring(stores), "id");
-        results.loads.addSince(began);
+        results.loads.addSince(startedAt);
         tab.connect(List.of(sale.state(), "/api/holiday"));
         for (int attempt = 1; refreshAgainAt != 0; attempt++) {
             if (attempt == REFRESH_ATTEMPTS) {
@@ -112,11 +112,11 @@ final class Visit {
         if (response.status() / 100 == 2) {
             return 0;
         }
-        var what = "POST /api/session/refresh returned " + response.status();
+        var failure = "POST /api/session/refresh returned " + response.status();
         if (!response.isTemporary()) {
-            throw new IllegalStateException(what);
+            throw new IllegalStateException(failure);
         }
-        results.setback(what);
+        results.recordRetry(failure);
         int backoff = Math.min(attempt, REFRESH_BACKOFF_SECONDS_MAX);
         return now() + 1000L * Math.max(backoff, response.retryAfter()) + between(0, 1000);
     }
@@ -128,25 +128,25 @@ final class Visit {
                 .filter(path -> !document.contains('"' + path + '"'))
                 .forEach(tab::get);
         var credentials = Map.of("email", login.email(), "password", login.password());
-        inTurn("POST", "/api/session", JsonMapper.shared().writeValueAsString(credentials));
-        inTurn("GET", "/api/users/me", null);
+        sendWithRetry("POST", "/api/session", JsonMapper.shared().writeValueAsString(credentials));
+        sendWithRetry("GET", "/api/users/me", null);
     }
 
     /// Retries a request as `useAuthRetry.tsx` does.
-    private void inTurn(String method, String path, @Nullable String body) {
-        long deadline = now() + LOGIN_PATIENCE;
+    private void sendWithRetry(String method, String path, @Nullable String body) {
+        long deadline = now() + LOGIN_TIMEOUT;
         for (int attempt = 1; ; attempt++) {
             var response = tab.send(method, path, body, Map.of());
             if (response.status() / 100 == 2) {
                 return;
             }
-            var what = method + " " + path + " returned " + response.status();
+            var failure = method + " " + path + " returned " + response.status();
             if (!response.isTemporary()
                     || response.text().contains("LOGIN_LOCKED")
                     || now() >= deadline) {
-                throw new IllegalStateException(what);
+                throw new IllegalStateException(failure);
             }
-            results.setback(what);
+            results.recordRetry(failure);
             long seconds =
                     Math.max(Math.min(attempt, LOGIN_PAUSE_SECONDS_MAX), response.retryAfter());
             waitFor(1000 * seconds + between(0, 1000));
@@ -159,24 +159,24 @@ final class Visit {
     /// @return the id of the order; null unless the customer has won a bottle
     @Nullable String click(long clickAt) {
         tab.idleUntil(clickAt);
-        var answer = enter();
-        boolean hasWon = answer.status() == 201;
+        var response = enter();
+        boolean hasWon = response.status() == 201;
         if (!hasWon
-                && !answer.body().contains(answer.status() == 409 ? "SOLD_OUT" : "WAITLISTED")) {
+                && !response.body().contains(response.status() == 409 ? "SOLD_OUT" : "WAITLISTED")) {
             throw new IllegalStateException(
-                    "entry returned " + answer.status() + " " + field(answer.body(), "code"));
+                    "entry returned " + response.status() + " " + field(response.body(), "code"));
         }
-        results.answers.addSince(clickAt);
+        results.responses.addSince(clickAt);
         pollsPosition =
                 sale.isRelease()
-                        && positionIn(answer.body())
+                        && positionIn(response.body())
                                 > (sale.hasSeveralWines() ? 0 : POSITIONS_PUSHED);
         if (!tab.isConnected() && !(hasWon && sale.isRelease())) {
             tab.get(sale.state());
         }
-        var order = hasWon && sale.isRelease() ? field(answer.body(), "orderId") : null;
+        var order = hasWon && sale.isRelease() ? field(response.body(), "orderId") : null;
         if (order != null) {
-            awaitPayable(order, answer.isPushed(), now() + PATIENCE);
+            awaitPayable(order, response.isPushed(), now() + ORDER_TIMEOUT);
         }
         if (hasWon) {
             results.wins.addSince(clickAt);
@@ -186,9 +186,9 @@ final class Visit {
 
     /// Keeps the page open. Like `useEntry.ts`, it polls a waitlist position that is not pushed.
     void stayUntil(long time) {
-        long pace = between(POSITION_PACE, 2 * POSITION_PACE);
-        while (pollsPosition && now() + pace < time) {
-            waitFor(pace);
+        long interval = between(POSITION_POLL_INTERVAL, 2 * POSITION_POLL_INTERVAL);
+        while (pollsPosition && now() + interval < time) {
+            waitFor(interval);
             tab.get(sale.entries() + "/me");
         }
         tab.idleUntil(time);
@@ -204,29 +204,29 @@ final class Visit {
         return position.find(start) ? Integer.parseInt(position.group(1)) : 0;
     }
 
-    private Answer enter() {
+    private EntryResponse enter() {
         var key =
                 Long.toString(between(0, Long.MAX_VALUE - 1), 36)
                         + "-"
                         + Long.toString(between(0, Long.MAX_VALUE - 1), 36);
         int attempt = 1;
         while (true) {
-            var answer = enterOnce(key);
+            var response = enterOnce(key);
             boolean isOpening = now() - sale.start().toEpochMilli() < OPENS_WITHIN;
-            if (answer.status() == 409 && isOpening && answer.body().contains("SALE_NOT_OPEN")) {
-                results.setback("entry returned SALE_NOT_OPEN");
+            if (response.status() == 409 && isOpening && response.body().contains("SALE_NOT_OPEN")) {
+                results.recordRetry("entry returned SALE_NOT_OPEN");
                 waitFor(between(250, 500));
-            } else if ((answer.status() == 0 || answer.status() >= 502) && attempt < ATTEMPTS) {
-                results.setback("entry returned " + answer.status());
+            } else if ((response.status() == 0 || response.status() >= 502) && attempt < ATTEMPTS) {
+                results.recordRetry("entry returned " + response.status());
                 waitFor(1000L * Math.max(attempt++, 2));
             } else {
-                return answer;
+                return response;
             }
         }
     }
 
-    private Answer enterOnce(String key) {
-        tab.say(
+    private EntryResponse enterOnce(String key) {
+        tab.sendFrame(
                 "{\"type\":\"enter\",\"id\":1,\"path\":\""
                         + sale.entries()
                         + "\","
@@ -234,24 +234,24 @@ final class Visit {
                         + "\"key\":\""
                         + key
                         + "\"}");
-        var frame = tab.isConnected() ? tab.await(now() + ANSWER_TIMEOUT, this::isAnswer) : null;
+        var frame = tab.isConnected() ? tab.await(now() + RESPONSE_TIMEOUT, this::isEntryResponse) : null;
         if (frame != null) {
             int status = frame.indexOf("\"status\":") + "\"status\":".length();
-            return new Answer(Integer.parseInt(frame, status, status + 3, 10), frame, true);
+            return new EntryResponse(Integer.parseInt(frame, status, status + 3, 10), frame, true);
         }
-        results.setback("entry sent over HTTP");
+        results.recordRetry("entry sent over HTTP");
         var response =
                 tab.send(
                         "POST", sale.entries(), "{" + choice + "}", Map.of("Idempotency-Key", key));
-        return new Answer(response.status(), response.text(), false);
+        return new EntryResponse(response.status(), response.text(), false);
     }
 
-    private boolean isAnswer(String frame) {
-        notePayable(frame);
+    private boolean isEntryResponse(String frame) {
+        updatePayable(frame);
         return frame.startsWith("{\"type\":\"answer\"");
     }
 
-    private boolean notePayable(String frame) {
+    private boolean updatePayable(String frame) {
         isPayable |= frame.contains("\"NOTPAYED\"");
         return isPayable;
     }
@@ -259,14 +259,14 @@ final class Visit {
     private void awaitPayable(String order, boolean isPushed, long until) {
         var path = "/api/orders/" + order;
         if (!isPushed) {
-            notePayable(tab.get(path).text());
+            updatePayable(tab.get(path).text());
         }
         while (!isPayable) {
             if (now() > until) {
                 throw new IllegalStateException("the order could not be paid in time");
             }
-            if (tab.await(now() + ORDER_PACE, this::notePayable) == null) {
-                notePayable(tab.get(path).text());
+            if (tab.await(now() + ORDER_POLL_INTERVAL, this::updatePayable) == null) {
+                updatePayable(tab.get(path).text());
             }
         }
         // The checkout preselects the choices of the recent orders.
@@ -292,17 +292,17 @@ final class Visit {
                         Map.of(),
                         CHECKOUT_ATTEMPTS);
         results.checkouts.addSince(pressed);
-        tab.leavePage();
+        tab.disconnect();
         waitFor(approving);
-        var wayBack = approve(field(session.text(), "url"));
+        var returnUrl = approve(field(session.text(), "url"));
 
-        long began = now();
-        var document = tab.get(wayBack.getRawPath() + "?" + wayBack.getRawQuery()).text();
+        long startedAt = now();
+        var document = tab.get(returnUrl.getRawPath() + "?" + returnUrl.getRawQuery()).text();
         Stream.of("/api/holiday", STORES)
                 .filter(it -> !document.contains('"' + it + '"'))
                 .forEach(tab::get);
-        var token = wayBack.getQuery().split("[=&]", -1)[1];
-        var answer =
+        var token = returnUrl.getQuery().split("[=&]", -1)[1];
+        var response =
                 tab.call(
                         "POST",
                         path + "/payment",
@@ -317,18 +317,18 @@ final class Visit {
                         Map.of("Idempotency-Key", order),
                         PAYMENT_ATTEMPTS);
         // The payment is rejected if the provider's webhook has come first.
-        boolean isRefused = answer.status() == 409;
-        var status = field((isRefused ? tab.get(path) : answer).text(), "status");
+        boolean isRejected = response.status() == 409;
+        var status = field((isRejected ? tab.get(path) : response).text(), "status");
         tab.connect(List.of("/api/holiday"));
-        while (status.equals("PAYING") && now() < began + PATIENCE) {
-            var paid = tab.await(now() + ORDER_PACE, frame -> frame.contains("\"PREPARING\""));
+        while (status.equals("PAYING") && now() < startedAt + ORDER_TIMEOUT) {
+            var paid = tab.await(now() + ORDER_POLL_INTERVAL, frame -> frame.contains("\"PREPARING\""));
             boolean hasOrder = paid != null && paid.contains("\"order\":");
             status = hasOrder ? "PREPARING" : field(tab.get(path).text(), "status");
         }
         if (!status.equals("PREPARING")) {
             throw new IllegalStateException("a paid order is " + status);
         }
-        results.payments.addSince(began);
+        results.payments.addSince(startedAt);
     }
 
     private URI approve(String page) throws IOException, InterruptedException {
@@ -357,5 +357,5 @@ final class Visit {
     }
 
     /// @param isPushed whether it came on the connection
-    private record Answer(int status, String body, boolean isPushed) {}
+    private record EntryResponse(int status, String body, boolean isPushed) {}
 }

@@ -14,7 +14,7 @@ public final class CustomerFactory {
 
     private CustomerFactory() {}
 
-    public static List<Customer> make(int count, String adminToken) {
+    public static List<Customer> create(int count, String adminToken) {
         return request(count, 0, adminToken).list(Customer.class);
     }
 
@@ -22,16 +22,16 @@ public final class CustomerFactory {
     ///
     /// @param logins how many of them, from the first, get a refresh token
     public static List<Login> withLogins(int count, int logins, String adminToken) {
-        List<Login> made = new ArrayList<>();
-        while (made.size() < count) {
-            int some = Math.min(PER_REQUEST, count - made.size());
-            made.addAll(
-                    request(some, Math.max(0, logins - made.size()), adminToken).list(Login.class));
+        List<Login> created = new ArrayList<>();
+        while (created.size() < count) {
+            int batchSize = Math.min(PER_REQUEST, count - created.size());
+            created.addAll(
+                    request(batchSize, Math.max(0, logins - created.size()), adminToken).list(Login.class));
         }
-        return made;
+        return created;
     }
 
-    private static MallClient.Answer request(int count, int logins, String adminToken) {
+    private static MallClient.MallResponse request(int count, int logins, String adminToken) {
         return new MallClient(Addresses.USER_SERVICE)
                 .post("/local/users", adminToken, Map.of("count", count, "logins", logins))
                 .expect(200, 201);

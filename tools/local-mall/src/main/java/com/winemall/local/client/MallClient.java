@@ -29,7 +29,7 @@ public final class MallClient {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final int PATIENT_ATTEMPTS = 60;
+    private static final int RETRY_ATTEMPTS_MAX = 60;
 
     private static final Map<String, Object> DELIVERY =
             Map.of(
@@ -69,8 +69,8 @@ public final class MallClient {
     }
 
     /// Returns a client that retries a rejected request after its `Retry-After`, as the pages do.
-    public MallClient patient() {
-        return new MallClient(gateway, http, PATIENT_ATTEMPTS);
+    public MallClient withRetries() {
+        return new MallClient(gateway, http, RETRY_ATTEMPTS_MAX);
     }
 
     /// Opens a WebSocket that reads and drops all frames.
@@ -83,15 +83,15 @@ public final class MallClient {
         return socket.buildAsync(address, new WebSocket.Listener() {});
     }
 
-    public Answer get(String path, @Nullable String token) {
+    public MallResponse get(String path, @Nullable String token) {
         return send(request(path, token).GET().build());
     }
 
-    public Answer post(String path, @Nullable String token, Object body) {
+    public MallResponse post(String path, @Nullable String token, Object body) {
         return post(path, token, body, Map.of());
     }
 
-    public Answer post(
+    public MallResponse post(
             String path, @Nullable String token, Object body, Map<String, String> headers) {
         var request =
                 request(path, token)
@@ -102,7 +102,7 @@ public final class MallClient {
     }
 
     /// Posts a file as the whole body.
-    public Answer upload(String path, String token, String type, byte[] file) {
+    public MallResponse upload(String path, String token, String type, byte[] file) {
         return send(
                 request(path, token)
                         .header("Content-Type", type)
@@ -110,7 +110,7 @@ public final class MallClient {
                         .build());
     }
 
-    public Answer put(String path, @Nullable String token, Object body) {
+    public MallResponse put(String path, @Nullable String token, Object body) {
         return send(
                 request(path, token)
                         .header("Content-Type", "application/json")
@@ -118,7 +118,7 @@ public final class MallClient {
                         .build());
     }
 
-    public Answer patch(String path, @Nullable String token, Object body) {
+    public MallResponse patch(String path, @Nullable String token, Object body) {
         return send(
                 request(path, token)
                         .header("Content-Type", "application/json")
@@ -126,11 +126,11 @@ public final class MallClient {
                         .build());
     }
 
-    public Answer delete(String path, @Nullable String token) {
+    public MallResponse delete(String path, @Nullable String token) {
         return send(request(path, token).DELETE().build());
     }
 
-    public Answer delete(String path, @Nullable String token, Object body) {
+    public MallResponse delete(String path, @Nullable String token, Object body) {
         return send(
                 request(path, token)
                         .header("Content-Type", "application/json")
@@ -153,11 +153,11 @@ public final class MallClient {
     ///
     /// @param card a token of the simulated payment provider, such as `tok_ok`
     /// @return the response to the payment, or to the address if the shop did not take that
-    public Answer pay(String orderPath, String token, String card) {
+    public MallResponse pay(String orderPath, String token, String card) {
         var payment = Map.of("method", "CARD", "token", card);
-        var answer = post(orderPath + "/payment", token, payment);
-        if (!answer.hasCode("FULFILMENT_MISSING")) {
-            return answer;
+        var response = post(orderPath + "/payment", token, payment);
+        if (!response.hasCode("FULFILMENT_MISSING")) {
+            return response;
         }
         var addressed = put(orderPath + "/fulfilment", token, DELIVERY);
         return addressed.status() == 200 ? post(orderPath + "/payment", token, payment) : addressed;
@@ -171,19 +171,19 @@ public final class MallClient {
         return request;
     }
 
-    private Answer send(HttpRequest request) {
+    private MallResponse send(HttpRequest request) {
         try {
             for (int attempt = 1; ; attempt++) {
                 var response = http.send(request, BodyHandlers.ofByteArray());
                 var body = response.body();
-                var answer =
-                        new Answer(
+                var result =
+                        new MallResponse(
                                 request.method() + " " + request.uri(),
                                 response.statusCode(),
                                 body.length == 0 ? JSON.nullNode() : parse(body));
-                var seconds = secondsUntilRetry(answer, response.headers());
+                var seconds = secondsUntilRetry(result, response.headers());
                 if (seconds.isEmpty() || attempt == attemptsMax) {
-                    return answer;
+                    return result;
                 }
                 TimeUnit.SECONDS.sleep(seconds.getAsLong());
             }
@@ -196,12 +196,12 @@ public final class MallClient {
     }
 
     /// Returns empty if the response is final.
-    private static OptionalLong secondsUntilRetry(Answer answer, HttpHeaders headers) {
-        if (answer.status() < 400) {
+    private static OptionalLong secondsUntilRetry(MallResponse response, HttpHeaders headers) {
+        if (response.status() < 400) {
             return OptionalLong.empty();
         }
         // The gateway has timed out on an earlier attempt, on which the service is still working.
-        if (answer.hasCode("REQUEST_IN_PROGRESS")) {
+        if (response.hasCode("REQUEST_IN_PROGRESS")) {
             return OptionalLong.of(1);
         }
         return headers.firstValueAsLong("Retry-After");
@@ -216,10 +216,10 @@ public final class MallClient {
     }
 
     /// @param request method and address, for error messages
-    public record Answer(String request, int status, JsonNode body) {
+    public record MallResponse(String request, int status, JsonNode body) {
 
         /// @throws UnexpectedResponseException if the status is another one
-        public Answer expect(int... statuses) {
+        public MallResponse expect(int... statuses) {
             for (int expected : statuses) {
                 if (status == expected) {
                     return this;

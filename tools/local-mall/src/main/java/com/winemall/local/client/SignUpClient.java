@@ -12,25 +12,25 @@ import java.util.stream.IntStream;
 public final class SignUpClient {
 
     /// Each sign-up hashes two passwords; more at once would only wait longer.
-    private static final int AT_ONCE = 4;
+    private static final int CONCURRENCY = 4;
 
     private final MallClient mall;
 
     public SignUpClient(MallClient mall) {
-        this.mall = mall.patient();
+        this.mall = mall.withRetries();
     }
 
-    public List<Customer> make(int count) {
-        try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
+    public List<Customer> create(int count) {
+        try (var threads = Executors.newFixedThreadPool(CONCURRENCY)) {
             var customers =
                     IntStream.range(0, count)
-                            .mapToObj(_ -> CompletableFuture.supplyAsync(this::one, threads))
+                            .mapToObj(_ -> CompletableFuture.supplyAsync(this::signUp, threads))
                             .toList();
             return customers.stream().map(CompletableFuture::join).toList();
         }
     }
 
-    private Customer one() {
+    private Customer signUp() {
         var email = "customer-" + UUID.randomUUID() + "@example.com";
         var password = UUID.randomUUID().toString();
         var user =

@@ -5,7 +5,7 @@ public final class UnexpectedResponseException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    UnexpectedResponseException(MallClient.Answer answer) {
-        super("%s returned %d: %s".formatted(answer.request(), answer.status(), answer.body()));
+    UnexpectedResponseException(MallClient.MallResponse response) {
+        super("%s returned %d: %s".formatted(response.request(), response.status(), response.body()));
     }
 }

@@ -1,7 +1,7 @@
 package com.winemall.local.command;
 
 import com.winemall.local.bench.Bench;
-import com.winemall.local.bench.CrowdBench;
+import com.winemall.local.bench.SaleBench;
 import com.winemall.local.bench.Load;
 import com.winemall.local.bench.Sale;
 import com.winemall.local.bench.Visitors;
@@ -46,7 +46,7 @@ public final class BenchCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "orders",
             description = "orders, payments, release or coupons (default: ${DEFAULT-VALUE}).")
-    Kind what;
+    Kind benchmark;
 
     @Option(names = "--clients", description = "Concurrent clients (default: ${DEFAULT-VALUE}).")
     int clients = 64;
@@ -111,14 +111,14 @@ public final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var context = Context.current();
-        boolean allRight =
-                switch (what) {
+        boolean passed =
+                switch (benchmark) {
                     case ORDERS -> bench(context).orders(warmup, orders);
                     case PAYMENTS -> bench(context).payments(warmup, orders);
-                    case RELEASE -> crowd(context, Sale.Kind.RELEASE);
-                    case COUPONS -> crowd(context, Sale.Kind.COUPONS);
+                    case RELEASE -> benchSale(context, Sale.Kind.RELEASE);
+                    case COUPONS -> benchSale(context, Sale.Kind.COUPONS);
                 };
-        return allRight ? 0 : 1;
+        return passed ? 0 : 1;
     }
 
     private Bench bench(Context context) {
@@ -134,7 +134,7 @@ public final class BenchCommand implements Callable<Integer> {
                 spec.commandLine().getOut());
     }
 
-    private boolean crowd(Context context, Sale.Kind kind) {
+    private boolean benchSale(Context context, Sale.Kind kind) {
         if (pages < PAGES_MIN || pages > PAGES_MAX || lead < LEAD_MIN) {
             throw new CommandFailedException(
                     "--pages must be between %d and %d, and --lead must be at least %d"
@@ -154,7 +154,7 @@ public final class BenchCommand implements Callable<Integer> {
                         .map(it -> URI.create("http://127.0.0.1:" + it.ports().getFirst()))
                         .toList();
         var bench =
-                new CrowdBench(
+                new SaleBench(
                         context.parts(),
                         gateways,
                         context.mall(),

@@ -15,7 +15,7 @@ record Context(MallHome home, Settings settings, Parts parts) {
     static Context current() {
         var home =
                 MallHome.of(Path.of(System.getProperty("winemall.project", ".")).toAbsolutePath());
-        var settings = Settings.remembered(home).orElse(Settings.DEFAULT);
+        var settings = Settings.load(home).orElse(Settings.DEFAULT);
         return new Context(home, settings, new Parts(home, settings));
     }
 
@@ -40,13 +40,13 @@ record Context(MallHome home, Settings settings, Parts parts) {
                 .toList();
     }
 
-    void refuseUnlessOpen() {
+    void requireRunning() {
         if (!part("gateway").isReady()) {
             throw new CommandFailedException("The mall is not running; start it with ./mall up");
         }
     }
 
-    void refuseUnlessScalable(String service) {
+    void requireScalable(String service) {
         if (service.equals("gateway")) {
             throw new CommandFailedException(
                     "The gateway cannot be scaled or replaced: it has no load balancer");
@@ -66,11 +66,11 @@ record Context(MallHome home, Settings settings, Parts parts) {
 
     /// A client of the gateway.
     MallClient mall() {
-        refuseUnlessOpen();
+        requireRunning();
         return new MallClient(Addresses.gateway(settings));
     }
 
     String adminToken() {
-        return mall().patient().login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+        return mall().withRetries().login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
     }
 }

@@ -53,7 +53,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     /// Long enough for all customers of the sale to get a response, and for the admitted to pay, on
     /// a slow machine.
-    private static final Duration RUSH_WINDOW = Duration.ofMinutes(3);
+    private static final Duration RELEASE_PAYMENT_WINDOW = Duration.ofMinutes(3);
 
     @Option(names = "--gateway", description = "Gateway URL of another mall.")
     @Nullable URI gateway;
@@ -93,20 +93,20 @@ public final class DemoCommand implements Callable<Integer> {
         if (gateway != null) {
             var mall = new MallClient(gateway);
             var token = mall.login(adminEmail, adminPassword);
-            return verdict(run(mall, token, new SignUpClient(mall)::make, paymentWindow));
+            return verdict(run(mall, token, new SignUpClient(mall)::create, paymentWindow));
         }
         var context = Context.current();
         var token = context.adminToken();
-        boolean allHold;
+        boolean passed;
         try (var settings = DemoSettings.withShortWindow(context, out())) {
-            allHold =
+            passed =
                     run(
                             context.mall(),
                             token,
-                            count -> CustomerFactory.make(count, token),
+                            count -> CustomerFactory.create(count, token),
                             settings.paymentWindow());
         }
-        int code = verdict(allHold);
+        int code = verdict(passed);
         out().println("Inject faults while customers order: " + Addresses.FAULT_PANEL);
         return code;
     }
@@ -146,11 +146,11 @@ public final class DemoCommand implements Callable<Integer> {
     int rush() throws InterruptedException {
         var context = Context.current();
         var admin = context.adminToken();
-        boolean allHold;
-        try (var settings = DemoSettings.withWindow(context, RUSH_WINDOW, out())) {
-            allHold = new ReleaseDemo(context.mall(), admin, settings.paymentWindow(), out()).run();
+        boolean passed;
+        try (var settings = DemoSettings.withWindow(context, RELEASE_PAYMENT_WINDOW, out())) {
+            passed = new ReleaseDemo(context.mall(), admin, settings.paymentWindow(), out()).run();
         }
-        return verdict(allHold);
+        return verdict(passed);
     }
 
     @Command(
@@ -175,7 +175,7 @@ public final class DemoCommand implements Callable<Integer> {
                                 context.mall(),
                                 new MailboxClient(Addresses.MAILBOX),
                                 admin,
-                                CustomerFactory.make(1, admin).getFirst(),
+                                CustomerFactory.create(1, admin).getFirst(),
                                 context.settings(),
                                 out())
                         .run());
@@ -208,13 +208,13 @@ public final class DemoCommand implements Callable<Integer> {
         var context = Context.current();
         var verifier = context.home().project().resolve("docs/reference/VerifyAdmissions.java");
         var admin = context.adminToken();
-        boolean allHold;
+        boolean passed;
         try (var _ = DemoSettings.withProductionLimits(context, out())) {
-            allHold =
+            passed =
                     new BotsDemo(Addresses.gateway(context.settings()), admin, verifier, out())
                             .run();
         }
-        return verdict(allHold);
+        return verdict(passed);
     }
 
     @Command(
@@ -283,17 +283,17 @@ public final class DemoCommand implements Callable<Integer> {
         Stream.of("kafka", "postgres", "redis", "payments")
                 .map(context::part)
                 .forEach(victims::add);
-        var further =
+        var extraInstances =
                 Parts.scalable().stream()
                         .flatMap(service -> parts.instances(service).stream().skip(1))
                         .toList();
-        if (further.isEmpty() || rounds < SoakDemo.ROUNDS_MIN || !JvmUsage.isAvailable()) {
+        if (extraInstances.isEmpty() || rounds < SoakDemo.ROUNDS_MIN || !JvmUsage.isAvailable()) {
             throw new CommandFailedException(
                     "This demo needs Linux, at least %d rounds, and ./mall up --instances 2"
                             .formatted(SoakDemo.ROUNDS_MIN));
         }
-        victims.addAll(further);
-        var survivors = parts.services().stream().filter(it -> !further.contains(it)).toList();
+        victims.addAll(extraInstances);
+        var survivors = parts.services().stream().filter(it -> !extraInstances.contains(it)).toList();
         return verdict(
                 new SoakDemo(
                                 context.mall(),
@@ -320,9 +320,9 @@ public final class DemoCommand implements Callable<Integer> {
     /// Prints whether all checks hold.
     ///
     /// @return the exit code
-    private int verdict(boolean allHold) {
-        out().println(allHold ? "All checks passed." : "At least one check failed.");
-        return allHold ? 0 : 1;
+    private int verdict(boolean passed) {
+        out().println(passed ? "All checks passed." : "At least one check failed.");
+        return passed ? 0 : 1;
     }
 
     private PrintWriter out() {

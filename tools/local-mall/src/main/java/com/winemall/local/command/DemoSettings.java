@@ -18,24 +18,24 @@ final class DemoSettings implements AutoCloseable {
     private static final Duration SHORT_MIN = Duration.ofSeconds(15);
     private static final Duration SHORT_MAX = Duration.ofMinutes(1);
 
-    private final Context own;
+    private final Context original;
     private final Context changed;
     private final String service;
     private final PrintWriter out;
     private boolean isApplied;
 
-    private DemoSettings(Context own, Settings settings, String service, PrintWriter out) {
-        this.own = own;
-        this.changed = own.with(settings);
+    private DemoSettings(Context original, Settings settings, String service, PrintWriter out) {
+        this.original = original;
+        this.changed = original.with(settings);
         this.service = service;
         this.out = out;
     }
 
     /// Keeps the payment window if it is already short. Returns when order-service is ready.
     static DemoSettings withShortWindow(Context context, PrintWriter out) {
-        var own = context.settings().paymentWindow();
-        boolean isShort = own.compareTo(SHORT_MIN) >= 0 && own.compareTo(SHORT_MAX) <= 0;
-        return withWindow(context, isShort ? own : SHORT, out);
+        var current = context.settings().paymentWindow();
+        boolean isShort = current.compareTo(SHORT_MIN) >= 0 && current.compareTo(SHORT_MAX) <= 0;
+        return withWindow(context, isShort ? current : SHORT, out);
     }
 
     /// Returns when order-service runs with this payment window.
@@ -59,17 +59,17 @@ final class DemoSettings implements AutoCloseable {
     @Override
     public void close() {
         if (restore()) {
-            new PartStarter(own.home(), out).start(own.parts().instances(service));
+            new PartStarter(original.home(), out).start(original.parts().instances(service));
         }
     }
 
     private synchronized DemoSettings apply(String change) {
-        if (!changed.settings().equals(own.settings())) {
+        if (!changed.settings().equals(original.settings())) {
             Runtime.getRuntime().addShutdownHook(new Thread(this::restore, "restore-settings"));
             isApplied = true;
             out.printf("restarting %s with %s%n", service, change);
             out.flush();
-            changed.settings().remember(changed.home());
+            changed.settings().save(changed.home());
             new PartStarter(changed.home(), out).restart(changed.parts().instances(service));
         }
         return this;
@@ -85,8 +85,8 @@ final class DemoSettings implements AutoCloseable {
         isApplied = false;
         out.printf("restarting %s with its previous settings%n", service);
         out.flush();
-        own.settings().remember(own.home());
-        own.parts().instances(service).parallelStream().forEach(Part::restart);
+        original.settings().save(original.home());
+        original.parts().instances(service).parallelStream().forEach(Part::restart);
         return true;
     }
 }

@@ -94,9 +94,9 @@ public final class Mall {
             return;
         }
         out().println("Stopping the mall");
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         PartStopper.stopAll(parts);
-        out().printf("The mall stopped in %.1f s.%n", (System.nanoTime() - began) / 1e9);
+        out().printf("The mall stopped in %.1f s.%n", (System.nanoTime() - startedAt) / 1e9);
     }
 
     @Command(description = "Show the state, memory and CPU time of each process.")
@@ -181,14 +181,14 @@ public final class Mall {
                             description = "From 1 to " + Parts.INSTANCES_MAX)
                     int count) {
         var context = Context.current();
-        context.refuseUnlessScalable(service);
+        context.requireScalable(service);
         if (count < 1 || count > Parts.INSTANCES_MAX) {
             throw new CommandFailedException(
                     "A service must have 1 to " + Parts.INSTANCES_MAX + " instances, not " + count);
         }
-        context.refuseUnlessOpen();
+        context.requireRunning();
         new ServiceScaler(context.home(), context.parts(), out()).scale(service, count);
-        context.settings().withInstances(service, count).remember(context.home());
+        context.settings().withInstances(service, count).save(context.home());
         out().printf("%s: %d%n", service, count);
     }
 
@@ -198,8 +198,8 @@ public final class Mall {
                             + "rolling restart.")
     void roll(@Parameters(paramLabel = "SERVICE") String service) {
         var context = Context.current();
-        context.refuseUnlessScalable(service);
-        context.refuseUnlessOpen();
+        context.requireScalable(service);
+        context.requireRunning();
         if (context.parts().instances(service).stream().noneMatch(Part::isRunning)) {
             throw new CommandFailedException(
                     service + " is not running; start it with ./mall start " + service);
@@ -217,7 +217,7 @@ public final class Mall {
             throw new CommandFailedException("N must be between 1 and " + CUSTOMERS_MAX);
         }
         var context = Context.current();
-        var customers = CustomerFactory.make(count, context.adminToken());
+        var customers = CustomerFactory.create(count, context.adminToken());
         var file = context.home().customers();
         JsonMapper.shared().writeValue(file, customers);
         out().printf("%d customers written to %s%n", customers.size(), file);

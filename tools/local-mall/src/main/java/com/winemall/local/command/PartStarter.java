@@ -27,20 +27,20 @@ import java.util.function.Consumer;
 public final class PartStarter {
 
     /// More JVMs than cores would only slow each other down.
-    private static final int AT_ONCE = Math.max(2, Runtime.getRuntime().availableProcessors());
+    private static final int CONCURRENCY = Math.max(2, Runtime.getRuntime().availableProcessors());
 
-    private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(30);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final MallHome home;
     private final PrintWriter out;
-    private final ExecutorService turns =
-            Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory());
+    private final ExecutorService executor =
+            Executors.newFixedThreadPool(CONCURRENCY, Thread.ofVirtual().factory());
 
     /// Read-locked while a part is being started.
     private final ReadWriteLock starts = new ReentrantReadWriteLock();
 
-    private boolean canceled;
+    private boolean cancelled;
 
     public PartStarter(MallHome home, PrintWriter out) {
         this.home = home;
@@ -59,8 +59,8 @@ public final class PartStarter {
     ///
     /// @throws CommandFailedException if a port is taken
     Started begin(List<Part> parts) {
-        refuseTakenPorts(parts);
-        long began = System.nanoTime();
+        requireFreePorts(parts);
+        long startedAt = System.nanoTime();
         // Checked before any part starts: services that share a process also start together, so one
         // can become ready before its turn.
         var alreadyReady = parts.stream().filter(Part::isReady).toList();
@@ -68,7 +68,7 @@ public final class PartStarter {
                 part -> {
                     startOne(part);
                     if (!alreadyReady.contains(part)) {
-                        double seconds = (System.nanoTime() - began) / 1e9;
+                        double seconds = (System.nanoTime() - startedAt) / 1e9;
                         out.printf("  %-22s ready after %4.1f s%n", part.name(), seconds);
                         out.flush();
                     }
@@ -78,7 +78,7 @@ public final class PartStarter {
                 .filter(part -> !part.isGateway())
                 .forEach(part ->
                         ready.put(
-                                part, CompletableFuture.runAsync(() -> start.accept(part), turns)));
+                                part, CompletableFuture.runAsync(() -> start.accept(part), executor)));
         // Their failures are reported from their own entries.
         var others =
                 CompletableFuture.allOf(ready.values().toArray(CompletableFuture<?>[]::new))
@@ -86,7 +86,7 @@ public final class PartStarter {
         parts.stream()
                 .filter(Part::isGateway)
                 .forEach(part ->
-                        ready.put(part, others.thenRunAsync(() -> start.accept(part), turns)));
+                        ready.put(part, others.thenRunAsync(() -> start.accept(part), executor)));
         return new Started(ready);
     }
 
@@ -100,24 +100,24 @@ public final class PartStarter {
     void cancel() {
         starts.writeLock().lock();
         try {
-            canceled = true;
+            cancelled = true;
         } finally {
             starts.writeLock().unlock();
         }
     }
 
     private void startOne(Part part) {
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         var log = StartLog.fromNowOn(home.log(part.name()));
         launch(part);
         var progress = new Progress(cpuOf(part));
-        var nextReport = BETWEEN_REPORTS;
+        var nextReport = REPORT_INTERVAL;
         while (!part.isReady()) {
             if (!part.isRunning()) {
                 throw new CommandFailedException(
-                        part.program()
+                        part.processName()
                                 + " exited during startup; see "
-                                + home.log(part.program())
+                                + home.log(part.processName())
                                 + log.explanation());
             }
             if (part.hasFailed()) {
@@ -127,24 +127,24 @@ public final class PartStarter {
                                 + home.log(part.name())
                                 + log.explanation());
             }
-            var waited = Duration.ofNanos(System.nanoTime() - began);
+            var waited = Duration.ofNanos(System.nanoTime() - startedAt);
             if (waited.compareTo(nextReport) >= 0) {
                 report(part, waited, progress);
-                nextReport = waited.plus(BETWEEN_REPORTS);
+                nextReport = waited.plus(REPORT_INTERVAL);
             }
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
     /// @throws CommandFailedException if the process stalls
     private void report(Part part, Duration waited, Progress progress) {
         var cpu = cpuOf(part);
-        if (progress.standsStill(waited, cpu)) {
+        if (progress.isStalled(waited, cpu)) {
             throw new CommandFailedException(
                     "%s has made no progress for %d minutes; see %s"
                             .formatted(
                                     part.name(),
-                                    Progress.PATIENCE.toMinutes(),
+                                    Progress.STALL_TIMEOUT.toMinutes(),
                                     home.log(part.name())));
         }
         out.printf(
@@ -163,7 +163,7 @@ public final class PartStarter {
     void launch(Part part) {
         starts.readLock().lock();
         try {
-            if (canceled) {
+            if (cancelled) {
                 throw new CommandFailedException(part.name() + " was not started");
             }
             part.start();
@@ -178,7 +178,7 @@ public final class PartStarter {
 
     /// @throws CommandFailedException if another program listens on the port of a part that does
     ///   not run
-    static void refuseTakenPorts(List<Part> parts) {
+    static void requireFreePorts(List<Part> parts) {
         List<String> problems = new ArrayList<>();
         for (var part : parts.stream().filter(it -> !it.isRunning()).toList()) {
             for (int port : part.ports().stream().filter(it -> !Probe.isFree(it)).toList()) {

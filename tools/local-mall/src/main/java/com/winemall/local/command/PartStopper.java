@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 /// Stops parts in parallel. Parts that do not run are ignored.
 public final class PartStopper {
 
-    private static final int AT_ONCE = 5;
+    private static final int CONCURRENCY = 5;
 
     private PartStopper() {}
 
@@ -18,7 +18,7 @@ public final class PartStopper {
     public static void stopAll(Parts parts) {
         parts.faultPanel().stop();
         stopServices(parts);
-        stop(parts.foundation());
+        stop(parts.infrastructure());
     }
 
     public static void stopServices(Parts parts) {
@@ -29,7 +29,7 @@ public final class PartStopper {
 
     static void stop(List<Part> parts) {
         try (var threads =
-                Executors.newFixedThreadPool(AT_ONCE, Thread.ofPlatform().daemon().factory())) {
+                Executors.newFixedThreadPool(CONCURRENCY, Thread.ofPlatform().daemon().factory())) {
             var stops =
                     parts.stream()
                             .map(part -> CompletableFuture.runAsync(part::stop, threads))

@@ -6,9 +6,9 @@ import java.time.Duration;
 /// uses. A JVM that only waits for another part uses a little, too.
 final class Progress {
 
-    static final Duration PATIENCE = Duration.ofMinutes(3);
+    static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
 
-    /// Counts as progress. An idle part takes longer than [#PATIENCE] for it.
+    /// Counts as progress. An idle part takes longer than [#STALL_TIMEOUT] for it.
     private static final Duration STEP = Duration.ofSeconds(15);
 
     private Duration lastAt = Duration.ZERO;
@@ -21,11 +21,11 @@ final class Progress {
 
     /// @param waited the time since the start
     /// @param cpu the CPU time that the process has used so far
-    boolean standsStill(Duration waited, Duration cpu) {
+    boolean isStalled(Duration waited, Duration cpu) {
         if (cpu.minus(lastCpu).compareTo(STEP) >= 0) {
             lastAt = waited;
             lastCpu = cpu;
         }
-        return waited.minus(lastAt).compareTo(PATIENCE) > 0;
+        return waited.minus(lastAt).compareTo(STALL_TIMEOUT) > 0;
     }
 }

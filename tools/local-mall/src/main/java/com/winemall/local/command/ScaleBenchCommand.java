@@ -76,7 +76,7 @@ final class ScaleBenchCommand implements Callable<Integer> {
             var bench = new ScaleBench(parts, postgres, Duration.ofMillis(latency), orders, out);
             for (var scenario : scenarios) {
                 out.printf("%s: %d orders, %d ms per round trip%n", scenario, orders, latency);
-                home.forgetData();
+                home.deleteData();
                 starter.start(bench.servers(scenario));
                 starter.start(bench.instances(scenario));
                 bench.run(scenario);

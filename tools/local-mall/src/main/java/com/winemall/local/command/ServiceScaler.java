@@ -13,25 +13,25 @@ import java.util.List;
 public final class ServiceScaler {
 
     private final Parts parts;
-    private final PartStarter starting;
+    private final PartStarter starter;
     private final PrintWriter out;
 
     public ServiceScaler(MallHome home, Parts parts, PrintWriter out) {
         this.parts = parts;
-        this.starting = new PartStarter(home, out);
+        this.starter = new PartStarter(home, out);
         this.out = out;
     }
 
     /// Returns when exactly this number of instances runs and all are ready.
     public void scale(String service, int count) {
-        var wanted = parts.instances(service, count);
-        starting.start(wanted);
-        parts.offer(service, wanted);
+        var desired = parts.instances(service, count);
+        starter.start(desired);
+        parts.register(service, desired);
         parts.instances(service, Parts.INSTANCES_MAX + 1).stream()
-                .filter(part -> !wanted.contains(part) && part.isRunning())
+                .filter(part -> !desired.contains(part) && part.isRunning())
                 .toList()
                 .reversed()
-                .forEach(this::end);
+                .forEach(this::stop);
     }
 
     /// Replaces one instance after the other. An additional instance runs meanwhile, and is stopped
@@ -39,26 +39,26 @@ public final class ServiceScaler {
     public void roll(String service) {
         var instances = parts.instances(service);
         var all = parts.instances(service, instances.size() + 1);
-        var standIn = all.getLast();
-        starting.start(List.of(standIn));
-        parts.offer(service, all);
+        var surgeInstance = all.getLast();
+        starter.start(List.of(surgeInstance));
+        parts.register(service, all);
         for (var instance : instances) {
             List<Part> others = new ArrayList<>(all);
             others.remove(instance);
-            parts.offer(service, others);
-            end(instance);
-            starting.start(List.of(instance));
-            parts.offer(service, all);
+            parts.register(service, others);
+            stop(instance);
+            starter.start(List.of(instance));
+            parts.register(service, all);
         }
-        parts.offer(service, instances);
-        end(standIn);
+        parts.register(service, instances);
+        stop(surgeInstance);
     }
 
-    private void end(Part part) {
-        long began = System.nanoTime();
+    private void stop(Part part) {
+        long startedAt = System.nanoTime();
         part.stop();
         out.printf(
-                "  %-22s stopped after %4.1f s%n", part.name(), (System.nanoTime() - began) / 1e9);
+                "  %-22s stopped after %4.1f s%n", part.name(), (System.nanoTime() - startedAt) / 1e9);
         out.flush();
     }
 }

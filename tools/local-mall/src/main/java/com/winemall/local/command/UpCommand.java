@@ -73,7 +73,7 @@ public final class UpCommand implements Runnable {
 
     @Override
     public void run() {
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         var out = spec.commandLine().getOut();
         var before = Context.current();
         var context = before.with(settings());
@@ -81,21 +81,21 @@ public final class UpCommand implements Runnable {
             stopOld(before.parts(), context.settings().port() != before.settings().port(), out);
         }
         if (fresh) {
-            context.home().forgetData();
+            context.home().deleteData();
         }
-        context.settings().remember(context.home());
-        context.parts().offerAll();
+        context.settings().save(context.home());
+        context.parts().registerAll();
         out.println("Starting the mall:");
-        var starting = new PartStarter(context.home(), out);
+        var starter = new PartStarter(context.home(), out);
         Runnable open =
                 () -> {
-                    start(context, starting, out);
+                    start(context, starter, out);
                     context.parts().makeStartCaches();
-                    sayWhereThingsAre(context, out, (System.nanoTime() - began) / 1e9);
+                    printAddresses(context, out, (System.nanoTime() - startedAt) / 1e9);
                 };
-        PartStarter.refuseTakenPorts(context.parts().all());
+        PartStarter.requireFreePorts(context.parts().all());
         if (foreground) {
-            Foreground.run(open, () -> stop(starting, context.parts()));
+            Foreground.run(open, () -> stop(starter, context.parts()));
         } else {
             open.run();
         }
@@ -104,34 +104,34 @@ public final class UpCommand implements Runnable {
     /// If no service starts, the other parts are stopped again. If only some services start, they
     /// go on, and the failure lists the others. A mall in the foreground always ends with this
     /// process.
-    private void start(Context context, PartStarter starting, PrintWriter out) {
+    private void start(Context context, PartStarter starter, PrintWriter out) {
         var parts = context.parts();
         var idle = parts.all().stream().filter(part -> !part.isRunning()).toList();
         try {
-            var foundation = starting.begin(parts.foundation());
-            foundation.await(parts.beforeServices());
-            var services = starting.begin(parts.services());
-            foundation.await();
+            var infrastructure = starter.begin(parts.infrastructure());
+            infrastructure.await(parts.beforeServices());
+            var services = starter.begin(parts.services());
+            infrastructure.await();
             services.await();
             addSamples(context, out);
-            starting.launch(parts.faultPanel());
+            starter.launch(parts.faultPanel());
         } catch (RuntimeException e) {
             if (!foreground) {
-                tidyUp(starting, parts, idle, out);
+                cleanUp(starter, parts, idle, out);
             }
             throw e;
         }
     }
 
     /// Stops a mall that may still be starting.
-    static void stop(PartStarter starting, Parts parts) {
-        starting.cancel();
+    static void stop(PartStarter starter, Parts parts) {
+        starter.cancel();
         PartStopper.stopAll(parts);
     }
 
-    private static void tidyUp(
-            PartStarter starting, Parts parts, List<Part> started, PrintWriter out) {
-        starting.cancel();
+    private static void cleanUp(
+            PartStarter starter, Parts parts, List<Part> started, PrintWriter out) {
+        starter.cancel();
         if (parts.services().stream().anyMatch(Part::isRunning)) {
             out.println(
                     """
@@ -198,8 +198,8 @@ public final class UpCommand implements Runnable {
     /// Only a new mall gets them: later, the merchant may have deleted the wines, or changed the
     /// administrator's password.
     private static void addSamples(Context context, PrintWriter out) {
-        var done = context.home().data().resolve("samples-added");
-        if (Files.exists(done)) {
+        var marker = context.home().data().resolve("samples-added");
+        if (Files.exists(marker)) {
             return;
         }
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -208,7 +208,7 @@ public final class UpCommand implements Runnable {
             threads.execute(() -> addOrders(new SampleOrders(context.mall(), shop::wineId), out));
             shop.fill();
             shop.addAboutPage();
-            Files.createFile(done);
+            Files.createFile(marker);
         } catch (UnexpectedResponseException | UncheckedIOException | IOException e) {
             throw new CommandFailedException("Could not load all sample wines: " + e.getMessage());
         }
@@ -227,7 +227,7 @@ public final class UpCommand implements Runnable {
         }
     }
 
-    private static void sayWhereThingsAre(Context context, PrintWriter out, double seconds) {
+    private static void printAddresses(Context context, PrintWriter out, double seconds) {
         int gateway = context.settings().port();
         out.printf(
                 """
@@ -259,11 +259,11 @@ public final class UpCommand implements Runnable {
                 Addresses.ADMIN_EMAIL,
                 Addresses.ADMIN_PASSWORD,
                 context.parts().redisVersion(),
-                words(context.settings().paymentWindow()));
+                format(context.settings().paymentWindow()));
         out.flush();
     }
 
-    private static String words(Duration duration) {
+    private static String format(Duration duration) {
         return duration.toString().substring(2).toLowerCase(Locale.ROOT);
     }
 }

@@ -29,8 +29,8 @@ public final class AllocationDemo extends Demo {
 
     private static final int CUSTOMERS = 500;
     private static final int BOTTLES = 300;
-    private static final int BY_HAND = 5;
-    private static final int LEAVING = 5;
+    private static final int MANUAL_GRANT = 5;
+    private static final int DELETED_ACCOUNTS = 5;
     private static final int CRASH_AFTER_ORDERS = 60;
     private static final String PASSWORD = "gone by tomorrow";
 
@@ -63,19 +63,19 @@ public final class AllocationDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%d customers, %d bottles.", CUSTOMERS, BOTTLES);
-        customers.addAll(CustomerFactory.make(CUSTOMERS - LEAVING, admin));
+        customers.addAll(CustomerFactory.create(CUSTOMERS - DELETED_ACCOUNTS, admin));
         customers.addAll(190, signUp());
         var wine = new OfferClient(mall, admin).wine("Allocation Cuvée", BOTTLES);
 
-        theMerchantSendsTheOffers(wine);
-        theCustomersDecide();
-        someWakeUp();
-        theRequestsGetTheRest();
+        sendOffers(wine);
+        respondToOffers();
+        respondAfterReminder();
+        grantRemainderToRequests();
 
         var totals = allocation().get("totals");
         check("bottles ordered", 220, totals.get("taken").asLong());
         check("bottles granted to requests", 75, totals.get("granted").asLong());
-        check("bottles granted manually", BY_HAND, totals.get("given").asLong());
+        check("bottles granted manually", MANUAL_GRANT, totals.get("given").asLong());
         check("bottles paid", BOTTLES, totals.get("paid").asLong());
         checkStock(wine, 0);
         return finish();
@@ -83,8 +83,8 @@ public final class AllocationDemo extends Demo {
 
     /// Only users who know their passwords can close their accounts.
     private List<Customer> signUp() throws InterruptedException {
-        List<Customer> made = new ArrayList<>();
-        for (int i = 0; i < LEAVING; i++) {
+        List<Customer> created = new ArrayList<>();
+        for (int i = 0; i < DELETED_ACCOUNTS; i++) {
             var email = "leaving-%d-%d@example.test".formatted(i, System.currentTimeMillis());
             var user =
                     mall.post(
@@ -93,12 +93,12 @@ public final class AllocationDemo extends Demo {
                                     Map.of("email", email, "password", PASSWORD, "name", "Leaving"))
                             .expect(201)
                             .body();
-            made.add(new Customer(user.get("id").asString(), email, "Leaving", ""));
+            created.add(new Customer(user.get("id").asString(), email, "Leaving", ""));
         }
         await(
                 "confirmation links are sent",
-                () -> made.stream().noneMatch(it -> mailbox.to(it.email()).isEmpty()));
-        return made.stream().map(this::confirmed).toList();
+                () -> created.stream().noneMatch(it -> mailbox.to(it.email()).isEmpty()));
+        return created.stream().map(this::confirmed).toList();
     }
 
     private Customer confirmed(Customer user) {
@@ -112,7 +112,7 @@ public final class AllocationDemo extends Demo {
                 user.id(), user.email(), user.name(), mall.login(user.email(), PASSWORD));
     }
 
-    private void theMerchantSendsTheOffers(String wine) throws InterruptedException {
+    private void sendOffers(String wine) throws InterruptedException {
         step(
                 "The merchant lists 100 customers with 2 bottles, 95 with 1, and 305 who can only make a request.");
         var now = Instant.now();
@@ -142,13 +142,13 @@ public final class AllocationDemo extends Demo {
                 mall.put(sale("/allocations"), admin, list(_ -> 1)).status());
         mall.put(sale("/allocations"), admin, list(i -> i < 100 ? 2 : i < 195 ? 1 : 0)).expect(200);
         var friend = customers.getLast();
-        var given =
+        var grant =
                 mall.post(
                                 sale("/allocations/grants"),
                                 admin,
-                                Map.of("email", friend.email(), "quantity", BY_HAND))
+                                Map.of("email", friend.email(), "quantity", MANUAL_GRANT))
                         .expect(201);
-        payByCard(friend, given.body().get("orderId").asString());
+        payByCard(friend, grant.body().get("orderId").asString());
         await(
                 "the offers are sent",
                 () ->
@@ -171,16 +171,16 @@ public final class AllocationDemo extends Demo {
                 .toList();
     }
 
-    private void theCustomersDecide() throws InterruptedException {
+    private void respondToOffers() throws InterruptedException {
         step(
                 "20 decline. 100 request a bottle, the last in the list first. %d request one and close their accounts.",
-                LEAVING);
-        some(140, 160)
+                DELETED_ACCOUNTS);
+        slice(140, 160)
                 .forEach(it -> mall.delete(sale("/entries/me"), it.accessToken()).expect(204));
-        some(200, 300).reversed().forEach(this::request);
-        for (var leaving : some(190, 195)) {
-            request(leaving);
-            mall.delete("/api/users/me", leaving.accessToken(), Map.of("password", PASSWORD))
+        slice(200, 300).reversed().forEach(this::request);
+        for (var customer : slice(190, 195)) {
+            request(customer);
+            mall.delete("/api/users/me", customer.accessToken(), Map.of("password", PASSWORD))
                     .expect(204);
         }
 
@@ -188,52 +188,52 @@ public final class AllocationDemo extends Demo {
                 "100 order their full allocation and 20 order part of it. Meanwhile, order-service is killed.");
         var ordered = new CountDownLatch(CRASH_AFTER_ORDERS);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            some(0, 60).forEach(it -> threads.execute(() -> buy(it, 2, ordered::countDown)));
-            some(60, 80).forEach(it -> threads.execute(() -> buy(it, 1, ordered::countDown)));
-            some(100, 140).forEach(it -> threads.execute(() -> buy(it, 1, ordered::countDown)));
-            check("killed mid-run", ordered.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            slice(0, 60).forEach(it -> threads.execute(() -> buy(it, 2, ordered::countDown)));
+            slice(60, 80).forEach(it -> threads.execute(() -> buy(it, 1, ordered::countDown)));
+            slice(100, 140).forEach(it -> threads.execute(() -> buy(it, 1, ordered::countDown)));
+            check("killed mid-run", ordered.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
             crash.run();
         }
         check(
                 "bottles paid after the crash",
-                180 + BY_HAND,
+                180 + MANUAL_GRANT,
                 allocation().at("/totals/paid").asLong());
     }
 
-    private void someWakeUp() throws InterruptedException {
+    private void respondAfterReminder() throws InterruptedException {
         step("50 have not responded. After a reminder, 20 of them do.");
-        var asleep = Stream.concat(some(80, 100).stream(), some(160, 190).stream()).toList();
+        var unresponsive = Stream.concat(slice(80, 100).stream(), slice(160, 190).stream()).toList();
         await(
                 "the reminders are sent",
                 TIME_TO_DECIDE,
-                () -> received(asleep, "ALLOCATION_REMINDER") == asleep.size());
+                () -> received(unresponsive, "ALLOCATION_REMINDER") == unresponsive.size());
         check(
                 "no response, with one reminder",
-                asleep.size(),
-                received(asleep, "ALLOCATION_REMINDER"));
-        check("declined, with a reminder", 0, received(some(140, 160), "ALLOCATION_REMINDER"));
-        atOnce(some(80, 100), it -> buy(it, 2, () -> {}));
+                unresponsive.size(),
+                received(unresponsive, "ALLOCATION_REMINDER"));
+        check("declined, with a reminder", 0, received(slice(140, 160), "ALLOCATION_REMINDER"));
+        concurrently(slice(80, 100), it -> buy(it, 2, () -> {}));
     }
 
-    private void theRequestsGetTheRest() throws InterruptedException {
+    private void grantRemainderToRequests() throws InterruptedException {
         step("The deadline passes. 75 bottles go to requests; 10 of those customers do not pay.");
         mall.post(sale("/close"), admin, Map.of()).expect(200);
-        check("granted in list order", granted().equals(ids(some(200, 275))));
-        atOnce(some(210, 275), this::payTheRequest);
+        check("granted in list order", granted().equals(ids(slice(200, 275))));
+        concurrently(slice(210, 275), this::payGrantedRequest);
 
         await(
                 "their bottles go to the next requests",
                 TIME_TO_PAY_A_REQUEST,
-                () -> granted().equals(ids(some(210, 285))));
-        check("then to the next in the list", granted().equals(ids(some(210, 285))));
-        atOnce(some(275, 285), this::payTheRequest);
+                () -> granted().equals(ids(slice(210, 285))));
+        check("then to the next in the list", granted().equals(ids(slice(210, 285))));
+        concurrently(slice(275, 285), this::payGrantedRequest);
         await("the allocation closes", () -> status().equals("CLOSED"));
         check("allocation status", "CLOSED", status());
         await(
                 "the last emails are sent",
                 "notified that no bottles were left",
                 15,
-                () -> received(some(285, 300), "ALLOCATION_REQUEST_NOT_GRANTED"));
+                () -> received(slice(285, 300), "ALLOCATION_REQUEST_NOT_GRANTED"));
     }
 
     private void request(Customer customer) {
@@ -243,7 +243,7 @@ public final class AllocationDemo extends Demo {
 
     private void buy(Customer customer, int bottles, Runnable ordered) {
         var entry =
-                persist(() ->
+                retry(() ->
                         mall.post(
                                 sale("/entries"),
                                 customer.accessToken(),
@@ -253,7 +253,7 @@ public final class AllocationDemo extends Demo {
         payByCard(customer, entry.expect(201).body().get("orderId").asString());
     }
 
-    private void payTheRequest(Customer customer) {
+    private void payGrantedRequest(Customer customer) {
         payByCard(
                 customer,
                 get(sale("/allocation-requests/me"), customer.accessToken())
@@ -261,15 +261,15 @@ public final class AllocationDemo extends Demo {
                         .asString());
     }
 
-    private static void atOnce(List<Customer> some, Consumer<Customer> action) {
+    private static void concurrently(List<Customer> selected, Consumer<Customer> action) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            some.forEach(customer -> threads.execute(() -> action.accept(customer)));
+            selected.forEach(customer -> threads.execute(() -> action.accept(customer)));
         }
     }
 
     /// Counts the customers who were sent exactly one email of this kind.
-    private long received(List<Customer> some, String kind) {
-        return some.stream()
+    private long received(List<Customer> selected, String kind) {
+        return selected.stream()
                 .filter(it -> Collections.frequency(sent(it.email()), kind) == 1)
                 .count();
     }
@@ -282,12 +282,12 @@ public final class AllocationDemo extends Demo {
                 .toList();
     }
 
-    private List<Customer> some(int from, int to) {
+    private List<Customer> slice(int from, int to) {
         return customers.subList(from, to);
     }
 
-    private static List<String> ids(List<Customer> some) {
-        return some.stream().map(Customer::id).toList();
+    private static List<String> ids(List<Customer> selected) {
+        return selected.stream().map(Customer::id).toList();
     }
 
     private String status() {

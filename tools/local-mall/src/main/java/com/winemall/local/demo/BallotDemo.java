@@ -34,7 +34,7 @@ public final class BallotDemo extends Demo {
     private static final int CHANGES = 30;
     private static final int WITHDRAWALS = 20;
     private static final int WINS_MAX = 2;
-    private static final int AT_ONCE = 16;
+    private static final int CONCURRENCY = 16;
 
     /// A customer can request one bottle of the first wine, two of the second and three of the
     /// third.
@@ -68,7 +68,7 @@ public final class BallotDemo extends Demo {
             Runnable kill,
             Runnable restart,
             PrintWriter out) {
-        super(mall.patient(), adminToken, out);
+        super(mall.withRetries(), adminToken, out);
         this.verifier = verifier;
         this.kill = kill;
         this.restart = restart;
@@ -78,29 +78,29 @@ public final class BallotDemo extends Demo {
     ///
     /// @return whether all checks hold
     public boolean run() throws InterruptedException, IOException, SQLException {
-        var customers = CustomerFactory.make(CUSTOMERS, admin);
+        var customers = CustomerFactory.create(CUSTOMERS, admin);
         JsonNode listed;
         setBeaconDown(true);
         try {
             plan();
             customersEnter(customers);
-            listed = theListCloses();
-            theDrawWaits(Instant.parse(listed.at("/ballot/drawAt").asString()));
-            theDrawIsKilled();
+            listed = closeEntries();
+            blockBeacon(Instant.parse(listed.at("/ballot/drawAt").asString()));
+            killDuringDraw();
         } finally {
             setBeaconDown(false);
         }
         if (verifies(listed)) {
             var winners = entrants.values().stream().filter(it -> !winsOf(it).isEmpty()).toList();
-            var sleeper =
+            var nonPayer =
                     winners.stream()
                             .filter(it -> winsOf(it).equals(Map.of(wines.getFirst(), 1)))
                             .findAny()
                             .orElseThrow();
             compareOrders(winners);
-            winnersPay(winners, sleeper);
-            theOthersAreTold(winners);
-            theNextLotIsServed(sleeper);
+            winnersPay(winners, nonPayer);
+            checkLosersNotified(winners);
+            checkNextLotServed(nonPayer);
             var account = accountOfBottles(listed);
             boolean holds = finish();
             step("Bottle outcomes reported by the verifier:");
@@ -170,11 +170,11 @@ public final class BallotDemo extends Demo {
         step(
                 "%d customers enter, %d change their entry, and %d withdraw.",
                 CUSTOMERS, CHANGES, WITHDRAWALS);
-        atOnce(customers, it -> enter(it, customers.indexOf(it)));
-        atOnce(customers.subList(0, CHANGES), it -> enter(it, customers.indexOf(it) + 1));
+        concurrently(customers, it -> enter(it, customers.indexOf(it)));
+        concurrently(customers.subList(0, CHANGES), it -> enter(it, customers.indexOf(it) + 1));
         receipt = enter(customers.get(CHANGES), CHANGES).body().get("lotReceipt").asString();
         int staying = CUSTOMERS - WITHDRAWALS;
-        atOnce(
+        concurrently(
                 customers.subList(staying, CUSTOMERS),
                 it -> mall.delete(path() + "/entries/me", it.accessToken()).expect(204));
         for (int i = 0; i < staying; i++) {
@@ -188,7 +188,7 @@ public final class BallotDemo extends Demo {
         return List.of(1, choice % 3, choice % 4);
     }
 
-    private MallClient.Answer enter(Customer customer, int choice) {
+    private MallClient.MallResponse enter(Customer customer, int choice) {
         var units = unitsOf(choice);
         var items =
                 IntStream.range(0, wines.size())
@@ -202,7 +202,7 @@ public final class BallotDemo extends Demo {
     }
 
     /// Returns the sale as an entrant can save it before the draw.
-    private JsonNode theListCloses() throws InterruptedException {
+    private JsonNode closeEntries() throws InterruptedException {
         await(
                 "the list is published",
                 TIME_TO_ENTER,
@@ -221,17 +221,17 @@ public final class BallotDemo extends Demo {
         return read(path());
     }
 
-    private void theDrawWaits(Instant drawAt) throws InterruptedException, IOException {
+    private void blockBeacon(Instant drawAt) throws InterruptedException, IOException {
         step("Redis is flushed, and the beacon cannot be reached.");
-        check("Redis was flushed", emptyRedis());
+        check("Redis was flushed", flushRedis());
         await("the draw is overdue", () -> Instant.now().isAfter(drawAt.plus(OUTAGE)));
         check("ballot stage while the beacon is down", "AWAITING_BEACON", stage());
         check("orders before the beacon's round", 0, orders().size());
     }
 
-    private void theDrawIsKilled() throws InterruptedException, SQLException {
+    private void killDuringDraw() throws InterruptedException, SQLException {
         step("The beacon is back, and order-service is killed in the middle of the draw.");
-        try (var draw = new HeldDraw()) {
+        try (var draw = new BallotDrawLock()) {
             setBeaconDown(false);
             await("the draw is storing its first winners", draw::isWaiting);
             check("killed during the draw", draw.isWaiting());
@@ -245,7 +245,7 @@ public final class BallotDemo extends Demo {
         step("The verifier reruns the draw against the list hash saved beforehand.");
         var verdict = verify(listed, "");
         if (!verdict.holds()) {
-            out.print(verdict.words().indent(2));
+            out.print(verdict.output().indent(2));
         }
         check("a receipt, the list, the beacon and the result verify", verdict.holds());
         places = verdict.places();
@@ -269,8 +269,8 @@ public final class BallotDemo extends Demo {
         var verdict = verify(listed, outcomes());
         check(
                 "every bottle allocated by the rules",
-                verdict.holds() && verdict.words().contains("all outcomes match the draw"));
-        return verdict.words();
+                verdict.holds() && verdict.output().contains("all outcomes match the draw"));
+        return verdict.output();
     }
 
     private String outcomes() {
@@ -305,23 +305,23 @@ public final class BallotDemo extends Demo {
                         .count());
     }
 
-    private void winnersPay(List<Customer> winners, Customer sleeper) throws InterruptedException {
+    private void winnersPay(List<Customer> winners, Customer nonPayer) throws InterruptedException {
         step("The %d winners read their emails, and all but one pay.", winners.size());
         await(
                 "they are emailed",
                 "winners emailed once",
                 winners.size(),
                 () -> emailed(winners, "PAYMENT_REQUEST").size());
-        var payers = winners.stream().filter(it -> !it.equals(sleeper)).toList();
+        var payers = winners.stream().filter(it -> !it.equals(nonPayer)).toList();
         check(
                 "orders paid",
                 payers.size(),
-                atOnce(payers, this::pay).stream()
+                concurrently(payers, this::pay).stream()
                         .filter(it -> is(it, "status", "PREPARING"))
                         .count());
     }
 
-    private void theOthersAreTold(List<Customer> winners) throws InterruptedException {
+    private void checkLosersNotified(List<Customer> winners) throws InterruptedException {
         var others = entrants.values().stream().filter(it -> !winners.contains(it)).toList();
         await(
                 "the others are emailed",
@@ -342,7 +342,7 @@ public final class BallotDemo extends Demo {
                 emailed(others, "BALLOT_LOST").stream().filter(last::isAfter).count());
     }
 
-    private void theNextLotIsServed(Customer sleeper) throws InterruptedException {
+    private void checkNextLotServed(Customer nonPayer) throws InterruptedException {
         var next =
                 places.stream()
                         .filter(it -> it.wine().equals(wines.getFirst()) && it.units() == 0)
@@ -351,7 +351,7 @@ public final class BallotDemo extends Demo {
                         .orElseThrow();
         step("One bottle is unpaid. According to the verifier, it goes to place %d.", next.place());
         var successor = customerAt(next);
-        var bottle = winsOf(sleeper);
+        var bottle = winsOf(nonPayer);
         BooleanSupplier isServed =
                 () ->
                         orders().stream()
@@ -378,7 +378,7 @@ public final class BallotDemo extends Demo {
 
     /// Returns the times of sending, for those customers who have exactly one email of this kind.
     private List<Instant> emailed(List<Customer> customers, String kind) {
-        return atOnce(customers, it -> emailed(it, kind)).stream()
+        return concurrently(customers, it -> emailed(it, kind)).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -433,7 +433,7 @@ public final class BallotDemo extends Demo {
     }
 
     private JsonNode read(String path) {
-        return persist(() -> mall.get(path, admin)).expect(200).body();
+        return retry(() -> mall.get(path, admin)).expect(200).body();
     }
 
     private void setBeaconDown(boolean down) {
@@ -444,7 +444,7 @@ public final class BallotDemo extends Demo {
         return object.path(field).asString("").equals(value);
     }
 
-    private static <T> List<T> atOnce(List<Customer> customers, Function<Customer, T> action) {
-        return customers.stream().gather(Gatherers.mapConcurrent(AT_ONCE, action)).toList();
+    private static <T> List<T> concurrently(List<Customer> customers, Function<Customer, T> action) {
+        return customers.stream().gather(Gatherers.mapConcurrent(CONCURRENCY, action)).toList();
     }
 }

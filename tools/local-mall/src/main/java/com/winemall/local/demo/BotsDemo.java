@@ -52,7 +52,7 @@ public final class BotsDemo extends Demo {
     private static final List<InetAddress> CARRIERS =
             List.of(InetAddress.ofLiteral("127.0.1.1"), InetAddress.ofLiteral("127.0.1.2"));
 
-    private static final Pattern REFUSALS =
+    private static final Pattern REJECTIONS =
             Pattern.compile(
                     "winemall_quota_refused_total\\{(?=.*quota=\"([\\w-]+)\")limit=\"(\\w+)\".*} (\\S+)");
 
@@ -63,7 +63,7 @@ public final class BotsDemo extends Demo {
 
     /// @param verifier the source file of the program that checks an admission log
     public BotsDemo(URI gateway, String adminToken, Path verifier, PrintWriter out) {
-        super(new MallClient(gateway).patient(), adminToken, out);
+        super(new MallClient(gateway).withRetries(), adminToken, out);
         this.gateway = gateway;
         this.verifier = verifier;
     }
@@ -71,10 +71,10 @@ public final class BotsDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException, IOException {
         step("%d people have accounts. Then a script opens %d more.", EACH, EACH);
-        people = CustomerFactory.make(EACH, admin);
+        people = CustomerFactory.create(EACH, admin);
         var announced = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
         waitUntil(announced);
-        bots = CustomerFactory.make(EACH, admin);
+        bots = CustomerFactory.create(EACH, admin);
 
         step(
                 "Without safeguards. The script clicks in the last second, the people a moment after the start.");
@@ -103,7 +103,7 @@ public final class BotsDemo extends Demo {
         check(
                 "script entries rejected",
                 EACH,
-                limited.those(bots, answer -> answer.path("code").asString("").equals("INELIGIBLE"))
+                limited.matching(bots, response -> response.path("code").asString("").equals("INELIGIBLE"))
                         .count());
         closeAndVerify(limited);
 
@@ -119,7 +119,7 @@ public final class BotsDemo extends Demo {
 
     private Release besideGreedyScript() throws IOException {
         step("With a lottery. The script enters, then exhausts its per-client quotas.");
-        var before = refusals();
+        var before = quotaRejections();
         Release release;
         try (var script = new GreedyScript(gateway, SCRIPT, bots)) {
             script.occupy(
@@ -129,21 +129,21 @@ public final class BotsDemo extends Demo {
             var start = Instant.now().plus(LEAD).plus(LONG_LOTTERY);
             release = plan(Map.of("lotteryWindow", LONG_LOTTERY.toString()), start);
             drawBeside(script, release, start);
-            out.println("  responses to the script: " + script.answers());
+            out.println("  responses to the script: " + script.responseCounts());
         }
-        var refused = refusals();
-        refused.replaceAll((limit, count) -> count - before.getOrDefault(limit, 0L));
-        refused.values().removeIf(count -> count == 0);
-        out.println("  gateway quota rejections: " + refused);
+        var rejections = quotaRejections();
+        rejections.replaceAll((limit, count) -> count - before.getOrDefault(limit, 0L));
+        rejections.values().removeIf(count -> count == 0);
+        out.println("  gateway quota rejections: " + rejections);
         for (var quota : List.of("connections", "pages", "watches", "requests", "long-bodies")) {
             check(
                     "the script has reached its share of " + quota,
-                    refused.containsKey("share of " + quota));
+                    rejections.containsKey("share of " + quota));
         }
         check(
                 "quotas exhausted",
                 0,
-                refused.keySet().stream().filter(it -> it.startsWith("total")).count());
+                rejections.keySet().stream().filter(it -> it.startsWith("total")).count());
         return release;
     }
 
@@ -158,20 +158,20 @@ public final class BotsDemo extends Demo {
         check(
                 "people entered on their first click",
                 EACH,
-                release.those(people, it -> it.has("lotReceipt")).count());
+                release.matching(people, it -> it.has("lotReceipt")).count());
 
         waitUntil(start.minusSeconds(3));
-        check("Redis is flushed before the draw", emptyRedis() && Instant.now().isBefore(start));
+        check("Redis is flushed before the draw", flushRedis() && Instant.now().isBefore(start));
 
-        var patient = ofPeople.stream().map(MallClient::patient).toList();
-        press(release, people, patient, start, Duration.ofSeconds(1));
+        var retrying = ofPeople.stream().map(MallClient::withRetries).toList();
+        press(release, people, retrying, start, Duration.ofSeconds(1));
         out.printf(
                 "  last response to a person: %.1f s after the start%n",
                 Duration.between(start, Instant.now()).toMillis() / 1e3);
         check(
                 "people who get a bottle or a place on the waitlist",
                 EACH,
-                release.those(people, it -> it.has("receipt") || it.has("position")).count());
+                release.matching(people, it -> it.has("receipt") || it.has("position")).count());
         check("people win despite the greedy script", release.count(people) > 0);
         out.printf("  bottles: people %d of %d%n", release.count(people), UNITS);
     }
@@ -197,11 +197,11 @@ public final class BotsDemo extends Demo {
             Release release, Customer customer, MallClient client, Instant at) {
         var key = Map.of("Idempotency-Key", release.id());
         waitUntil(at);
-        var answer =
+        var response =
                 client.post(release.path() + "/entries", customer.accessToken(), Map.of(), key)
                         .body();
-        release.answers().put(customer, answer);
-        return answer;
+        release.responses().put(customer, response);
+        return response;
     }
 
     /// Only the published log shows that a lot from before Redis was emptied was in the draw.
@@ -214,10 +214,10 @@ public final class BotsDemo extends Demo {
     }
 
     /// Reads from the gateway's metrics how often each share and each total has rejected a client.
-    private static Map<String, Long> refusals() {
+    private static Map<String, Long> quotaRejections() {
         var metrics = new MallClient(URI.create("http://127.0.0.1:" + Parts.GATEWAY_METRICS_PORT));
         Map<String, Long> counts = new TreeMap<>();
-        REFUSALS.matcher(metrics.get("/actuator/prometheus", null).expect(200).body().asString())
+        REJECTIONS.matcher(metrics.get("/actuator/prometheus", null).expect(200).body().asString())
                 .results()
                 .forEach(it ->
                         counts.put(
@@ -265,7 +265,7 @@ public final class BotsDemo extends Demo {
             people.forEach(person ->
                     threads.execute(() -> enter(release, person, personPresses(start, lottery))));
         }
-        check("entries with a response", 2L * EACH, release.answers().size());
+        check("entries with a response", 2L * EACH, release.responses().size());
         showWinners(release);
         return release;
     }
@@ -278,9 +278,9 @@ public final class BotsDemo extends Demo {
     }
 
     private void enter(Release release, Customer customer, Instant at) {
-        var answer = press(release, customer, mall, at);
-        if (answer.has("drawAt")) {
-            press(release, customer, mall, Instant.parse(answer.get("drawAt").asString()));
+        var response = press(release, customer, mall, at);
+        if (response.has("drawAt")) {
+            press(release, customer, mall, Instant.parse(response.get("drawAt").asString()));
         }
     }
 
@@ -382,7 +382,7 @@ public final class BotsDemo extends Demo {
                 "its log is published",
                 () -> mall.get(release.path() + "/admissions", null).status() == 200);
         var receipt =
-                release.answers().values().stream()
+                release.responses().values().stream()
                         .filter(it -> it.has("receipt"))
                         .findAny()
                         .orElseThrow()
@@ -424,20 +424,20 @@ public final class BotsDemo extends Demo {
     }
 
     /// @param lotteryHash the hash published before the start
-    /// @param answers the last one of each customer's entry
-    private record Release(String id, String lotteryHash, Map<Customer, JsonNode> answers) {
+    /// @param responses the last one of each customer's entry
+    private record Release(String id, String lotteryHash, Map<Customer, JsonNode> responses) {
 
         String path() {
             return "/api/sales/" + id;
         }
 
-        Stream<Customer> those(List<Customer> among, Predicate<JsonNode> answered) {
+        Stream<Customer> matching(List<Customer> among, Predicate<JsonNode> filter) {
             return among.stream()
-                    .filter(it -> answers.containsKey(it) && answered.test(answers.get(it)));
+                    .filter(it -> responses.containsKey(it) && filter.test(responses.get(it)));
         }
 
         Stream<Customer> winners(List<Customer> among) {
-            return those(among, answer -> answer.has("receipt"));
+            return matching(among, response -> response.has("receipt"));
         }
 
         long count(List<Customer> among) {
@@ -446,7 +446,7 @@ public final class BotsDemo extends Demo {
 
         String orderOf(Customer winner) {
             return "/api/orders/"
-                    + Objects.requireNonNull(answers.get(winner)).get("orderId").asString();
+                    + Objects.requireNonNull(responses.get(winner)).get("orderId").asString();
         }
     }
 }

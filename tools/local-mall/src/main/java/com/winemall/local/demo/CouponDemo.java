@@ -6,7 +6,7 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.demo.Rush.ClickResult;
+import com.winemall.local.demo.RequestBurst.ClickResult;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +22,9 @@ public final class CouponDemo extends Demo {
     private static final int CUSTOMERS = 3_000;
     private static final int COUPONS = 500;
     private static final int MORE = 200;
-    private static final int GIVEN_BACK = 100;
+    private static final int RETURNED = 100;
     private static final int WAITLISTED = CUSTOMERS - COUPONS;
-    private static final int SERVED = MORE + GIVEN_BACK;
+    private static final int SERVED = MORE + RETURNED;
 
     public CouponDemo(MallClient mall, String adminToken, PrintWriter out) {
         super(mall, adminToken, out);
@@ -33,36 +33,36 @@ public final class CouponDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%,d customers and a campaign of %d coupons.", CUSTOMERS, COUPONS);
-        var customers = CustomerFactory.make(CUSTOMERS, admin);
+        var customers = CustomerFactory.create(CUSTOMERS, admin);
         var campaign = new OfferClient(mall, admin).campaign("Flash sale", COUPONS);
 
-        var rush = claimAtOnce(customers, campaign);
-        var assigned = rush.withOutcome("ASSIGNED");
-        var waiting = rush.withOutcome("WAITLISTED");
+        var burst = claimConcurrently(customers, campaign);
+        var assigned = burst.withOutcome("ASSIGNED");
+        var waiting = burst.withOutcome("WAITLISTED");
 
-        moreCoupons(campaign, waiting);
-        someAreGivenBack(campaign, assigned, waiting);
+        addCoupons(campaign, waiting);
+        returnCoupons(campaign, assigned, waiting);
         checkOneCouponEach(campaign, assigned, waiting);
         checkTotals(campaign);
         return finish();
     }
 
-    private Rush claimAtOnce(List<Customer> customers, String campaign)
+    private RequestBurst claimConcurrently(List<Customer> customers, String campaign)
             throws InterruptedException {
         step("All customers claim a coupon at the same time, each twice.");
-        var rush = new Rush(mall, "/api/coupon-campaigns/" + campaign + "/claims", out);
-        rush.run(customers);
-        var assigned = rush.withOutcome("ASSIGNED");
-        var waiting = rush.withOutcome("WAITLISTED");
-        check("clicks with a response", 2L * CUSTOMERS, rush.answers());
+        var burst = new RequestBurst(mall, "/api/coupon-campaigns/" + campaign + "/claims", out);
+        burst.run(customers);
+        var assigned = burst.withOutcome("ASSIGNED");
+        var waiting = burst.withOutcome("WAITLISTED");
+        check("clicks with a response", 2L * CUSTOMERS, burst.responseCount());
         check("coupons assigned", COUPONS, assigned.size());
         check("unique codes", COUPONS, codes(assigned).size());
         check("customers on the waitlist", WAITLISTED, waiting.size());
-        check("positions without gaps", Rush.areNumbered(waiting, WAITLISTED));
-        return rush;
+        check("positions without gaps", RequestBurst.areNumbered(waiting, WAITLISTED));
+        return burst;
     }
 
-    private void moreCoupons(String campaign, List<ClickResult> waiting)
+    private void addCoupons(String campaign, List<ClickResult> waiting)
             throws InterruptedException {
         step("%d coupons are added.", MORE);
         mall.post("/api/coupon-campaigns/" + campaign + "/issues", admin, Map.of("quantity", MORE))
@@ -70,11 +70,11 @@ public final class CouponDemo extends Demo {
         awaitServed(campaign, waiting, MORE);
     }
 
-    private void someAreGivenBack(
+    private void returnCoupons(
             String campaign, List<ClickResult> assigned, List<ClickResult> waiting)
             throws InterruptedException {
-        step("%d coupons are returned.", GIVEN_BACK);
-        for (var result : assigned.subList(0, GIVEN_BACK)) {
+        step("%d coupons are returned.", RETURNED);
+        for (var result : assigned.subList(0, RETURNED)) {
             mall.delete("/api/coupons/" + result.received(), result.customer().accessToken())
                     .expect(204);
         }
@@ -109,7 +109,7 @@ public final class CouponDemo extends Demo {
         }
         check("total unique codes assigned", COUPONS + SERVED, Set.copyOf(codes).size());
         var customers = waiting.subList(0, SERVED).stream().map(ClickResult::customer).toList();
-        var served = new Crowd(mall, customers, out);
+        var served = new Cohort(mall, customers, out);
         await(
                 "coupon emails are sent",
                 "customers with exactly one coupon email",

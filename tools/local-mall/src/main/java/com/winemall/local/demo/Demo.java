@@ -2,7 +2,7 @@ package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.parts.Parts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,8 +35,8 @@ abstract class Demo {
     /// Added to each expected duration, for slow machines.
     private static final Duration EXTRA_TIMEOUT = Duration.ofSeconds(90);
 
-    static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
+    static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
     final MallClient mall;
 
@@ -53,48 +53,48 @@ abstract class Demo {
         this.out = out;
     }
 
-    void step(String what, Object... values) {
+    void step(String description, Object... values) {
         out.println();
-        out.printf(what + "%n", values);
+        out.printf(description + "%n", values);
         out.flush();
     }
 
-    void await(String what, BooleanSupplier condition) throws InterruptedException {
-        await(what, Duration.ZERO, condition);
+    void await(String description, BooleanSupplier condition) throws InterruptedException {
+        await(description, Duration.ZERO, condition);
     }
 
-    /// @param usual the expected duration
-    void await(String what, Duration usual, BooleanSupplier condition) throws InterruptedException {
-        long began = System.nanoTime();
-        long timeout = usual.plus(EXTRA_TIMEOUT).toNanos();
+    /// @param expectedDuration the expected duration
+    void await(String description, Duration expectedDuration, BooleanSupplier condition) throws InterruptedException {
+        long startedAt = System.nanoTime();
+        long timeout = expectedDuration.plus(EXTRA_TIMEOUT).toNanos();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - began > timeout) {
-                out.println("  timed out: " + what);
+            if (System.nanoTime() - startedAt > timeout) {
+                out.println("  timed out: " + description);
                 return;
             }
             TimeUnit.MILLISECONDS.sleep(250);
         }
-        out.printf("  %s: %.1f s%n", what, (System.nanoTime() - began) / 1e9);
+        out.printf("  %s: %.1f s%n", description, (System.nanoTime() - startedAt) / 1e9);
         out.flush();
     }
 
     /// Waits for a number, and then checks it.
-    void await(String what, String check, long expected, LongSupplier actual)
+    void await(String description, String check, long expected, LongSupplier actual)
             throws InterruptedException {
-        await(what, () -> actual.getAsLong() == expected);
+        await(description, () -> actual.getAsLong() == expected);
         check(check, expected, actual.getAsLong());
     }
 
-    void check(String what, long expected, long actual) {
-        check(what, "%,d".formatted(expected), "%,d".formatted(actual));
+    void check(String description, long expected, long actual) {
+        check(description, "%,d".formatted(expected), "%,d".formatted(actual));
     }
 
-    void check(String what, boolean holds) {
-        check(what, "yes", holds ? "yes" : "no");
+    void check(String description, boolean holds) {
+        check(description, "yes", holds ? "yes" : "no");
     }
 
-    void check(String what, String expected, String actual) {
-        checks.add(new Check(what, expected, actual));
+    void check(String description, String expected, String actual) {
+        checks.add(new Check(description, expected, actual));
     }
 
     /// Checks the rules of the shop's audit, and prints the table.
@@ -109,14 +109,14 @@ abstract class Demo {
                             ? "holds"
                             : "BROKEN " + rule.path("detail").asString(""));
         }
-        int width = longest(Check::what);
+        int width = longest(Check::description);
         int values = Math.max(10, longest(Check::expected));
         var format = "  %%-%ds  %%%ds  %%%ds  %%s%%n".formatted(width, values, values);
         out.println();
         out.printf(format, "", "expected", "actual", "");
         for (var check : checks) {
             var verdict = check.holds() ? "ok" : "NOT OK";
-            out.printf(format, check.what, check.expected, check.actual, verdict);
+            out.printf(format, check.description, check.expected, check.actual, verdict);
         }
         out.println();
         return checks.stream().allMatch(Check::holds);
@@ -141,8 +141,8 @@ abstract class Demo {
     }
 
     /// Checks that the remaining stock is right, and none of it held.
-    void checkStock(String wine, int left) {
-        check("bottles left", left, stock(wine, "onHand"));
+    void checkStock(String wine, int remaining) {
+        check("bottles left", remaining, stock(wine, "onHand"));
         check("bottles held", 0, stock(wine, "held"));
         check("stock drift", 0, stock(wine, "drift"));
     }
@@ -154,15 +154,15 @@ abstract class Demo {
     /// Counts the customers who were sent exactly one email of each of these kinds.
     ///
     /// @param kinds the email kinds, in alphabetical order
-    long received(Crowd crowd, String... kinds) {
-        return crowd.customers().stream()
+    long received(Cohort cohort, String... kinds) {
+        return cohort.customers().stream()
                 .filter(customer -> sent(customer.email()).equals(List.of(kinds)))
                 .count();
     }
 
     /// Like [#received], but leaves out the request to pay, which a customer who pays at once may
     /// never get.
-    long payersReceived(Crowd payers, String... kinds) {
+    long payersReceived(Cohort payers, String... kinds) {
         var requests = Set.of("PAYMENT_REQUEST", "RESERVED_AFTER_WAIT");
         return payers.customers().stream()
                 .map(customer ->
@@ -192,21 +192,21 @@ abstract class Demo {
     /// Returns when the order is paid or has ended.
     void payByCard(Customer customer, String order) {
         var path = "/api/orders/" + order;
-        persist(
+        retry(
                 () -> {
-                    var answer = mall.get(path, customer.accessToken());
-                    return statusOf(answer).equals("NOTPAYED")
+                    var response = mall.get(path, customer.accessToken());
+                    return statusOf(response).equals("NOTPAYED")
                             ? mall.pay(path, customer.accessToken(), "tok_ok")
-                            : answer;
+                            : response;
                 },
-                answer ->
-                        answer.status() == 200
-                                && !Set.of("PENDING", "PAYING").contains(statusOf(answer)));
+                response ->
+                        response.status() == 200
+                                && !Set.of("PENDING", "PAYING").contains(statusOf(response)));
     }
 
     /// Saves a whole section of the merchant's settings.
     void saveSettings(String section, JsonNode value) {
-        persist(
+        retry(
                         () -> {
                             var version =
                                     mall.get("/api/settings", admin).body().at("/settings/version");
@@ -227,40 +227,40 @@ abstract class Demo {
     /// Deletes all keys.
     ///
     /// @return whether the Redis of the local mall has confirmed it
-    static boolean emptyRedis() throws IOException {
+    static boolean flushRedis() throws IOException {
         try (var redis = new Socket(InetAddress.getLoopbackAddress(), Parts.REDIS_PORT)) {
             redis.getOutputStream().write("FLUSHALL\r\n".getBytes(StandardCharsets.US_ASCII));
             return redis.getInputStream().read() == '+';
         }
     }
 
-    static String statusOf(Answer order) {
+    static String statusOf(MallResponse order) {
         return order.body().path("status").asString("");
     }
 
     /// Retries a request while the shop is down.
-    static Answer persist(Supplier<Answer> request) {
-        return persist(request, _ -> true);
+    static MallResponse retry(Supplier<MallResponse> request) {
+        return retry(request, _ -> true);
     }
 
     /// Retries a request while the shop is down, and until the response is final.
-    static Answer persist(Supplier<Answer> request, Predicate<Answer> isFinal) {
-        var deadline = Instant.now().plus(PATIENCE);
+    static MallResponse retry(Supplier<MallResponse> request, Predicate<MallResponse> isFinal) {
+        var deadline = Instant.now().plus(TIMEOUT);
         while (Instant.now().isBefore(deadline)) {
             try {
-                var answer = request.get();
-                if (answer.status() < 500 && isFinal.test(answer)) {
-                    return answer;
+                var response = request.get();
+                if (response.status() < 500 && isFinal.test(response)) {
+                    return response;
                 }
             } catch (UncheckedIOException _) {
                 // The gateway was killed with the service, if they share a process.
             }
-            LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
         return request.get();
     }
 
-    private record Check(String what, String expected, String actual) {
+    private record Check(String description, String expected, String actual) {
 
         boolean holds() {
             return expected.equals(actual);

@@ -47,7 +47,7 @@ final class GreedyScript implements AutoCloseable {
     private static final Duration BETWEEN_PAGES = Duration.ofMillis(4);
 
     /// The gateway waits ten seconds for a body.
-    private static final Duration BODIES_RENEWED = Duration.ofSeconds(8);
+    private static final Duration BODY_HOLD_TIME = Duration.ofSeconds(8);
 
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -59,8 +59,8 @@ final class GreedyScript implements AutoCloseable {
     private final List<Socket> idle = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final AtomicInteger turns = new AtomicInteger();
-    private final Map<String, Integer> answers = new ConcurrentSkipListMap<>();
+    private final AtomicInteger counter = new AtomicInteger();
+    private final Map<String, Integer> responseCounts = new ConcurrentSkipListMap<>();
 
     GreedyScript(URI gateway, InetAddress address, List<Customer> accounts) {
         this.gateway = gateway;
@@ -88,7 +88,7 @@ final class GreedyScript implements AutoCloseable {
             idle.add(socket());
         }
         // The gateway closes a connection beyond the share, and has then seen all the others.
-        idle.getLast().setSoTimeout((int) BODIES_RENEWED.toMillis());
+        idle.getLast().setSoTimeout((int) BODY_HOLD_TIME.toMillis());
         count(idle.getLast().getInputStream().read() < 0 ? "no response" : "unsolicited response");
         for (int i = 0; i < SPARE_CONNECTIONS; i++) {
             idle.removeLast().close();
@@ -107,7 +107,7 @@ final class GreedyScript implements AutoCloseable {
                 10,
                 () ->
                         mall.get(
-                                "/api/shop/pictures/%032x.png".formatted(turns.incrementAndGet()),
+                                "/api/shop/pictures/%032x.png".formatted(counter.incrementAndGet()),
                                 null));
         eachSecond(60, () -> mall.get("/api/products?q=red", token()));
         eachSecond(60, () -> mall.get("/api/orders", token()));
@@ -130,8 +130,8 @@ final class GreedyScript implements AutoCloseable {
     }
 
     /// How often it has got each status.
-    Map<String, Integer> answers() {
-        return answers;
+    Map<String, Integer> responseCounts() {
+        return responseCounts;
     }
 
     @Override
@@ -144,13 +144,13 @@ final class GreedyScript implements AutoCloseable {
         }
     }
 
-    private void eachSecond(int atOnce, Supplier<MallClient.Answer> request) {
-        repeat(atOnce, () -> count(request.get().status()));
+    private void eachSecond(int concurrency, Supplier<MallClient.MallResponse> request) {
+        repeat(concurrency, () -> count(request.get().status()));
     }
 
     /// Each thread begins its task at the next full second, so that the requests arrive together.
-    private void repeat(int atOnce, Runnable task) {
-        for (int i = 0; i < atOnce; i++) {
+    private void repeat(int concurrency, Runnable task) {
+        for (int i = 0; i < concurrency; i++) {
             threads.execute(() -> {
                 do {
                     try {
@@ -171,7 +171,7 @@ final class GreedyScript implements AutoCloseable {
                                 token == null ? "" : "Authorization: Bearer " + token + "\r\n");
         try (var socket = socket()) {
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
-            stopsWithin(BODIES_RENEWED);
+            stopsWithin(BODY_HOLD_TIME);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -184,8 +184,8 @@ final class GreedyScript implements AutoCloseable {
             return Optional.of(page);
         } catch (CompletionException e) {
             count(
-                    e.getCause() instanceof WebSocketHandshakeException refusal
-                            ? refusal.getResponse().statusCode()
+                    e.getCause() instanceof WebSocketHandshakeException rejection
+                            ? rejection.getResponse().statusCode()
                             : "no response");
             return Optional.empty();
         }
@@ -205,10 +205,10 @@ final class GreedyScript implements AutoCloseable {
     }
 
     private String token() {
-        return accounts.get(turns.getAndIncrement() % accounts.size()).accessToken();
+        return accounts.get(counter.getAndIncrement() % accounts.size()).accessToken();
     }
 
-    private void count(Object answer) {
-        answers.merge(answer.toString(), 1, Integer::sum);
+    private void count(Object response) {
+        responseCounts.merge(response.toString(), 1, Integer::sum);
     }
 }

@@ -49,7 +49,7 @@ public final class InvoicesDemo extends Demo {
 
     /// @param crash an action that kills order-service and waits for its restart
     public InvoicesDemo(MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
-        super(mall.patient(), adminToken, out);
+        super(mall.withRetries(), adminToken, out);
         this.crash = crash;
     }
 
@@ -57,23 +57,23 @@ public final class InvoicesDemo extends Demo {
     public boolean run() throws InterruptedException {
         step("The merchant enables invoices and payment by bank transfer.");
         wine = new OfferClient(mall, admin).wine("Invoiced Cuvée", CUSTOMERS * BOTTLES_EACH);
-        var usual = get("/api/settings").get("settings");
-        var methods = withTransfer(usual.get("paymentMethods"));
+        var original = get("/api/settings").get("settings");
+        var methods = withTransfer(original.get("paymentMethods"));
         try {
             saveSettings("payment-methods", methods);
-            saveSettings("invoices", withInvoices(usual.get("invoices")));
+            saveSettings("invoices", withInvoices(original.get("invoices")));
             customersOrder();
             uploadTwice(
                     statement(
                             methods.at("/account/number").asString(),
-                            Currency.getInstance(usual.at("/region/currency").asString())));
+                            Currency.getInstance(original.at("/region/currency").asString())));
             confirm();
             killWhileIssuing();
             refund();
-            countEverything();
+            checkTotals();
         } finally {
-            saveSettings("invoices", usual.get("invoices"));
-            saveSettings("payment-methods", usual.get("paymentMethods"));
+            saveSettings("invoices", original.get("invoices"));
+            saveSettings("payment-methods", original.get("paymentMethods"));
         }
         return finish();
     }
@@ -104,7 +104,7 @@ public final class InvoicesDemo extends Demo {
         step("%d customers order %d bottles each, and choose a transfer.", CUSTOMERS, BOTTLES_EACH);
         var store = get("/api/stores").get(0).get("id").asString();
         start(
-                        CustomerFactory.make(CUSTOMERS, admin).stream()
+                        CustomerFactory.create(CUSTOMERS, admin).stream()
                                 .<Runnable>map(it -> () -> order(it, store))
                                 .toList())
                 .join();
@@ -120,15 +120,15 @@ public final class InvoicesDemo extends Demo {
                         Map.of("type", "PICKUP", "storeId", store));
         var headers = Map.of("Idempotency-Key", wine, "Prefer", "wait=10");
         var id =
-                persist(() -> mall.post("/api/orders", token, body, headers))
+                retry(() -> mall.post("/api/orders", token, body, headers))
                         .expect(202)
                         .body()
                         .get("id")
                         .asString();
         var path = "/api/orders/" + id;
-        persist(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
+        retry(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
         var order =
-                persist(() ->
+                retry(() ->
                                 mall.put(
                                         path + "/payment-method",
                                         token,
@@ -183,7 +183,7 @@ public final class InvoicesDemo extends Demo {
         Runnable clerk =
                 () ->
                         bodies.forEach(body ->
-                                persist(() ->
+                                retry(() ->
                                                 mall.post(
                                                         "/api/bank-transfers/confirmations",
                                                         admin,
@@ -218,19 +218,19 @@ public final class InvoicesDemo extends Demo {
                                     "lines",
                                     List.of(Map.of("productId", wine, "quantity", 1)));
             var key = Map.of("Idempotency-Key", "refund-" + orders.get(i));
-            persist(() -> mall.get(path, admin), it -> statusOf(it).equals("PREPARING"));
+            retry(() -> mall.get(path, admin), it -> statusOf(it).equals("PREPARING"));
             var refund =
-                    persist(() -> mall.post(path + "/refunds", admin, body, key))
+                    retry(() -> mall.post(path + "/refunds", admin, body, key))
                             .expect(201)
                             .body();
             var settlement = "/api/payments/refunds/" + refund.get("id").asString() + "/settlement";
-            persist(() -> mall.post(settlement, admin, Map.of("settlement", "By transfer")))
+            retry(() -> mall.post(settlement, admin, Map.of("settlement", "By transfer")))
                     .expect(200);
             refunded += refund.get("amount").asLong();
         }
     }
 
-    private void countEverything() throws InterruptedException {
+    private void checkTotals() throws InterruptedException {
         await("all documents are issued", ISSUING, () -> issued() >= CUSTOMERS + REFUNDS);
         var orders =
                 transfersByOrder.keySet().stream().map(it -> get("/api/orders/" + it)).toList();
@@ -263,7 +263,7 @@ public final class InvoicesDemo extends Demo {
 
     /// Returns the newest number of this run's series.
     private long issued() {
-        return persist(() -> mall.get("/api/invoices?size=1", admin))
+        return retry(() -> mall.get("/api/invoices?size=1", admin))
                 .expect(200)
                 .body()
                 .get("content")

@@ -54,21 +54,21 @@ public final class OrderDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         var wine = new OfferClient(mall, admin).wine("Demo Cuvée", UNITS);
-        var crowd = new Crowd(mall, customers.apply(CUSTOMERS), out);
+        var cohort = new Cohort(mall, customers.apply(CUSTOMERS), out);
 
-        allOrderAtOnce(crowd, wine);
-        var winners = crowd.whoseOrderIs("NOTPAYED");
-        var losers = crowd.whoseOrderIs("STOCK_OUT");
+        placeOrders(cohort, wine);
+        var winners = cohort.withOrderStatus("NOTPAYED");
+        var losers = cohort.withOrderStatus("STOCK_OUT");
 
         var payers = winners.first(PAYERS);
-        halfOfTheWinnersPay(payers);
+        payHalf(payers);
 
         var unpaid = winners.without(payers);
-        theOthersDoNotPay(unpaid, wine);
-        restockEmailsAreSent(losers);
+        awaitExpiry(unpaid, wine);
+        checkRestockEmails(losers);
 
         var buyers = losers.first(UNPAID);
-        someBuyIt(buyers, wine);
+        buyRestocked(buyers, wine);
 
         step("All customers get an email with the outcome.");
         await(
@@ -79,7 +79,7 @@ public final class OrderDemo extends Demo {
                 EMAILS
                         - received(payers, "ORDER_PAID")
                         - received(buyers, "ORDER_PAID", "OUT_OF_STOCK", "RESTOCK");
-        await("all emails are sent", () -> emails(crowd) == expected);
+        await("all emails are sent", () -> emails(cohort) == expected);
         check(
                 "paying customers with the right emails",
                 PAYERS,
@@ -96,33 +96,33 @@ public final class OrderDemo extends Demo {
                 "customers who missed out, with the right emails",
                 LOSERS - UNPAID,
                 received(losers.without(buyers), "OUT_OF_STOCK", "RESTOCK"));
-        check("total emails", expected, emails(crowd));
+        check("total emails", expected, emails(cohort));
 
         checkTotals(
                 wine,
-                paymentsOf(crowd, buyers),
+                paymentsOf(cohort, buyers),
                 payers.total("PREPARING") + buyers.total("PREPARING"));
         return finish();
     }
 
-    private void allOrderAtOnce(Crowd crowd, String wine) throws InterruptedException {
+    private void placeOrders(Cohort cohort, String wine) throws InterruptedException {
         step("%d customers order one of %d bottles.", CUSTOMERS, UNITS);
-        crowd.orderAtOnce(wine);
-        await("all orders are decided", crowd::isSettled);
-        check("orders accepted (NOTPAYED)", UNITS, crowd.count("NOTPAYED"));
-        check("orders rejected (STOCK_OUT)", LOSERS, crowd.count("STOCK_OUT"));
+        cohort.orderConcurrently(wine);
+        await("all orders are decided", cohort::isSettled);
+        check("orders accepted (NOTPAYED)", UNITS, cohort.count("NOTPAYED"));
+        check("orders rejected (STOCK_OUT)", LOSERS, cohort.count("STOCK_OUT"));
         check("bottles reserved", UNITS, stock(wine, "held"));
     }
 
-    private void halfOfTheWinnersPay(Crowd payers) throws InterruptedException {
+    private void payHalf(Cohort payers) throws InterruptedException {
         step("%d of the customers who got one pay.", payers.size());
-        check("payments accepted", PAYERS, payers.payAtOnce());
+        check("payments accepted", PAYERS, payers.payConcurrently());
         await("all payments are settled", payers::isSettled);
         check("orders paid (PREPARING)", PAYERS, payers.count("PREPARING"));
         check("amount captured (KRW)", payers.total("PREPARING"), paymentsOf(payers).captured());
     }
 
-    private void theOthersDoNotPay(Crowd unpaid, String wine) throws InterruptedException {
+    private void awaitExpiry(Cohort unpaid, String wine) throws InterruptedException {
         step("The other %d do not pay within %d s.", unpaid.size(), window.toSeconds());
         await("unpaid orders expire", window, () -> unpaid.hasNone("NOTPAYED"));
         check("orders expired (TIMEOUT)", UNPAID, unpaid.count("TIMEOUT"));
@@ -133,7 +133,7 @@ public final class OrderDemo extends Demo {
                 () -> stock(wine, "available"));
     }
 
-    private void restockEmailsAreSent(Crowd losers) throws InterruptedException {
+    private void checkRestockEmails(Cohort losers) throws InterruptedException {
         step("Customers who missed out get a back-in-stock email.");
         await(
                 "emails are sent",
@@ -142,11 +142,11 @@ public final class OrderDemo extends Demo {
                 () -> withOneRestockEmail(losers));
     }
 
-    private void someBuyIt(Crowd buyers, String wine) throws InterruptedException {
+    private void buyRestocked(Cohort buyers, String wine) throws InterruptedException {
         step("%d of them buy it.", buyers.size());
-        buyers.orderAtOnce(wine);
+        buyers.orderConcurrently(wine);
         await("their orders are decided", buyers::isSettled);
-        check("payments accepted, second round", UNPAID, buyers.payAtOnce());
+        check("payments accepted, second round", UNPAID, buyers.payConcurrently());
         await("their payments are settled", buyers::isSettled);
         check("orders paid, second round (PREPARING)", UNPAID, buyers.count("PREPARING"));
     }
@@ -159,26 +159,26 @@ public final class OrderDemo extends Demo {
     }
 
     /// Other customers, such as those of the fault injection page, may be paying at the same time.
-    private LedgerClient.Totals paymentsOf(Crowd... crowds) {
+    private LedgerClient.Totals paymentsOf(Cohort... crowds) {
         return ledger.totalsOf(
                 Stream.of(crowds)
-                        .flatMap(crowd -> crowd.orders().stream())
-                        .map(Crowd.Order::id)
+                        .flatMap(cohort -> cohort.orders().stream())
+                        .map(Cohort.Order::id)
                         .collect(toSet()));
     }
 
-    private long withOneRestockEmail(Crowd crowd) {
-        return crowd.customers().stream()
+    private long withOneRestockEmail(Cohort cohort) {
+        return cohort.customers().stream()
                 .filter(customer -> Collections.frequency(sent(customer.email()), "RESTOCK") == 1)
                 .count();
     }
 
     /// Counts the emails in the mailbox to these customers, without those that confirm a new user's
     /// address.
-    private long emails(Crowd crowd) {
-        var theirs = crowd.customers().stream().map(Customer::email).collect(toSet());
+    private long emails(Cohort cohort) {
+        var addresses = cohort.customers().stream().map(Customer::email).collect(toSet());
         return mailbox.newest(2 * EMAILS).stream()
-                .filter(email -> theirs.contains(email.to()))
+                .filter(email -> addresses.contains(email.to()))
                 .filter(email -> !email.text().contains("/confirm?token="))
                 .count();
     }

@@ -4,7 +4,7 @@ import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Settings;
 import java.io.PrintWriter;
@@ -67,9 +67,9 @@ public final class PickupDemo extends Demo {
         step("Order timeline:");
         readTimeline(order, customer);
 
-        boolean allHold = finish();
+        boolean passed = finish();
         showPages(address, sale, order);
-        return allHold;
+        return passed;
     }
 
     /// @return her access token
@@ -80,7 +80,7 @@ public final class PickupDemo extends Demo {
         mall.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
         var customer = mall.login(address, PASSWORD);
         var profile = get("/api/users/me", customer);
-        see("logged in, address confirmed", "true", profile.get("emailConfirmed").asString());
+        printAndCheck("logged in, address confirmed", "true", profile.get("emailConfirmed").asString());
         return customer;
     }
 
@@ -90,7 +90,7 @@ public final class PickupDemo extends Demo {
             out.println("  age verification is off: see ./mall up --adult-check ORDER");
         } else {
             var lines = List.of(Map.of("productId", wine, "quantity", 1));
-            see(
+            printAndCheck(
                     "order before age verification",
                     "ADULT_CHECK_REQUIRED",
                     codeOf(mall.post("/api/orders", customer, Map.of("lines", lines))));
@@ -99,15 +99,15 @@ public final class PickupDemo extends Demo {
                 mall.post("/api/users/me/identification", customer, Map.of("token", "tok_adult"))
                         .expect(200)
                         .body();
-        see("age verified by the simulator", "true", user.get("adult").asString());
+        printAndCheck("age verified by the simulator", "true", user.get("adult").asString());
     }
 
     /// @return the order's id
     private String win(String sale, String customer) throws InterruptedException {
         var path = "/api/sales/" + sale + "/entries";
         var entry = mall.post(path, customer, Map.of()).expect(201).body();
-        see("she enters the release", "ADMITTED", entry.get("outcome").asString());
-        see(
+        printAndCheck("she enters the release", "ADMITTED", entry.get("outcome").asString());
+        printAndCheck(
                 "another customer enters",
                 "SOLD_OUT",
                 codeOf(mall.post(path, other.accessToken(), Map.of())));
@@ -119,20 +119,20 @@ public final class PickupDemo extends Demo {
         await("bottle reserved", () -> statusAt(path, customer).equals("NOTPAYED"));
         mall.pay(path, customer, "tok_ok").expect(200, 202);
         await("payment settled", () -> !statusAt(path, customer).equals("PAYING"));
-        see("order paid by card", "PREPARING", statusAt(path, customer));
+        printAndCheck("order paid by card", "PREPARING", statusAt(path, customer));
     }
 
     private void handOver(String order, String address) throws InterruptedException {
         var path = "/api/orders/" + order;
         var ready = mall.post(path + "/readiness", admin, Map.of()).expect(200).body();
-        see("bottle taken to the store", "READY", ready.get("status").asString());
+        printAndCheck("bottle taken to the store", "READY", ready.get("status").asString());
         var code = inEmail("email with the pick-up code", address, PICKUP_CODE);
-        see("customer with pick-up code " + code, NAME, customerOf(order, code));
+        printAndCheck("customer with pick-up code " + code, NAME, customerOf(order, code));
 
         var collection = Map.of("code", code, "identityChecked", true);
         var collected = mall.post(path + "/collection", admin, collection).expect(200).body();
-        see("identity checked, handed over", "COLLECTED", collected.get("status").asString());
-        see(
+        printAndCheck("identity checked, handed over", "COLLECTED", collected.get("status").asString());
+        printAndCheck(
                 "handed over again with this code",
                 "WRONG_STATUS",
                 codeOf(mall.post(path + "/collection", admin, collection)));
@@ -181,17 +181,17 @@ public final class PickupDemo extends Demo {
     }
 
     /// Prints what was seen, and checks it.
-    private void see(String what, String expected, String seen) {
-        out.printf("  %s: %s%n", what, seen);
+    private void printAndCheck(String description, String expected, String actual) {
+        out.printf("  %s: %s%n", description, actual);
         out.flush();
-        check(what, expected, seen);
+        check(description, expected, actual);
     }
 
     /// Waits for an email with this text.
     ///
     /// @return the text's first group
-    private String inEmail(String what, String address, Pattern text) throws InterruptedException {
-        await(what, () -> find(address, text).isPresent());
+    private String inEmail(String description, String address, Pattern text) throws InterruptedException {
+        await(description, () -> find(address, text).isPresent());
         return find(address, text).orElseThrow();
     }
 
@@ -207,7 +207,7 @@ public final class PickupDemo extends Demo {
     }
 
     /// Why a request was rejected, or the status of its response.
-    private static String codeOf(Answer answer) {
-        return answer.body().path("code").asString("status " + answer.status());
+    private static String codeOf(MallResponse response) {
+        return response.body().path("code").asString("status " + response.status());
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.local.demo;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -28,7 +28,7 @@ public final class PosDemo extends Demo {
 
     private static final int CUSTOMERS = 200;
     private static final int BOTTLES = 100;
-    private static final int SOLD_IN_THE_RUSH = 20;
+    private static final int SOLD_UNDER_LOAD = 20;
     private static final int SOLD_FROM_ORDERS = 5;
     private static final int CRASH_AFTER_CHOICES = 20;
     private static final Duration BETWEEN_SALES = Duration.ofMillis(400);
@@ -48,7 +48,7 @@ public final class PosDemo extends Demo {
 
     /// @param crash an action that kills a service and waits for its restart
     public PosDemo(MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
-        super(mall.patient(), adminToken, out);
+        super(mall.withRetries(), adminToken, out);
         this.crash = crash;
     }
 
@@ -63,15 +63,15 @@ public final class PosDemo extends Demo {
                         .expect(201)
                         .body();
         tillKey = key.get("key").asString();
-        var usualMethods = get("/api/settings").at("/settings/paymentMethods");
+        var originalMethods = get("/api/settings").at("/settings/paymentMethods");
         try {
-            saveSettings("payment-methods", withPickup(usualMethods));
-            theRush();
-            theTillSellsWhatOrdersHold();
+            saveSettings("payment-methods", withPickup(originalMethods));
+            orderAndSellConcurrently();
+            sellReservedStock();
             customersCollect();
-            countEverything();
+            checkTotals();
         } finally {
-            saveSettings("payment-methods", usualMethods);
+            saveSettings("payment-methods", originalMethods);
             mall.delete("/api/keys/" + key.get("id").asString(), admin).expect(204);
         }
         return finish();
@@ -86,26 +86,26 @@ public final class PosDemo extends Demo {
         return changed;
     }
 
-    private void theRush() throws InterruptedException {
+    private void orderAndSellConcurrently() throws InterruptedException {
         step(
                 "%d customers order a bottle. A third pay by card, and the others"
                         + " want to pay in the store.%nMeanwhile the POS sells %d, and a "
                         + "service is killed.",
-                CUSTOMERS, SOLD_IN_THE_RUSH);
+                CUSTOMERS, SOLD_UNDER_LOAD);
         var store = get("/api/stores").get(0).get("id").asString();
         var choices = new CountDownLatch(CRASH_AFTER_CHOICES);
         List<Runnable> people = new ArrayList<>();
-        for (var customer : CustomerFactory.make(CUSTOMERS, admin)) {
+        for (var customer : CustomerFactory.create(CUSTOMERS, admin)) {
             people.add(
                     people.size() % 3 == 0
                             ? () -> payByCard(customer, order(customer, store))
                             : () -> choosePickup(customer, order(customer, store), choices));
         }
-        people.add(() -> sellOneByOne(SOLD_IN_THE_RUSH));
-        var rush = start(people);
-        check("killed mid-run", choices.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        people.add(() -> sellOneByOne(SOLD_UNDER_LOAD));
+        var load = start(people);
+        check("killed mid-run", choices.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         crash.run();
-        rush.join();
+        load.join();
         awaitUnpaidOrders();
     }
 
@@ -118,7 +118,7 @@ public final class PosDemo extends Demo {
                         "fulfilment",
                         Map.of("type", "PICKUP", "storeId", store));
         var id =
-                persist(() ->
+                retry(() ->
                                 mall.post(
                                         "/api/orders",
                                         customer.accessToken(),
@@ -135,33 +135,33 @@ public final class PosDemo extends Demo {
     private void choosePickup(Customer customer, String order, CountDownLatch choices) {
         var path = "/api/orders/" + order;
         var token = customer.accessToken();
-        var placed = persist(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
+        var placed = retry(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
         if (statusOf(placed).equals("NOTPAYED")) {
             // The choice is rejected if the till has just sold this bottle.
-            persist(() -> mall.put(path + "/payment-method", token, Map.of("method", "AT_PICKUP")))
+            retry(() -> mall.put(path + "/payment-method", token, Map.of("method", "AT_PICKUP")))
                     .expect(200, 409, 410);
             choices.countDown();
         }
     }
 
-    private void theTillSellsWhatOrdersHold() throws InterruptedException {
+    private void sellReservedStock() throws InterruptedException {
         step(
                 "The POS sells all available bottles, plus %d reserved by unpaid orders.",
                 SOLD_FROM_ORDERS);
-        int toldBefore = whoseOrderHas("reason", "SOLD_AT_POS").size();
+        int cancelledBefore = customersWithOrder("reason", "SOLD_AT_POS").size();
         sell((int) stock(wine, "available") + SOLD_FROM_ORDERS);
         awaitUnpaidOrders();
         check(
                 "unpaid orders cancelled with a reason",
                 SOLD_FROM_ORDERS,
-                whoseOrderHas("reason", "SOLD_AT_POS").size() - toldBefore);
+                customersWithOrder("reason", "SOLD_AT_POS").size() - cancelledBefore);
     }
 
     /// Some customers come after the till's last sale, so that it never needs a paid bottle.
     private void customersCollect() throws InterruptedException {
         step("The customers come to the store, while the POS sells %d more.", SOLD_FROM_ORDERS);
-        var unpaid = whoseOrderHas("status", "NOTPAYED");
-        var paid = whoseOrderHas("status", "PREPARING");
+        var unpaid = customersWithOrder("status", "NOTPAYED");
+        var paid = customersWithOrder("status", "PREPARING");
         start(
                         List.of(
                                 () -> sellOneByOne(SOLD_FROM_ORDERS),
@@ -194,7 +194,7 @@ public final class PosDemo extends Demo {
         }
         long total = order.get("total").asLong();
         var payment = Map.of("id", UUID.randomUUID(), "means", "CASH", "amount", total);
-        var answer =
+        var response =
                 handOver(
                                 customer,
                                 Map.of(
@@ -205,23 +205,23 @@ public final class PosDemo extends Demo {
                                         "payment",
                                         payment))
                         .expect(200, 409);
-        if (answer.status() == 200) {
+        if (response.status() == 200) {
             cash.addAndGet(total);
         } else {
             out.println(
                     "  the POS was faster than a customer: "
-                            + answer.body().get("code").asString());
+                            + response.body().get("code").asString());
         }
     }
 
-    private Answer handOver(Customer customer, Map<String, Object> collection) {
-        var answer =
-                persist(() ->
+    private MallResponse handOver(Customer customer, Map<String, Object> collection) {
+        var response =
+                retry(() ->
                         mall.post(orderPaths.get(customer) + "/collection", admin, collection));
-        if (answer.status() == 200) {
+        if (response.status() == 200) {
             shelf.decrementAndGet();
         }
-        return answer;
+        return response;
     }
 
     private void sellOneByOne(int bottles) {
@@ -249,15 +249,15 @@ public final class PosDemo extends Demo {
     }
 
     private String report(Map<String, Object> receipt) {
-        return persist(() -> mall.post("/api/products/stock-updates", tillKey, receipt))
+        return retry(() -> mall.post("/api/products/stock-updates", tillKey, receipt))
                 .expect(200)
                 .body()
                 .at("/lines/0/outcome")
                 .asString();
     }
 
-    private void countEverything() {
-        var collected = whoseOrderHas("status", "COLLECTED").stream().map(this::orderOf).toList();
+    private void checkTotals() {
+        var collected = customersWithOrder("status", "COLLECTED").stream().map(this::orderOf).toList();
         step(
                 "%d orders were picked up, %d of them paid in the store.",
                 collected.size(), cash.get() / OfferClient.PRICE);
@@ -271,7 +271,7 @@ public final class PosDemo extends Demo {
                 collected.stream()
                         .mapToLong(it -> it.at("/offlinePayment/received").asLong(0))
                         .sum());
-        check("paid orders without a bottle", 0, whoseOrderHas("status", "PREPARING").size());
+        check("paid orders without a bottle", 0, customersWithOrder("status", "PREPARING").size());
         check("bottles missing", 0, stock(wine, "missing"));
         checkStock(wine, 0);
     }
@@ -279,10 +279,10 @@ public final class PosDemo extends Demo {
     private void awaitUnpaidOrders() throws InterruptedException {
         await(
                 "each unpaid order has its bottle, or has ended",
-                () -> whoseOrderHas("status", "NOTPAYED").size() == stock(wine, "held"));
+                () -> customersWithOrder("status", "NOTPAYED").size() == stock(wine, "held"));
     }
 
-    private List<Customer> whoseOrderHas(String field, String value) {
+    private List<Customer> customersWithOrder(String field, String value) {
         return orderPaths.keySet().stream()
                 .filter(it -> orderOf(it).path(field).asString("").equals(value))
                 .toList();
@@ -290,6 +290,6 @@ public final class PosDemo extends Demo {
 
     private JsonNode orderOf(Customer customer) {
         var path = Objects.requireNonNull(orderPaths.get(customer));
-        return persist(() -> mall.get(path, customer.accessToken())).expect(200).body();
+        return retry(() -> mall.get(path, customer.accessToken())).expect(200).body();
     }
 }

@@ -4,7 +4,7 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.demo.Rush.ClickResult;
+import com.winemall.local.demo.RequestBurst.ClickResult;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +26,8 @@ public final class ReleaseDemo extends Demo {
     private static final int FREED = UNITS - PAYERS;
     private static final long SALE_PRICE = 29_000;
     private static final int UNAVAILABLE = 503;
-    private static final int PAYMENT_TRIES_MAX = 30;
-    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
+    private static final int PAYMENT_ATTEMPTS_MAX = 30;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /// From the end of an unpaid order to the admission of the next customer on the waitlist.
     private static final Duration OFFER_TIME_MAX = Duration.ofSeconds(2);
@@ -43,20 +43,20 @@ public final class ReleaseDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%,d customers, %d bottles.", CUSTOMERS, UNITS);
-        var customers = CustomerFactory.make(CUSTOMERS, admin);
+        var customers = CustomerFactory.create(CUSTOMERS, admin);
         var offers = new OfferClient(mall, admin);
         var wine = offers.wine("Flash Cuvée", UNITS);
         var sale =
                 offers.release(
                         "Flash sale", wine, UNITS, Map.of("price", SALE_PRICE, "hasWaitlist", true));
 
-        var rush = enterAtOnce(customers, sale);
-        var admitted = rush.withOutcome("ADMITTED");
-        var waiting = rush.withOutcome("WAITLISTED");
+        var burst = enterConcurrently(customers, sale);
+        var admitted = burst.withOutcome("ADMITTED");
+        var waiting = burst.withOutcome("WAITLISTED");
 
-        halfOfTheAdmittedPay(admitted);
-        theOthersDoNotPay(admitted, waiting, sale);
-        theNextOnTheWaitlistPay(waiting, sale);
+        payHalf(admitted);
+        awaitExpiry(admitted, waiting, sale);
+        payFromWaitlist(waiting, sale);
 
         step("The release closes.");
         mall.post("/api/sales/" + sale + "/close", admin, Map.of()).expect(200);
@@ -65,32 +65,32 @@ public final class ReleaseDemo extends Demo {
         return finish();
     }
 
-    private Rush enterAtOnce(List<Customer> customers, String sale) throws InterruptedException {
+    private RequestBurst enterConcurrently(List<Customer> customers, String sale) throws InterruptedException {
         step("The release is open. All customers enter at the same time, each twice.");
-        var rush = new Rush(mall, "/api/sales/" + sale + "/entries", out);
-        rush.run(customers);
-        var admitted = rush.withOutcome("ADMITTED");
-        var waiting = rush.withOutcome("WAITLISTED");
+        var burst = new RequestBurst(mall, "/api/sales/" + sale + "/entries", out);
+        burst.run(customers);
+        var admitted = burst.withOutcome("ADMITTED");
+        var waiting = burst.withOutcome("WAITLISTED");
 
-        check("clicks with a response", 2L * CUSTOMERS, rush.answers());
+        check("clicks with a response", 2L * CUSTOMERS, burst.responseCount());
         check("customers admitted", UNITS, admitted.size());
-        check("numbered 1 to 100", Rush.areNumbered(admitted, UNITS));
+        check("numbered 1 to 100", RequestBurst.areNumbered(admitted, UNITS));
         check("customers on the waitlist", CUSTOMERS - UNITS, waiting.size());
-        check("positions without gaps", Rush.areNumbered(waiting, CUSTOMERS - UNITS));
+        check("positions without gaps", RequestBurst.areNumbered(waiting, CUSTOMERS - UNITS));
         await("their orders are decided", () -> hasNone(admitted, "PENDING"));
         check("admitted orders (NOTPAYED)", UNITS, count(admitted, "NOTPAYED"));
-        return rush;
+        return burst;
     }
 
-    private void halfOfTheAdmittedPay(List<ClickResult> admitted) throws InterruptedException {
+    private void payHalf(List<ClickResult> admitted) throws InterruptedException {
         step("%d admitted customers pay.", PAYERS);
         var payers = admitted.subList(0, PAYERS);
-        payAtOnce(payers);
+        payConcurrently(payers);
         await("their payments are settled", () -> hasNone(payers, "PAYING"));
         check("orders paid (PREPARING)", PAYERS, count(payers, "PREPARING"));
     }
 
-    private void theOthersDoNotPay(
+    private void awaitExpiry(
             List<ClickResult> admitted, List<ClickResult> waiting, String sale)
             throws InterruptedException {
         step("The other %d do not pay within %d s.", FREED, window.toSeconds());
@@ -103,14 +103,14 @@ public final class ReleaseDemo extends Demo {
                 () ->
                         next.stream()
                                 .allMatch(
-                                        result -> now(sale, result).outcome().equals("ADMITTED")));
+                                        result -> currentEntry(sale, result).outcome().equals("ADMITTED")));
         check(
                 "admitted from the waitlist",
                 FREED,
                 waiting.stream()
-                        .filter(result -> now(sale, result).outcome().equals("ADMITTED"))
+                        .filter(result -> currentEntry(sale, result).outcome().equals("ADMITTED"))
                         .count());
-        var numbers = next.stream().map(result -> now(sale, result).number()).toList();
+        var numbers = next.stream().map(result -> currentEntry(sale, result).number()).toList();
         check("in waitlist order", numbers.equals(numbers.stream().sorted().toList()));
         var slowest = slowestOffer(unpaid, next, sale);
         check("each within 2 s of the timeout", slowest.compareTo(OFFER_TIME_MAX) <= 0);
@@ -121,19 +121,19 @@ public final class ReleaseDemo extends Demo {
     /// The n-th returned bottle went to the n-th customer on the waitlist.
     private Duration slowestOffer(List<ClickResult> unpaid, List<ClickResult> next, String sale) {
         var ended = unpaid.stream().map(result -> at(order(result), "updatedAt")).sorted().toList();
-        var served = next.stream().map(result -> at(order(now(sale, result)), "placedAt")).toList();
+        var served = next.stream().map(result -> at(order(currentEntry(sale, result)), "placedAt")).toList();
         return IntStream.range(0, FREED)
                 .mapToObj(i -> Duration.between(ended.get(i), served.get(i)))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }
 
-    private void theNextOnTheWaitlistPay(List<ClickResult> waiting, String sale)
+    private void payFromWaitlist(List<ClickResult> waiting, String sale)
             throws InterruptedException {
         step("The first %d on the waitlist pay.", FREED);
-        var buyers = waiting.subList(0, FREED).stream().map(result -> now(sale, result)).toList();
+        var buyers = waiting.subList(0, FREED).stream().map(result -> currentEntry(sale, result)).toList();
         await("their orders are decided", () -> hasNone(buyers, "PENDING"));
-        payAtOnce(buyers);
+        payConcurrently(buyers);
         await("their payments are settled", () -> hasNone(buyers, "PAYING"));
         check("waitlist orders paid (PREPARING)", FREED, count(buyers, "PREPARING"));
     }
@@ -155,13 +155,13 @@ public final class ReleaseDemo extends Demo {
     }
 
     /// The customer's entry as it is now.
-    private ClickResult now(String sale, ClickResult result) {
+    private ClickResult currentEntry(String sale, ClickResult result) {
         var customer = result.customer();
         var entry = "/api/sales/" + sale + "/entries/me";
         return ClickResult.of(customer, mall.get(entry, customer.accessToken()).expect(200));
     }
 
-    private void payAtOnce(List<ClickResult> buyers) {
+    private void payConcurrently(List<ClickResult> buyers) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             buyers.forEach(result -> threads.execute(() -> pay(result)));
         }
@@ -171,22 +171,22 @@ public final class ReleaseDemo extends Demo {
     private void pay(ClickResult result) {
         var path = "/api/orders/" + result.received();
         var token = result.customer().accessToken();
-        var answer = mall.pay(path, token, "tok_ok");
-        for (int tries = 1; tries < PAYMENT_TRIES_MAX && answer.status() == UNAVAILABLE; tries++) {
-            LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
-            answer = mall.pay(path, token, "tok_ok");
+        var response = mall.pay(path, token, "tok_ok");
+        for (int attempt = 1; attempt < PAYMENT_ATTEMPTS_MAX && response.status() == UNAVAILABLE; attempt++) {
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
+            response = mall.pay(path, token, "tok_ok");
         }
-        if (answer.status() >= UNAVAILABLE) {
-            out.println("  payment not accepted: status  " + answer.status());
+        if (response.status() >= UNAVAILABLE) {
+            out.println("  payment not accepted: status  " + response.status());
         }
     }
 
-    private boolean hasNone(List<ClickResult> some, String status) {
-        return count(some, status) == 0;
+    private boolean hasNone(List<ClickResult> results, String status) {
+        return count(results, status) == 0;
     }
 
-    private long count(List<ClickResult> some, String status) {
-        return some.stream()
+    private long count(List<ClickResult> results, String status) {
+        return results.stream()
                 .filter(result -> order(result).get("status").asString().equals(status))
                 .count();
     }
@@ -195,7 +195,7 @@ public final class ReleaseDemo extends Demo {
         return get("/api/orders/" + result.received(), result.customer().accessToken());
     }
 
-    private static Instant at(JsonNode order, String what) {
-        return Instant.parse(order.get(what).asString());
+    private static Instant at(JsonNode order, String field) {
+        return Instant.parse(order.get(field).asString());
     }
 }

@@ -27,7 +27,7 @@ public final class ReplenishmentDemo extends Demo {
     private static final int FAILURES = 2;
 
     private static final String NOT_YET = "PT1H";
-    private static final String AT_ONCE = "PT0S";
+    private static final String IMMEDIATELY = "PT0S";
 
     private final MallClient supplier = new MallClient(Addresses.SUPPLIER);
 
@@ -40,18 +40,18 @@ public final class ReplenishmentDemo extends Demo {
         var behaviour = supplier.get("/behaviour", null).expect(200).body();
         var production = supplier.get("/production", null).expect(200).body();
         try {
-            return runWith(CustomerFactory.make(CUSTOMERS + BACKORDERS, admin));
+            return runWith(CustomerFactory.create(CUSTOMERS + BACKORDERS, admin));
         } finally {
-            tell("/behaviour", behaviour);
-            tell("/production", production);
+            configureSupplier("/behaviour", behaviour);
+            configureSupplier("/production", production);
         }
     }
 
     private boolean runWith(List<Customer> customers) throws InterruptedException {
-        tell("/behaviour", Map.of("delay", "PT0.2S", "failureRate", 0, "failNext", FAILURES));
-        tell("/production", Map.of("time", NOT_YET, "parts", 2, "twice", false));
-        var crowd = new Crowd(mall, customers.subList(0, CUSTOMERS), out);
-        var backorders = new Crowd(mall, customers.subList(CUSTOMERS, CUSTOMERS + BACKORDERS), out);
+        configureSupplier("/behaviour", Map.of("delay", "PT0.2S", "failureRate", 0, "failNext", FAILURES));
+        configureSupplier("/production", Map.of("time", NOT_YET, "parts", 2, "twice", false));
+        var cohort = new Cohort(mall, customers.subList(0, CUSTOMERS), out);
+        var backorders = new Cohort(mall, customers.subList(CUSTOMERS, CUSTOMERS + BACKORDERS), out);
         var adManager = "ads." + customers.getFirst().id() + "@winemall.local";
         var wine =
                 new OfferClient(mall, admin)
@@ -71,24 +71,24 @@ public final class ReplenishmentDemo extends Demo {
                                         "stock@winemall.local"));
         check("advertised initially", "true", advertised(wine));
 
-        itSellsOut(crowd, wine, adManager);
-        theSupplierTakesTheOrder(wine);
-        somePlaceBackorders(backorders, wine);
-        halfIsDelivered(backorders, wine);
-        theRestIsDeliveredTwice(backorders, wine);
-        allGetTheirEmails(crowd, backorders, adManager, wine);
+        sellOut(cohort, wine, adManager);
+        awaitSupplierOrder(wine);
+        placeBackorders(backorders, wine);
+        deliverHalf(backorders, wine);
+        deliverRemainderTwice(backorders, wine);
+        checkEmails(cohort, backorders, adManager, wine);
         checkTotals(wine);
         return finish();
     }
 
-    private void itSellsOut(Crowd crowd, String wine, String adManager)
+    private void sellOut(Cohort cohort, String wine, String adManager)
             throws InterruptedException {
         step("%d customers order one of %d bottles of an advertised wine.", CUSTOMERS, UNITS);
-        crowd.orderAtOnce(wine);
-        await("all orders are decided", crowd::isSettled);
-        check("orders accepted (NOTPAYED)", UNITS, crowd.count("NOTPAYED"));
-        check("orders rejected (STOCK_OUT)", LOSERS, crowd.count("STOCK_OUT"));
-        check("payments accepted", UNITS, crowd.whoseOrderIs("NOTPAYED").payAtOnce());
+        cohort.orderConcurrently(wine);
+        await("all orders are decided", cohort::isSettled);
+        check("orders accepted (NOTPAYED)", UNITS, cohort.count("NOTPAYED"));
+        check("orders rejected (STOCK_OUT)", LOSERS, cohort.count("STOCK_OUT"));
+        check("payments accepted", UNITS, cohort.withOrderStatus("NOTPAYED").payConcurrently());
         await(
                 "the ad manager is asked to stop",
                 () -> sent(adManager).equals(List.of("AD_SUSPENSION")));
@@ -96,7 +96,7 @@ public final class ReplenishmentDemo extends Demo {
         check("advertised while out of stock", "false", advertised(wine));
     }
 
-    private void theSupplierTakesTheOrder(String wine) throws InterruptedException {
+    private void awaitSupplierOrder(String wine) throws InterruptedException {
         step("The supplier fails %d times, and then accepts the order.", FAILURES);
         await("the supplier order is placed", () -> status(wine).equals("ORDERED"));
         check("requests to the supplier", 1, replenishments(wine).size());
@@ -107,42 +107,42 @@ public final class ReplenishmentDemo extends Demo {
         check("orders received by the supplier", 1, produced(wine).size());
     }
 
-    private void somePlaceBackorders(Crowd backorders, String wine) {
+    private void placeBackorders(Cohort backorders, String wine) {
         step("%d customers place a backorder for a bottle, one after the other.", BACKORDERS);
         backorders.placeBackorders(wine);
         check("backorders (BACKORDERED)", BACKORDERS, backorders.count("BACKORDERED"));
         check("backorders in the stock view", BACKORDERS, stock(wine, "waiting"));
     }
 
-    private void halfIsDelivered(Crowd backorders, String wine) throws InterruptedException {
+    private void deliverHalf(Cohort backorders, String wine) throws InterruptedException {
         step("The supplier delivers half: %d bottles.", HALF);
         // The second half would follow after as long: enough time to delay it.
-        tell("/production", Map.of("time", "PT5S"));
+        configureSupplier("/production", Map.of("time", "PT5S"));
         await("they are in stock", () -> stock(wine, "onHand") == HALF);
-        tell("/production", Map.of("time", NOT_YET, "twice", true));
+        configureSupplier("/production", Map.of("time", NOT_YET, "twice", true));
         await("the first backorders are filled", () -> served(backorders) == HALF);
         check("the first backorders are filled", HALF, served(backorders.first(HALF)));
         check("the others still wait", BACKORDERS - HALF, stock(wine, "waiting"));
         check("request status after partial delivery", "ORDERED", status(wine));
     }
 
-    private void theRestIsDeliveredTwice(Crowd backorders, String wine)
+    private void deliverRemainderTwice(Cohort backorders, String wine)
             throws InterruptedException {
         step("The supplier delivers the rest, and reports the same delivery twice.");
-        tell("/production", Map.of("time", AT_ONCE));
+        configureSupplier("/production", Map.of("time", IMMEDIATELY));
         await("the request is fulfilled", () -> status(wine).equals("FULFILLED"));
         var all = "all backorders are filled";
         await(all, all, BACKORDERS, () -> served(backorders));
-        check("their payments accepted", BACKORDERS, backorders.payAtOnce());
+        check("their payments accepted", BACKORDERS, backorders.payConcurrently());
         await("their payments are settled", backorders::isSettled);
         check("backorders paid (PREPARING)", BACKORDERS, backorders.count("PREPARING"));
         check("bottles for general sale", LEFT, stock(wine, "available"));
     }
 
-    private void allGetTheirEmails(Crowd crowd, Crowd backorders, String adManager, String wine)
+    private void checkEmails(Cohort cohort, Cohort backorders, String adManager, String wine)
             throws InterruptedException {
         step("All of them get an email.");
-        var losers = crowd.whoseOrderIs("STOCK_OUT");
+        var losers = cohort.withOrderStatus("STOCK_OUT");
         await(
                 "restock emails are sent",
                 "customers who missed out, with the right emails",
@@ -178,7 +178,7 @@ public final class ReplenishmentDemo extends Demo {
         check("stock drift", 0, stock(wine, "drift"));
     }
 
-    private static long served(Crowd backorders) {
+    private static long served(Cohort backorders) {
         backorders.hasNone("BACKORDERED");
         return backorders.size() - backorders.count("BACKORDERED");
     }
@@ -207,7 +207,7 @@ public final class ReplenishmentDemo extends Demo {
                 .toList();
     }
 
-    private void tell(String path, Object settings) {
+    private void configureSupplier(String path, Object settings) {
         supplier.put(path, null, settings).expect(200);
     }
 }

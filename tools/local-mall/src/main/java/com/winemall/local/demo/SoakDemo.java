@@ -49,7 +49,7 @@ public final class SoakDemo extends Demo {
                     "/api/audit/findings");
 
     /// What a customer does with an order that has its bottles.
-    private enum Habit {
+    private enum Behaviour {
         COLLECTS("COLLECTED"),
         PAYS("PREPARING"),
         IS_REFUNDED("CANCELLED"),
@@ -58,7 +58,7 @@ public final class SoakDemo extends Demo {
 
         private final String lastStatus;
 
-        Habit(String lastStatus) {
+        Behaviour(String lastStatus) {
             this.lastStatus = lastStatus;
         }
     }
@@ -79,7 +79,7 @@ public final class SoakDemo extends Demo {
             List<Part> survivors,
             Consumer<Part> crash,
             PrintWriter out) {
-        super(mall.patient(), adminToken, out);
+        super(mall.withRetries(), adminToken, out);
         this.victims = victims;
         this.crash = crash;
         survivors.forEach(part -> usages.put(part, new ArrayList<>()));
@@ -88,12 +88,12 @@ public final class SoakDemo extends Demo {
     /// @param rounds the number of rounds of about three minutes; at least [#ROUNDS_MIN]
     /// @return whether all checks hold
     public boolean run(int rounds) throws InterruptedException {
-        var began = Instant.now();
+        var startedAt = Instant.now();
         for (int round = 1; round <= rounds; round++) {
             var victim = victims.get((round - 1) % victims.size());
             step("Round %d of %d: killing %s.", round, rounds, victim.name());
             admin = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
-            play(victim);
+            runRound(victim);
             failures.forEach(
                     (failure, times) -> out.printf("  %d times so far: %s%n", times, failure));
             await(
@@ -103,7 +103,7 @@ public final class SoakDemo extends Demo {
                     this::brokenRules);
             usages.forEach((part, all) -> all.add(JvmUsage.of(part.process().orElseThrow())));
         }
-        step("After %d minutes: %s", Duration.between(began, Instant.now()).toMinutes(), visits);
+        step("After %d minutes: %s", Duration.between(startedAt, Instant.now()).toMinutes(), visits);
         check("failed visits", 0, failures.values().stream().mapToInt(it -> it).sum());
         checkGrowth("live heap in MB", it -> it.liveHeap() >> 20);
         checkGrowth("threads", JvmUsage::threads);
@@ -111,26 +111,26 @@ public final class SoakDemo extends Demo {
         return finish();
     }
 
-    private void play(Part victim) throws InterruptedException {
+    private void runRound(Part victim) throws InterruptedException {
         var offers = new OfferClient(mall, admin);
         var shelf = offers.wine("Everyday", CUSTOMERS);
         var release = offers.release("Soak", offers.wine("Soak", BOTTLES), BOTTLES);
         var campaign = offers.campaign("Soak", CUSTOMERS);
-        var customers = CustomerFactory.make(CUSTOMERS, admin);
+        var customers = CustomerFactory.create(CUSTOMERS, admin);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < CUSTOMERS; i++) {
                 var visit = new Visit(customers.get(i), i, shelf, release, campaign);
-                threads.execute(() -> noteFailure(() -> visit(visit)));
+                threads.execute(() -> recordFailure(() -> visit(visit)));
                 if (i == CUSTOMERS / 4) {
-                    threads.execute(() -> noteFailure(() -> crash.accept(victim)));
+                    threads.execute(() -> recordFailure(() -> crash.accept(victim)));
                 }
                 TimeUnit.NANOSECONDS.sleep(BETWEEN_CUSTOMERS.toNanos());
             }
         }
-        persist(() -> mall.post("/api/sales/" + release + "/close", admin, Map.of())).expect(200);
+        retry(() -> mall.post("/api/sales/" + release + "/close", admin, Map.of())).expect(200);
     }
 
-    private void noteFailure(Runnable task) {
+    private void recordFailure(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException e) {
@@ -143,15 +143,15 @@ public final class SoakDemo extends Demo {
     private void visit(Visit visit) {
         var page = mall.connect("/api/orders/live", visit.token()).join();
         try {
-            persist(() -> mall.get("/api/products?q=merlot", visit.token())).expect(200);
+            retry(() -> mall.get("/api/products?q=merlot", visit.token())).expect(200);
             var staffPage = STAFF_PAGES.get(visit.number() % STAFF_PAGES.size());
-            persist(() -> mall.get(staffPage, admin)).expect(200);
+            retry(() -> mall.get(staffPage, admin)).expect(200);
             var order = visit.number() % 2 == 0 ? enter(visit) : order(visit);
-            var habit = Habit.values()[visit.number() % Habit.values().length];
+            var behaviour = Behaviour.values()[visit.number() % Behaviour.values().length];
             if (!order.isEmpty()) {
-                follow(habit, visit.customer(), order);
+                act(behaviour, visit.customer(), order);
             }
-            visits.merge(order.isEmpty() ? "CAME_TOO_LATE" : habit.name(), 1, Integer::sum);
+            visits.merge(order.isEmpty() ? "CAME_TOO_LATE" : behaviour.name(), 1, Integer::sum);
         } finally {
             page.abort();
         }
@@ -174,39 +174,39 @@ public final class SoakDemo extends Demo {
         return postOnce("/api/orders", visit, order).expect(202).body().get("id").asString();
     }
 
-    private MallClient.Answer postOnce(String path, Visit visit, Map<String, Object> body) {
+    private MallClient.MallResponse postOnce(String path, Visit visit, Map<String, Object> body) {
         var key = Map.of("Idempotency-Key", Integer.toHexString(path.hashCode()));
-        return persist(() -> mall.post(path, visit.token(), body, key));
+        return retry(() -> mall.post(path, visit.token(), body, key));
     }
 
     /// A retried request is rejected if its first response was lost, so only the status of the order
     /// tells whether the steps have worked.
-    private void follow(Habit habit, Customer customer, String order) {
+    private void act(Behaviour behaviour, Customer customer, String order) {
         var path = "/api/orders/" + order;
         var token = customer.accessToken();
         orderIn("NOTPAYED", path, token);
-        if (Set.of(Habit.COLLECTS, Habit.PAYS, Habit.IS_REFUNDED).contains(habit)) {
+        if (Set.of(Behaviour.COLLECTS, Behaviour.PAYS, Behaviour.IS_REFUNDED).contains(behaviour)) {
             payByCard(customer, order);
         }
-        switch (habit) {
+        switch (behaviour) {
             case COLLECTS -> {
-                persist(() -> mall.post(path + "/readiness", admin, Map.of()));
+                retry(() -> mall.post(path + "/readiness", admin, Map.of()));
                 var code = orderIn("READY", path, token).get("pickupCode").asString();
                 var collection = Map.of("code", code, "identityChecked", true);
-                persist(() -> mall.post(path + "/collection", admin, collection));
+                retry(() -> mall.post(path + "/collection", admin, collection));
             }
             case IS_REFUNDED ->
-                    persist(() ->
+                    retry(() ->
                             mall.post(path + "/cancellation", admin, Map.of("reason", "Corked")));
-            case CANCELS -> persist(() -> mall.post(path + "/cancellation", token, Map.of()));
+            case CANCELS -> retry(() -> mall.post(path + "/cancellation", token, Map.of()));
             case PAYS, NEVER_PAYS -> {}
         }
-        orderIn(habit.lastStatus, path, token);
+        orderIn(behaviour.lastStatus, path, token);
     }
 
     /// Waits until the order has this status, and returns it.
     private JsonNode orderIn(String status, String path, String token) {
-        var order = persist(() -> mall.get(path, token), it -> statusOf(it).equals(status));
+        var order = retry(() -> mall.get(path, token), it -> statusOf(it).equals(status));
         if (!statusOf(order).equals(status)) {
             throw new IllegalStateException("an order is " + statusOf(order) + ", not " + status);
         }
@@ -214,19 +214,19 @@ public final class SoakDemo extends Demo {
     }
 
     private long brokenRules() {
-        return persist(() -> mall.get("/api/audit", admin)).brokenRules().size();
+        return retry(() -> mall.get("/api/audit", admin)).brokenRules().size();
     }
 
     /// A leak raises the lowest value of several rounds, and a busy moment does not.
-    private void checkGrowth(String what, ToLongFunction<JvmUsage> figure) {
-        step("After each round, the %s:", what);
+    private void checkGrowth(String description, ToLongFunction<JvmUsage> figure) {
+        step("After each round, the %s:", description);
         usages.forEach((part, all) -> {
             var values = all.stream().map(figure::applyAsLong).toList();
             out.printf("  %-22s %s%n", part.name(), values);
             long early = lowest(values.subList(1, values.size()));
             long late = lowest(values.reversed());
             check(
-                    "%s of %s within %d %%".formatted(what, part.name(), GROWTH_PERCENT_MAX),
+                    "%s of %s within %d %%".formatted(description, part.name(), GROWTH_PERCENT_MAX),
                     100 * late <= (100 + GROWTH_PERCENT_MAX) * early);
         });
     }

@@ -31,9 +31,9 @@ public record VerifyBallotScript(Path project) {
     /// @param units the units that this place wins; 0 for none
     public record Place(String wine, int place, String person, int units) {}
 
-    /// @param words what the verifier has found, in English
+    /// @param output what the verifier has found, in English
     /// @param places the places of all lots, by wine; empty unless the ballot verifies
-    public record Verdict(boolean holds, String words, List<Place> places) {}
+    public record Verdict(boolean holds, String output, List<Place> places) {}
 
     /// Returns whether Node.js is installed.
     public static boolean canRun() throws InterruptedException {
@@ -72,12 +72,12 @@ public record VerifyBallotScript(Path project) {
             command.add(command.size() - 1, "--keys");
             command.addAll(List.of("--receipt", evidence.receipt()));
             // A second pipe could fill up while the first is read.
-            var said = Files.createTempFile("ballot", ".txt");
-            files.add(said);
+            var stderr = Files.createTempFile("ballot", ".txt");
+            files.add(stderr);
             var process =
                     new ProcessBuilder(command)
                             .directory(project.toFile())
-                            .redirectError(said.toFile())
+                            .redirectError(stderr.toFile())
                             .start();
             var places =
                     new String(process.getInputStream().readAllBytes(), UTF_8)
@@ -90,7 +90,7 @@ public record VerifyBallotScript(Path project) {
                                             it[2],
                                             Integer.parseInt(it[3])))
                             .toList();
-            return new Verdict(process.waitFor() == 0, Files.readString(said), places);
+            return new Verdict(process.waitFor() == 0, Files.readString(stderr), places);
         } finally {
             for (var file : files) {
                 Files.delete(file);

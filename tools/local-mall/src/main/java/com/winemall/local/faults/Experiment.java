@@ -94,7 +94,7 @@ final class Experiment {
     }
 
     /// Called regularly while the panel is open.
-    Results look() {
+    Results poll() {
         openUntil = clock.instant().plus(OPEN_FOR);
         return new Results(new TreeMap<>(purchases), rules.count());
     }
@@ -156,11 +156,11 @@ final class Experiment {
 
     private PurchaseResult pay(OpenOrder order) {
         var card = faults.areCardsDeclined() ? "tok_declined" : "tok_ok";
-        var answer = mall.pay(order.path(), order.token(), card);
-        if (answer.status() == 402) {
+        var response = mall.pay(order.path(), order.token(), card);
+        if (response.status() == 402) {
             return PurchaseResult.DECLINED;
         }
-        answer.expect(200, 202);
+        response.expect(200, 202);
         return PurchaseResult.PAID;
     }
 
@@ -181,7 +181,7 @@ final class Experiment {
         if (last != null && clock.instant().isBefore(last.until())) {
             return last;
         }
-        var customers = CustomerFactory.make(CUSTOMERS, admin.get());
+        var customers = CustomerFactory.create(CUSTOMERS, admin.get());
         var wine =
                 last == null
                         ? new OfferClient(mall, admin.get()).wine("Unlucky Cuvée", UNITS, REORDERED)

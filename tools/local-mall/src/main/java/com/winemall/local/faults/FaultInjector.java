@@ -24,7 +24,7 @@ final class FaultInjector {
 
     private static final String READY = "ready";
     private static final Duration SLOW = Duration.ofMinutes(1);
-    private static final Duration USUAL = Duration.ofSeconds(2);
+    private static final Duration NORMAL = Duration.ofSeconds(2);
 
     /// Stops a process and lets it go on, even if this program is killed meanwhile.
     private static final String CUT_OFF =
@@ -72,7 +72,7 @@ final class FaultInjector {
             case START -> parts.forEach(Part::start);
             case CUT_OFF -> parts.forEach(part -> part.process().ifPresent(this::cutOff));
             case SLOW_SUPPLIER -> produceIn(SLOW);
-            case FAST_SUPPLIER -> produceIn(USUAL);
+            case FAST_SUPPLIER -> produceIn(NORMAL);
             case DECLINE_CARDS -> areCardsDeclined = true;
             case ACCEPT_CARDS -> areCardsDeclined = false;
         }
@@ -81,11 +81,11 @@ final class FaultInjector {
 
     private Map<String, List<Part>> processes() {
         // Demos change the settings.
-        var settings = Settings.remembered(home).orElse(Settings.DEFAULT);
+        var settings = Settings.load(home).orElse(Settings.DEFAULT);
         return new Parts(home, settings)
                 .all().stream()
                         .filter(part -> !part.name().equals(Parts.FAULT_PANEL))
-                        .collect(groupingBy(Part::program, LinkedHashMap::new, toList()));
+                        .collect(groupingBy(Part::processName, LinkedHashMap::new, toList()));
     }
 
     /// @param parts the components that run in the process

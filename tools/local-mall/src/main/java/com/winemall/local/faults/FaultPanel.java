@@ -69,7 +69,7 @@ final class FaultPanel {
 
     /// @param port its own
     FaultPanel(MallHome home, int port) {
-        var settings = Settings.remembered(home).orElse(Settings.DEFAULT);
+        var settings = Settings.load(home).orElse(Settings.DEFAULT);
         this.gatewayPort = settings.port();
         this.mall = new MallClient(Addresses.gateway(settings));
         this.faults = new FaultInjector(home);
@@ -118,7 +118,7 @@ final class FaultPanel {
         return switch (exchange.getRequestMethod() + " " + path) {
             case "GET /local-bar.js" ->
                     new PanelResponse(200, "text/javascript", LocalBar.script(gatewayPort));
-            case "POST /experiment" -> PanelResponse.json(200, experiment.look());
+            case "POST /experiment" -> PanelResponse.json(200, experiment.poll());
             case "POST /coupon-failures" ->
                     PanelResponse.json(202, Map.of("id", experiment.failCouponStep()));
             default -> controlProcesses(exchange, path);

@@ -45,11 +45,11 @@ public final class FaultPanelMain {
     }
 
     private synchronized FaultPanel panel() {
-        var made = panel;
-        if (made == null) {
-            made = new FaultPanel(home, port);
-            panel = made;
+        var current = panel;
+        if (current == null) {
+            current = new FaultPanel(home, port);
+            panel = current;
         }
-        return made;
+        return current;
     }
 }

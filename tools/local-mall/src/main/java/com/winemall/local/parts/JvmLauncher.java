@@ -28,7 +28,7 @@ final class JvmLauncher {
     private final MallHome home;
     private final Settings settings;
     private final boolean usesStartCaches;
-    private final Roster roster;
+    private final InstanceRegistry registry;
     private final Predicate<String> isRunning;
     private final Map<String, ServiceApp> apps = new ConcurrentHashMap<>();
 
@@ -37,12 +37,12 @@ final class JvmLauncher {
             MallHome home,
             Settings settings,
             boolean usesStartCaches,
-            Roster roster,
+            InstanceRegistry registry,
             Predicate<String> isRunning) {
         this.home = home;
         this.settings = settings;
         this.usesStartCaches = usesStartCaches;
-        this.roster = roster;
+        this.registry = registry;
         this.isRunning = isRunning;
     }
 
@@ -54,11 +54,11 @@ final class JvmLauncher {
     ///
     /// @param command the `java` arguments
     ProcessHandle start(String part, List<String> command) {
-        var whole = Stream.concat(Stream.of(java()), command.stream()).toList();
+        var fullCommand = Stream.concat(Stream.of(java()), command.stream()).toList();
         var log = Redirect.appendTo(home.log(part).toFile());
         try {
             var builder =
-                    new ProcessBuilder(whole)
+                    new ProcessBuilder(fullCommand)
                             .directory(home.directory().toFile())
                             .redirectOutput(log)
                             .redirectError(log);
@@ -79,7 +79,7 @@ final class JvmLauncher {
         command.add("-Dlogback.configurationFile=logback-files.xml");
         command.add("-Dwinemall.logs=" + home.logs());
         command.add(app(ALL_IN_ONE).mainClass());
-        command.add("@" + AllInOneProgram.settingsFile(home));
+        command.add("@" + AllInOneProcess.settingsFile(home));
         return command;
     }
 
@@ -143,9 +143,9 @@ final class JvmLauncher {
     List<String> allInOneSettings() {
         List<String> lines = new ArrayList<>(commonSettings());
         for (var service : MallService.values()) {
-            var own = "--" + service.id + ":";
-            lines.add(own + "server.port=" + port(service, 1));
-            lines.add(own + "winemall.messaging.instance-id=" + service.id + "-1");
+            var prefix = "--" + service.id + ":";
+            lines.add(prefix + "server.port=" + port(service, 1));
+            lines.add(prefix + "winemall.messaging.instance-id=" + service.id + "-1");
         }
         return lines;
     }
@@ -165,7 +165,7 @@ final class JvmLauncher {
         command.add("--winemall.metrics.port=" + MallService.gatewayMetricsPort(instance));
         command.add("--winemall.messaging.instance-id=" + service.id + "-" + instance);
         command.addAll(commonSettings());
-        command.addAll(whereOthersAre(service));
+        command.addAll(serviceAddresses(service));
         return command;
     }
 
@@ -189,18 +189,18 @@ final class JvmLauncher {
         if (System.getenv("WINEMALL_SHOP_URL") == null) {
             command.add("--winemall.shop.url=http://localhost:" + settings.port());
         }
-        command.add("--winemall.instances.file=" + roster.file());
+        command.add("--winemall.instances.file=" + registry.file());
         command.add("--winemall.frontend.local-bar=" + LocalBar.write(home, settings.port()));
         return command;
     }
 
     /// Addresses for calls between services, with all possible instances: callers try one after the
     /// other.
-    private static List<String> whereOthersAre(MallService caller) {
+    private static List<String> serviceAddresses(MallService caller) {
         List<String> settings = new ArrayList<>();
         settings.add(
                 "--winemall.tokens.keys="
-                        + MallService.USER_SERVICE.everywhere("/.well-known/jwks.json"));
+                        + MallService.USER_SERVICE.allAddresses("/.well-known/jwks.json"));
         // The gateway takes the instances from the instance registry instead.
         if (caller == MallService.GATEWAY) {
             return settings;
@@ -208,7 +208,7 @@ final class JvmLauncher {
         for (var service : MallService.values()) {
             if (service != MallService.GATEWAY) {
                 settings.add(
-                        "--winemall.services." + service.id + ".address=" + service.everywhere(""));
+                        "--winemall.services." + service.id + ".address=" + service.allAddresses(""));
             }
         }
         return settings;

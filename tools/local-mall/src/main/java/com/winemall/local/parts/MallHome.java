@@ -14,7 +14,7 @@ import java.util.Comparator;
 public record MallHome(Path project, Path build, Path directory) {
 
     public MallHome {
-        made(directory);
+        ensureDirectory(directory);
     }
 
     public MallHome(Path project, Path directory) {
@@ -28,11 +28,11 @@ public record MallHome(Path project, Path build, Path directory) {
 
     /// Kept by `down` and `kill`, deleted by `--fresh`.
     public Path data() {
-        return made(directory().resolve("data"));
+        return ensureDirectory(directory().resolve("data"));
     }
 
     public Path logs() {
-        return made(directory().resolve("logs"));
+        return ensureDirectory(directory().resolve("logs"));
     }
 
     public Path log(String part) {
@@ -40,19 +40,19 @@ public record MallHome(Path project, Path build, Path directory) {
     }
 
     Path running() {
-        return made(directory().resolve("run"));
+        return ensureDirectory(directory().resolve("run"));
     }
 
     public Path binaries() {
-        return made(directory().resolve("bin"));
+        return ensureDirectory(directory().resolve("bin"));
     }
 
     Path apps() {
-        return made(directory().resolve("apps"));
+        return ensureDirectory(directory().resolve("apps"));
     }
 
     Path startCaches() {
-        return made(directory().resolve("start-caches"));
+        return ensureDirectory(directory().resolve("start-caches"));
     }
 
     public Path customers() {
@@ -60,7 +60,7 @@ public record MallHome(Path project, Path build, Path directory) {
     }
 
     /// Deletes all data.
-    public void forgetData() {
+    public void deleteData() {
         deleteRecursively(data());
     }
 
@@ -77,7 +77,7 @@ public record MallHome(Path project, Path build, Path directory) {
         }
     }
 
-    static Path made(Path directory) {
+    static Path ensureDirectory(Path directory) {
         try {
             return Files.createDirectories(directory);
         } catch (IOException e) {

@@ -40,9 +40,9 @@ enum MallService {
     }
 
     /// The addresses of all possible instances, each with this path.
-    String everywhere(String path) {
+    String allAddresses(String path) {
         return IntStream.rangeClosed(1, Parts.INSTANCES_MAX + 1)
-                .mapToObj(instance -> Roster.address(port(instance)) + path)
+                .mapToObj(instance -> InstanceRegistry.address(port(instance)) + path)
                 .collect(joining(","));
     }
 }

@@ -31,7 +31,7 @@ public interface Part {
     }
 
     /// The name of its process and of the log with its last error.
-    default String program() {
+    default String processName() {
         return name();
     }
 

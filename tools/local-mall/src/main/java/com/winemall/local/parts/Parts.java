@@ -47,9 +47,9 @@ public final class Parts {
 
     private final MallHome home;
     private final Settings settings;
-    private final Roster roster;
-    private final JvmLauncher programs;
-    private final List<Part> foundation;
+    private final InstanceRegistry registry;
+    private final JvmLauncher launcher;
+    private final List<Part> infrastructure;
     private final Map<String, Part> services = new LinkedHashMap<>();
     private final Part faultPanel;
 
@@ -62,11 +62,11 @@ public final class Parts {
     public Parts(MallHome home, Settings settings, boolean usesStartCaches) {
         this.home = home;
         this.settings = settings;
-        this.roster = new Roster(home);
-        this.programs = new JvmLauncher(home, settings, usesStartCaches, roster, this::isRunning);
+        this.registry = new InstanceRegistry(home);
+        this.launcher = new JvmLauncher(home, settings, usesStartCaches, registry, this::isRunning);
         this.faultPanel = faultPanelPart();
-        var gateway = Roster.address(settings.port());
-        this.foundation =
+        var gateway = InstanceRegistry.address(settings.port());
+        this.infrastructure =
                 List.of(
                         new PostgresPart(home),
                         kafka(),
@@ -85,8 +85,8 @@ public final class Parts {
                                 "--payments-port=" + PAYMENTS_PORT,
                                 "--notifications-to=" + gateway + "/api/payments/notifications"));
         if (settings.oneProcess()) {
-            var process = jvm(ALL_IN_ONE, List.of(), programs::allInOne, () -> true);
-            var program = new AllInOneProgram(home, process, programs::allInOneSettings);
+            var process = jvm(ALL_IN_ONE, List.of(), launcher::allInOne, () -> true);
+            var program = new AllInOneProcess(home, process, launcher::allInOneSettings);
             for (var service : MallService.values()) {
                 services.put(
                         service.id,
@@ -103,18 +103,18 @@ public final class Parts {
     }
 
     /// The servers that the services need.
-    public List<Part> foundation() {
-        return foundation;
+    public List<Part> infrastructure() {
+        return infrastructure;
     }
 
     /// What has to be ready before any service starts. The services themselves wait for the rest.
     public List<Part> beforeServices() {
-        return List.of(foundation.getFirst());
+        return List.of(infrastructure.getFirst());
     }
 
     /// All configured instances of all services, the first ones first.
     public List<Part> services() {
-        return services.values().stream().filter(this::isWanted).toList();
+        return services.values().stream().filter(this::isConfigured).toList();
     }
 
     /// Services that can have several instances. There is no load balancer in front of the gateway.
@@ -143,18 +143,18 @@ public final class Parts {
     }
 
     /// Sends requests for a service to these instances only.
-    public void offer(String service, List<Part> instances) {
-        roster.put(service, instances.stream().map(part -> part.ports().getFirst()).toList());
+    public void register(String service, List<Part> instances) {
+        registry.put(service, instances.stream().map(part -> part.ports().getFirst()).toList());
     }
 
     /// Sends requests to all configured instances.
-    public void offerAll() {
-        scalable().forEach(service -> offer(service, instances(service)));
+    public void registerAll() {
+        scalable().forEach(service -> register(service, instances(service)));
     }
 
     /// Makes the missing start caches in the background, from what the running parts have loaded.
     public void makeStartCaches() {
-        programs.makeStartCaches();
+        launcher.makeStartCaches();
     }
 
     /// The page on which the other parts can be killed. The shop does not need it.
@@ -164,7 +164,7 @@ public final class Parts {
 
     /// All configured parts, and further instances that still run.
     public List<Part> all() {
-        return Stream.of(foundation, allServices(), List.of(faultPanel))
+        return Stream.of(infrastructure, allServices(), List.of(faultPanel))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -172,7 +172,7 @@ public final class Parts {
     /// All configured instances of all services, and further ones that still run.
     public List<Part> allServices() {
         return services.values().stream()
-                .filter(part -> isWanted(part) || part.isRunning())
+                .filter(part -> isConfigured(part) || part.isRunning())
                 .toList();
     }
 
@@ -199,7 +199,7 @@ public final class Parts {
         return Objects.requireNonNull(services.get(name), name);
     }
 
-    private boolean isWanted(Part part) {
+    private boolean isConfigured(Part part) {
         var name = part.name().split(NUMBER, 2);
         return name.length == 1 || Integer.parseInt(name[1]) <= settings.instances(name[0]);
     }
@@ -213,11 +213,11 @@ public final class Parts {
                 "kafka",
                 List.of(KAFKA_PORT, KAFKA_CONTROLLER_PORT),
                 () ->
-                        programs.kafka(
+                        launcher.kafka(
                                 home.data().resolve("kafka").toString(),
                                 Integer.toString(KAFKA_PORT),
                                 Integer.toString(KAFKA_CONTROLLER_PORT)),
-                () -> Probe.listens(KAFKA_PORT));
+                () -> Probe.isListening(KAFKA_PORT));
     }
 
     /// The product and version of the part `redis`, such as `Valkey 9.1.0`.
@@ -243,7 +243,7 @@ public final class Parts {
                                     home.log("redis"));
                     return ProcessHandle.of(server.pid()).orElseThrow();
                 },
-                () -> Probe.listens(REDIS_PORT));
+                () -> Probe.isListening(REDIS_PORT));
     }
 
     private Part faultPanelPart() {
@@ -251,12 +251,12 @@ public final class Parts {
                 FAULT_PANEL,
                 List.of(FAULT_PANEL_PORT),
                 () ->
-                        programs.local(
+                        launcher.local(
                                 FAULT_PANEL_MAIN,
                                 home.project().toString(),
                                 home.directory().toString(),
                                 Integer.toString(FAULT_PANEL_PORT)),
-                () -> Probe.listens(FAULT_PANEL_PORT));
+                () -> Probe.isListening(FAULT_PANEL_PORT));
     }
 
     /// A process that runs some of the simulators.
@@ -264,30 +264,30 @@ public final class Parts {
         return jvm(
                 name,
                 ports,
-                () -> programs.simulators(arguments),
+                () -> launcher.simulators(arguments),
                 () ->
                         ports.stream()
-                                .allMatch(port -> Probe.answers(Roster.address(port) + "/health")));
+                                .allMatch(port -> Probe.responds(InstanceRegistry.address(port) + "/health")));
     }
 
     private Part service(MallService service, int instance) {
-        int port = programs.port(service, instance);
+        int port = launcher.port(service, instance);
         return jvm(
                 name(service.id, instance),
                 ports(service, instance),
-                () -> programs.service(service, instance),
-                () -> Probe.answers(Roster.address(port) + "/actuator/health/readiness"));
+                () -> launcher.service(service, instance),
+                () -> Probe.responds(InstanceRegistry.address(port) + "/actuator/health/readiness"));
     }
 
     /// The gateway also stands for the port on which the one process reports its services.
     private List<Integer> ports(MallService service, int instance) {
-        int port = programs.port(service, instance);
+        int port = launcher.port(service, instance);
         if (service != MallService.GATEWAY) {
             return List.of(port);
         }
         int metrics = MallService.gatewayMetricsPort(instance);
         return settings.oneProcess()
-                ? List.of(port, metrics, AllInOneProgram.CONTROL_PORT)
+                ? List.of(port, metrics, AllInOneProcess.CONTROL_PORT)
                 : List.of(port, metrics);
     }
 
@@ -297,7 +297,7 @@ public final class Parts {
             List<Integer> ports,
             Supplier<List<String>> command,
             BooleanSupplier ready) {
-        return new ProcessPart(home, name, ports, () -> programs.start(name, command.get()), ready);
+        return new ProcessPart(home, name, ports, () -> launcher.start(name, command.get()), ready);
     }
 
     /// Whether a process of this module runs, perhaps from an older build.

@@ -76,12 +76,12 @@ final class PostgresPart implements Part {
         unlock();
         var started = PostgresServer.start(home.binaries(), data, PORT, home.log(name()));
         server = started;
-        makeDatabases(started);
+        createDatabases(started);
     }
 
     @Override
     public boolean isReady() {
-        return isRunning() && Probe.listens(PORT);
+        return isRunning() && Probe.isListening(PORT);
     }
 
     @Override
@@ -90,13 +90,13 @@ final class PostgresPart implements Part {
                 .ifPresent(process -> {
                     // After SIGTERM the server would wait until every client has disconnected.
                     interrupt(process);
-                    ProcessEnd.await(process, STOP_TIMEOUT);
+                    ProcessTermination.await(process, STOP_TIMEOUT);
                 });
     }
 
     @Override
     public void kill() {
-        process().ifPresent(ProcessEnd::byForce);
+        process().ifPresent(ProcessTermination::kill);
     }
 
     private void unlock() {
@@ -131,12 +131,12 @@ final class PostgresPart implements Part {
         return process.info().command().map(it -> it.endsWith("postgres")).orElse(true);
     }
 
-    private static void makeDatabases(PostgresServer server) {
+    private static void createDatabases(PostgresServer server) {
         try (var connection = server.database("postgres").getConnection();
                 var statement = connection.createStatement()) {
             for (var name : DATABASES) {
-                var there = "select 1 from pg_database where datname = '%s'".formatted(name);
-                if (!statement.executeQuery(there).next()) {
+                var existsQuery = "select 1 from pg_database where datname = '%s'".formatted(name);
+                if (!statement.executeQuery(existsQuery).next()) {
                     statement.execute("create role %s login password '%s'".formatted(name, name));
                     statement.execute("create database %s owner %s".formatted(name, name));
                     statement.execute("revoke connect on database %s from public".formatted(name));

@@ -16,7 +16,7 @@ public final class Probe {
 
     private Probe() {}
 
-    static boolean listens(int port) {
+    static boolean isListening(int port) {
         try (var socket = new Socket()) {
             socket.connect(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
@@ -27,9 +27,9 @@ public final class Probe {
     }
 
     /// Whether a GET succeeds.
-    static boolean answers(String url) {
+    static boolean responds(String url) {
         try {
-            ask("GET", url);
+            send("GET", url);
             return true;
         } catch (IOException _) {
             return false;
@@ -38,13 +38,13 @@ public final class Probe {
 
     /// @return the text of the response
     /// @throws IOException if there is none in time, or its status is an error
-    static String ask(String method, String url) throws IOException {
+    static String send(String method, String url) throws IOException {
         var connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
         connection.setRequestMethod(method);
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
-        try (var answer = connection.getInputStream()) {
-            return new String(answer.readAllBytes(), StandardCharsets.UTF_8).strip();
+        try (var body = connection.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8).strip();
         } finally {
             connection.disconnect();
         }

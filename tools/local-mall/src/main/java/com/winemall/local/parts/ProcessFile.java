@@ -31,9 +31,9 @@ final class ProcessFile {
     }
 
     Optional<ProcessHandle> process() {
-        var known = last;
-        if (known != null && known.isAlive()) {
-            return Optional.of(known);
+        var cached = last;
+        if (cached != null && cached.isAlive()) {
+            return Optional.of(cached);
         }
         var found = read();
         last = found.orElse(null);
@@ -44,14 +44,14 @@ final class ProcessFile {
         if (Files.notExists(file)) {
             return Optional.empty();
         }
-        var remembered = JSON.readValue(file, Remembered.class);
-        return ProcessHandle.of(remembered.pid())
+        var stored = JSON.readValue(file, StoredProcess.class);
+        return ProcessHandle.of(stored.pid())
                 .filter(ProcessHandle::isAlive)
-                .filter(process -> isSame(process, remembered));
+                .filter(process -> isSame(process, stored));
     }
 
     void write(ProcessHandle process) {
-        JSON.writeValue(file, new Remembered(process.pid(), startedAfterBoot(process)));
+        JSON.writeValue(file, new StoredProcess(process.pid(), startedAfterBoot(process)));
         last = process;
     }
 
@@ -60,13 +60,13 @@ final class ProcessFile {
         process()
                 .ifPresent(process -> {
                     process.destroy();
-                    ProcessEnd.await(process, timeout);
+                    ProcessTermination.await(process, timeout);
                 });
         delete();
     }
 
     void kill() {
-        process().ifPresent(ProcessEnd::byForce);
+        process().ifPresent(ProcessTermination::kill);
         delete();
     }
 
@@ -79,8 +79,8 @@ final class ProcessFile {
         }
     }
 
-    private static boolean isSame(ProcessHandle process, Remembered remembered) {
-        return Math.abs(startedAfterBoot(process) - remembered.startedAfterBoot())
+    private static boolean isSame(ProcessHandle process, StoredProcess stored) {
+        return Math.abs(startedAfterBoot(process) - stored.startedAfterBoot())
                 < ROUNDING.toMillis();
     }
 
@@ -96,5 +96,5 @@ final class ProcessFile {
     }
 
     /// @param startedAfterBoot the process start time, in milliseconds since boot
-    private record Remembered(long pid, long startedAfterBoot) {}
+    private record StoredProcess(long pid, long startedAfterBoot) {}
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// starting it starts all.
 ///
 /// @param all the process
-record ServiceInOneProcess(String name, List<Integer> ports, AllInOneProgram all) implements Part {
+record ServiceInOneProcess(String name, List<Integer> ports, AllInOneProcess all) implements Part {
 
     @Override
     public Optional<ProcessHandle> process() {
@@ -16,7 +16,7 @@ record ServiceInOneProcess(String name, List<Integer> ports, AllInOneProgram all
     }
 
     @Override
-    public String program() {
+    public String processName() {
         return all.process().name();
     }
 

@@ -90,14 +90,14 @@ public record Settings(
         return limits.equals("production");
     }
 
-    public static Optional<Settings> remembered(MallHome home) {
+    public static Optional<Settings> load(MallHome home) {
         var file = file(home);
         return Files.exists(file)
                 ? Optional.of(JSON.readValue(file, Settings.class))
                 : Optional.empty();
     }
 
-    public void remember(MallHome home) {
+    public void save(MallHome home) {
         JSON.writeValue(file(home), this);
     }
 

@@ -54,7 +54,7 @@ final class StartCache {
     private static synchronized void replaceOlderCaches(Path all, Path current) {
         if (Files.notExists(current)) {
             MallHome.deleteRecursively(all);
-            MallHome.made(current);
+            MallHome.ensureDirectory(current);
         }
     }
 

@@ -14,9 +14,9 @@ final class Polling {
 
     /// @throws IllegalStateException after the timeout
     static void until(String description, BooleanSupplier condition) {
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - began > TIMEOUT.toNanos()) {
+            if (System.nanoTime() - startedAt > TIMEOUT.toNanos()) {
                 throw new IllegalStateException("Timed out waiting until " + description);
             }
             LockSupport.parkNanos(INTERVAL.toNanos());

@@ -53,7 +53,7 @@ public final class ScaleBench {
         try (var broker = new BrokerClient();
                 var database = new DatabaseClient(scenario.database)) {
             scaleDown(scenario, INSTANCES.getFirst(), broker);
-            for (int done = 0; done < orders; done += SMALL_BACKLOG) {
+            for (int warmedUp = 0; warmedUp < orders; warmedUp += SMALL_BACKLOG) {
                 drain(workload, SMALL_BACKLOG, broker, database);
             }
             for (int count : INSTANCES) {

@@ -29,9 +29,9 @@ final class StageTimer {
         var before = Costs.now(parts);
         // Each call returns the load since the previous one.
         host.getCpuLoad();
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         work.run();
-        double seconds = (System.nanoTime() - began) / 1e9;
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
         double hostCpu = host.getCpuLoad();
         double cpuSeconds = Costs.now(parts).mallSince(before).toMillis() / 1e3;
         stages.add(

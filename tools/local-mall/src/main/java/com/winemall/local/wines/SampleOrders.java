@@ -16,7 +16,7 @@ public final class SampleOrders {
 
     /// @param wineIds the lookup of a [SampleWine]'s ID by its key
     public SampleOrders(MallClient mall, UnaryOperator<String> wineIds) {
-        this.mall = mall.patient();
+        this.mall = mall.withRetries();
         this.wineIds = wineIds;
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Gatherers;
 /// retried after a failure.
 public final class SampleShop {
 
-    private static final int WINES_AT_ONCE = 4;
+    private static final int CONCURRENCY = 4;
     private static final String RELEASE_NAME = "Sassicaia 2019: the first release";
     private static final String RELEASE_WINE = "sassicaia-2019";
     private static final String RELEASE_PICTURE = "/bolgheri.png";
@@ -92,7 +92,7 @@ public final class SampleShop {
     private final PrintWriter out;
 
     public SampleShop(MallClient mall, String adminToken, Clock clock, PrintWriter out) {
-        this.mall = mall.patient();
+        this.mall = mall.withRetries();
         this.admin = adminToken;
         this.clock = clock;
         this.out = out;
@@ -102,7 +102,7 @@ public final class SampleShop {
     public void fill() {
         var ids =
                 SampleWine.all().stream()
-                        .gather(Gatherers.mapConcurrent(WINES_AT_ONCE, this::add))
+                        .gather(Gatherers.mapConcurrent(CONCURRENCY, this::add))
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         out.printf("  %d sample wines added%n", ids.size());
         var sales = mall.get("/api/sales?size=1", admin).expect(200).body();
@@ -163,15 +163,15 @@ public final class SampleShop {
     private String uploadPicture() {
         try (var file = SampleShop.class.getResourceAsStream(RELEASE_PICTURE)) {
             var picture = Objects.requireNonNull(file).readAllBytes();
-            var answer = mall.upload("/api/settings/pictures", admin, "image/png", picture);
-            return answer.expect(200).body().get("name").asString();
+            var response = mall.upload("/api/settings/pictures", admin, "image/png", picture);
+            return response.expect(200).body().get("name").asString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private String create(String path, Object body, String key) {
-        var answer = mall.post(path, admin, body, Map.of("Idempotency-Key", key));
-        return answer.expect(201).body().get("id").asString();
+        var response = mall.post(path, admin, body, Map.of("Idempotency-Key", key));
+        return response.expect(201).body().get("id").asString();
     }
 }

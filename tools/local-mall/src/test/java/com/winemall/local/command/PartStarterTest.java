@@ -27,19 +27,19 @@ class PartStarterTest {
 
     private final List<String> launched = new CopyOnWriteArrayList<>();
     private final StringWriter output = new StringWriter();
-    private PartStarter starting;
+    private PartStarter starter;
 
     @BeforeEach
     void prepare() {
         var home = new MallHome(directory, directory);
-        starting = new PartStarter(home, new PrintWriter(output));
+        starter = new PartStarter(home, new PrintWriter(output));
     }
 
     @Test
     void the_failure_names_all_parts_that_did_not_start_and_the_others_are_ready() {
         var good = new FakePart("good", false);
         var started =
-                starting.begin(
+                starter.begin(
                         List.of(new FakePart("one", true), good, new FakePart("other", true)));
 
         assertThatThrownBy(started::await)
@@ -58,7 +58,7 @@ class PartStarterTest {
         var gateway = new FakePart("gateway", false);
         service.sameProcess = List.of(gateway);
 
-        starting.start(List.of(running, service, gateway));
+        starter.start(List.of(running, service, gateway));
 
         assertThat(output.toString().lines())
                 .map(line -> line.replaceFirst(" +ready after .*", "").strip())
@@ -68,9 +68,9 @@ class PartStarterTest {
     @Test
     void no_part_is_started_after_a_cancellation() {
         var late = new FakePart("late", false);
-        starting.cancel();
+        starter.cancel();
 
-        var started = starting.begin(List.of(late));
+        var started = starter.begin(List.of(late));
 
         assertThatThrownBy(started::await).hasMessage("late was not started");
         assertThat(late.isRunning()).isFalse();
@@ -84,7 +84,7 @@ class PartStarterTest {
                         new FakePart("broken", true),
                         new FakePart("good", false));
 
-        assertThatThrownBy(() -> starting.start(parts)).hasMessageContaining("broken");
+        assertThatThrownBy(() -> starter.start(parts)).hasMessageContaining("broken");
 
         assertThat(launched).hasSize(3).endsWith("gateway");
     }
@@ -95,7 +95,7 @@ class PartStarterTest {
             var gateway = new FakePart("gateway", false);
             gateway.ports = List.of(other.getLocalPort());
 
-            assertThatThrownBy(() -> starting.start(List.of(new FakePart("good", false), gateway)))
+            assertThatThrownBy(() -> starter.start(List.of(new FakePart("good", false), gateway)))
                     .isInstanceOf(CommandFailedException.class)
                     .hasMessageContainingAll("port " + other.getLocalPort(), "gateway", "--port");
             assertThat(launched).isEmpty();
@@ -117,14 +117,14 @@ class PartStarterTest {
     }
 
     @Test
-    void a_service_that_refuses_its_database_passes_on_the_advice_to_start_fresh()
+    void a_service_that_rejects_its_database_passes_on_the_advice_to_start_fresh()
             throws IOException {
         var log = new MallHome(directory, directory).log("one");
         Files.createDirectories(log.getParent());
         var service = new FakePart("one", true);
         service.logged = "\nDescription:\n\nIncompatible\n\nAction:\n\nRun ./mall up --fresh\n";
 
-        assertThatThrownBy(() -> starting.start(List.of(service)))
+        assertThatThrownBy(() -> starter.start(List.of(service)))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("Incompatible\n  Run ./mall up --fresh");
     }

@@ -12,19 +12,19 @@ class ProgressTest {
 
     @ParameterizedTest
     @CsvSource({"0, 210", "5, 210", "15, 0"})
-    void a_part_is_given_up_only_if_it_uses_next_to_no_cpu(int percentOfACore, int givenUpAfter) {
+    void a_part_counts_as_stalled_only_if_it_uses_next_to_no_cpu(int percentOfACore, int stalledAfter) {
         var before = ofSeconds(100);
         var progress = new Progress(before);
 
         var first =
                 IntStream.iterate(30, second -> second <= 3_600, second -> second + 30)
                         .filter(second ->
-                                progress.standsStill(
+                                progress.isStalled(
                                         ofSeconds(second),
                                         before.plus(
                                                 Duration.ofMillis(10L * percentOfACore * second))))
                         .findFirst();
 
-        assertThat(first.orElse(0)).isEqualTo(givenUpAfter);
+        assertThat(first.orElse(0)).isEqualTo(stalledAfter);
     }
 }

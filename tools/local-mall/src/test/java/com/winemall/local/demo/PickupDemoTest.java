@@ -31,7 +31,7 @@ class PickupDemoTest {
             """;
 
     /// Status and body by method and path.
-    private final Map<String, String> answers =
+    private final Map<String, String> responses =
             new ConcurrentHashMap<>(
                     Map.ofEntries(
                             Map.entry("POST /api/products", "201 {'id':'0199-9f3c'}"),
@@ -78,7 +78,7 @@ class PickupDemoTest {
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -102,8 +102,8 @@ class PickupDemoTest {
     }
 
     @Test
-    void a_mall_without_a_check_of_age_is_asked_for_no_refusal() throws InterruptedException {
-        answers.remove("POST /api/orders");
+    void a_mall_without_a_check_of_age_expects_no_rejection() throws InterruptedException {
+        responses.remove("POST /api/orders");
 
         assertThat(run("OFF")).isTrue();
 
@@ -144,14 +144,14 @@ class PickupDemoTest {
                 .run();
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         var call = exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
-        var answer = answers.getOrDefault(call, "404 {'code':'NOT_FOUND'}").split(" ", 2);
-        answers.putAll(changes.getOrDefault(call, Map.of()));
-        var body = answer[1].replace('\'', '"').getBytes(UTF_8);
+        var response = responses.getOrDefault(call, "404 {'code':'NOT_FOUND'}").split(" ", 2);
+        responses.putAll(changes.getOrDefault(call, Map.of()));
+        var body = response[1].replace('\'', '"').getBytes(UTF_8);
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
-            int status = Integer.parseInt(answer[0]);
+            int status = Integer.parseInt(response[0]);
             exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
             if (body.length > 0) {
                 exchange.getResponseBody().write(body);

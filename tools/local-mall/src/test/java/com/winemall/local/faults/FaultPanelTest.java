@@ -52,7 +52,7 @@ class FaultPanelTest {
                         usual.adultCheck(),
                         true,
                         Map.of())
-                .remember(home);
+                .save(home);
         panel = FaultPanelMain.start(home, 0);
     }
 

@@ -66,11 +66,11 @@ class PartsTest {
     @Test
     void offering_instances_changes_the_addresses_of_one_service_only() throws IOException {
         var parts = parts(Settings.DEFAULT.withInstances("order-service", 2));
-        parts.offerAll();
+        parts.registerAll();
 
-        parts.offer("order-service", parts.instances("order-service", 2).reversed());
+        parts.register("order-service", parts.instances("order-service", 2).reversed());
 
-        assertThat(told())
+        assertThat(registry())
                 .hasSize(6)
                 .containsEntry("order-service", "http://127.0.0.1:8183,http://127.0.0.1:8083")
                 .containsEntry("user-service", "http://127.0.0.1:8081");
@@ -79,9 +79,9 @@ class PartsTest {
     @Test
     void the_number_of_instances_is_stored() {
         var two = Settings.DEFAULT.withInstances("order-service", 2);
-        two.remember(home);
+        two.save(home);
 
-        assertThat(Settings.remembered(home)).contains(two);
+        assertThat(Settings.load(home)).contains(two);
         assertThat(two.instances("order-service")).isEqualTo(2);
         assertThat(two.instances("user-service")).isEqualTo(1);
         assertThat(two.withInstances("order-service", 1)).isEqualTo(Settings.DEFAULT);
@@ -91,9 +91,9 @@ class PartsTest {
         return new Parts(home, settings, false);
     }
 
-    private Map<Object, Object> told() throws IOException {
+    private Map<Object, Object> registry() throws IOException {
         var lines = new Properties();
-        try (var file = Files.newBufferedReader(new Roster(home).file())) {
+        try (var file = Files.newBufferedReader(new InstanceRegistry(home).file())) {
             lines.load(file);
         }
         return lines;

@@ -70,24 +70,24 @@ class SampleShopTest {
         var key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
         if (number == 1) {
             exchange.getResponseHeaders().set("Retry-After", "0");
-            answer(exchange, 503, "{\"code\":\"SERVICE_UNAVAILABLE\"}");
+            respond(exchange, 503, "{\"code\":\"SERVICE_UNAVAILABLE\"}");
         } else if (number == 2) {
-            answer(exchange, 409, "{\"code\":\"REQUEST_IN_PROGRESS\"}");
+            respond(exchange, 409, "{\"code\":\"REQUEST_IN_PROGRESS\"}");
         } else if (exchange.getRequestMethod().equals("GET")) {
-            answer(exchange, 200, "{\"content\":" + releases + "}");
+            respond(exchange, 200, "{\"content\":" + releases + "}");
         } else if (exchange.getRequestURI().getPath().equals("/api/settings/pictures")) {
-            answer(exchange, 200, "{\"name\":\"a.png\"}");
+            respond(exchange, 200, "{\"name\":\"a.png\"}");
         } else {
             if (exchange.getRequestURI().getPath().equals("/api/sales")) {
                 releases.add(JsonMapper.shared().readTree(exchange.getRequestBody()));
             } else {
                 wines.add(key);
             }
-            answer(exchange, 201, "{\"id\":\"" + key + "\"}");
+            respond(exchange, 201, "{\"id\":\"" + key + "\"}");
         }
     }
 
-    private static void answer(HttpExchange exchange, int status, String json) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String json) throws IOException {
         try (exchange) {
             var body = json.getBytes(UTF_8);
             exchange.sendResponseHeaders(status, body.length);

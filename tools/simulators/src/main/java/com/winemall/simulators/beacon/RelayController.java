@@ -14,11 +14,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RelayController {
 
-    private final FaultInjector behaviour;
+    private final FaultInjector faultInjector;
     private final Clock clock;
 
-    RelayController(FaultInjector behaviour, Clock clock) {
-        this.behaviour = behaviour;
+    RelayController(FaultInjector faultInjector, Clock clock) {
+        this.faultInjector = faultInjector;
         this.clock = clock;
     }
 
@@ -39,7 +39,7 @@ class RelayController {
 
     @GetMapping("/" + Chain.HASH + "/public/{number:[1-9]\\d{0,17}}")
     Chain.Round round(@PathVariable long number) {
-        behaviour.apply();
+        faultInjector.apply();
         if (number > Chain.latestAt(clock.instant())) {
             throw Problems.of(HttpStatus.TOO_EARLY, "TOO_EARLY", "This round is not due yet");
         }

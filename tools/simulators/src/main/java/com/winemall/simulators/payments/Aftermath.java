@@ -47,7 +47,7 @@ record Aftermath(List<Refund> refunds, List<Dispute> disputes, int cancellations
         return disputes.stream().anyMatch(dispute -> dispute.status() != DisputeStatus.CLOSED);
     }
 
-    Aftermath refused() {
+    Aftermath withRejectedRefund() {
         return new Aftermath(refunds, disputes, cancellations + 1);
     }
 

@@ -49,11 +49,11 @@ enum Card {
     }
 
     /// Null if the card can pay.
-    @Nullable Refusal refusal(boolean expectsTest) {
+    @Nullable Rejection rejection(boolean expectsTest) {
         return switch (this) {
-            case DECLINED -> Refusal.CARD_DECLINED;
-            case UNKNOWN -> Refusal.TOKEN_UNKNOWN;
-            case TEST_CHANNEL -> expectsTest ? null : Refusal.TEST_CHANNEL;
+            case DECLINED -> Rejection.CARD_DECLINED;
+            case UNKNOWN -> Rejection.TOKEN_UNKNOWN;
+            case TEST_CHANNEL -> expectsTest ? null : Rejection.TEST_CHANNEL;
             case GOOD, SLOW, UNAVAILABLE, LOST_REPLY, REFUND_PENDING, REFUND_REFUSED -> null;
         };
     }

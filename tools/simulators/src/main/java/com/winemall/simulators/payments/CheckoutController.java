@@ -28,24 +28,24 @@ class CheckoutController {
     private final CheckoutSessionRepository sessions;
     private final CheckoutSettings settings;
     private final PaymentWebhookSender webhooks;
-    private final FaultInjector behaviour;
+    private final FaultInjector faultInjector;
 
     CheckoutController(
             CheckoutSessionRepository sessions,
             CheckoutSettings settings,
             PaymentWebhookSender webhooks,
-            FaultInjector behaviour) {
+            FaultInjector faultInjector) {
         this.sessions = sessions;
         this.settings = settings;
         this.webhooks = webhooks;
-        this.behaviour = behaviour;
+        this.faultInjector = faultInjector;
     }
 
     @PostMapping("/payment-sessions")
     @ResponseStatus(HttpStatus.CREATED)
-    Begun begin(@RequestBody CheckoutSession.Wanted wanted) {
-        behaviour.apply();
-        return new Begun(settings.pagesAt().resolve("/pay/" + sessions.open(wanted).key()));
+    SessionCreated create(@RequestBody CheckoutSession.Request requested) {
+        faultInjector.apply();
+        return new SessionCreated(settings.pagesAt().resolve("/pay/" + sessions.open(requested).key()));
     }
 
     @GetMapping(path = "/pay/{key}", produces = MediaType.TEXT_HTML_VALUE + ";charset=UTF-8")
@@ -73,7 +73,7 @@ class CheckoutController {
     }
 
     private static ResponseEntity<Void> backToShop(CheckoutSession session) {
-        return ResponseEntity.status(HttpStatus.SEE_OTHER).location(session.wayBack()).build();
+        return ResponseEntity.status(HttpStatus.SEE_OTHER).location(session.redirectUrl()).build();
     }
 
     private static RuntimeException unknown() {
@@ -81,5 +81,5 @@ class CheckoutController {
     }
 
     /// @param url where the customer's browser goes
-    record Begun(URI url) {}
+    record SessionCreated(URI url) {}
 }

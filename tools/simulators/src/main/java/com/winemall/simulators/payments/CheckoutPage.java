@@ -89,7 +89,7 @@ final class CheckoutPage {
                         session.orderId(),
                         isOpen ? text.practice : text.ended,
                         isOpen ? choice(session.key(), text) : "",
-                        HtmlUtils.htmlEscape(session.wayBack().toString()),
+                        HtmlUtils.htmlEscape(session.redirectUrl().toString()),
                         isOpen ? text.leave : text.back);
     }
 

@@ -37,33 +37,33 @@ record CheckoutSession(
     }
 
     /// Null if the payment can be confirmed.
-    @Nullable Refusal refusal(String id, long wanted, Instant at) {
+    @Nullable Rejection rejection(String id, long requestedAmount, Instant at) {
         if (!orderId.equals(id)) {
-            return Refusal.TOKEN_UNKNOWN;
+            return Rejection.TOKEN_UNKNOWN;
         }
         return switch (state) {
-            case OPEN -> Refusal.NOT_APPROVED;
-            case DECLINED -> Refusal.CARD_DECLINED;
+            case OPEN -> Rejection.NOT_APPROVED;
+            case DECLINED -> Rejection.CARD_DECLINED;
             case APPROVED -> {
                 if (updatedAt.plus(CONFIRM_WITHIN).isBefore(at)) {
-                    yield Refusal.SESSION_EXPIRED;
+                    yield Rejection.SESSION_EXPIRED;
                 }
-                yield wanted == amount ? null : Refusal.AMOUNT_MISMATCH;
+                yield requestedAmount == amount ? null : Rejection.AMOUNT_MISMATCH;
             }
         };
     }
 
     /// Where the browser goes from the payment page.
-    URI wayBack() {
+    URI redirectUrl() {
         return state == State.OPEN
                 ? returnTo
                 : URI.create(returnTo + "?paymentKey=" + key + "&amount=" + amount);
     }
 
     /// The shop's request for a session.
-    record Wanted(String orderId, long amount, @Nullable Currency currency, URI returnTo) {
+    record Request(String orderId, long amount, @Nullable Currency currency, URI returnTo) {
 
-        Wanted {
+        Request {
             PaymentIntent.checkId("orderId", orderId);
             MoneyMovement.checkAmount(amount);
             InvalidParameterException.unless(

@@ -26,14 +26,14 @@ class CheckoutSessionRepository {
         this.clock = clock;
     }
 
-    CheckoutSession open(CheckoutSession.Wanted wanted) {
+    CheckoutSession open(CheckoutSession.Request requested) {
         var session =
                 new CheckoutSession(
                         key(),
-                        wanted.orderId(),
-                        wanted.amount(),
-                        wanted.currency(),
-                        wanted.returnTo(),
+                        requested.orderId(),
+                        requested.amount(),
+                        requested.currency(),
+                        requested.returnTo(),
                         State.OPEN,
                         clock.instant());
         save(session);

@@ -25,7 +25,7 @@ record PaymentIntent(
         long captured,
         long voided,
         long refunded,
-        @Nullable Refusal declineCode,
+        @Nullable Rejection declineCode,
         Instant createdAt,
         Instant updatedAt,
         @Nullable Terms terms,
@@ -50,15 +50,15 @@ record PaymentIntent(
             @Nullable String currency, boolean test, Card card, @Nullable String fingerprint) {}
 
     /// @param intent the intent after the movement; null if nothing is to be stored
-    /// @param refusal the rejection reason; null if the movement succeeded, now or earlier
-    record Decision(@Nullable PaymentIntent intent, @Nullable Refusal refusal) {
+    /// @param rejection the rejection reason; null if the movement succeeded, now or earlier
+    record Decision(@Nullable PaymentIntent intent, @Nullable Rejection rejection) {
 
-        private static Decision done(PaymentIntent intent) {
+        private static Decision accepted(PaymentIntent intent) {
             return new Decision(intent, null);
         }
 
-        private static Decision refused(Refusal refusal) {
-            return new Decision(null, refusal);
+        private static Decision rejected(Rejection rejection) {
+            return new Decision(null, rejection);
         }
     }
 
@@ -80,25 +80,25 @@ record PaymentIntent(
     /// Decides about a movement. Pure: no clock and no I/O.
     ///
     /// @param before the current intent; null for a new one
-    /// @param ofCard why the card of an authorization cannot pay; null if it can
+    /// @param cardRejection why the card of an authorization cannot pay; null if it can
     static Decision decide(
             String id,
             @Nullable PaymentIntent before,
             MoneyMovement movement,
-            @Nullable Refusal ofCard,
+            @Nullable Rejection cardRejection,
             Instant at) {
         return switch (movement) {
             case MoneyMovement.Authorize authorize ->
                     (before == null ? fresh(id, authorize.amount(), at) : before)
-                            .authorize(authorize, ofCard, at);
+                            .authorize(authorize, cardRejection, at);
             case MoneyMovement.Capture(var amount) ->
                     before == null
-                            ? Decision.refused(Refusal.NOT_AUTHORIZED)
+                            ? Decision.rejected(Rejection.NOT_AUTHORIZED)
                             : before.capture(amount, at);
             case MoneyMovement.Release() -> (before == null ? fresh(id, 0, at) : before).close(at);
             case MoneyMovement.Refund refund ->
                     before == null
-                            ? Decision.refused(Refusal.NOT_CAPTURED)
+                            ? Decision.rejected(Rejection.NOT_CAPTURED)
                             : before.refund(refund, at);
         };
     }
@@ -121,117 +121,117 @@ record PaymentIntent(
     }
 
     private Decision authorize(
-            MoneyMovement.Authorize wanted, @Nullable Refusal ofCard, Instant at) {
+            MoneyMovement.Authorize requested, @Nullable Rejection cardRejection, Instant at) {
         return switch (status) {
-            case CAPTURED, VOIDED, REFUNDED -> Decision.refused(Refusal.INTENT_CLOSED);
+            case CAPTURED, VOIDED, REFUNDED -> Decision.rejected(Rejection.INTENT_CLOSED);
             case REQUIRES_PAYMENT, AUTHORIZED -> {
                 // An order that was adjusted after an authorization needs less.
                 if (status == Status.AUTHORIZED) {
-                    yield wanted.amount() <= amount
-                            ? Decision.done(attempted(wanted, amount, null, at))
-                            : Decision.refused(Refusal.AMOUNT_MISMATCH);
+                    yield requested.amount() <= amount
+                            ? Decision.accepted(attempted(requested, amount, null, at))
+                            : Decision.rejected(Rejection.AMOUNT_MISMATCH);
                 }
-                yield new Decision(attempted(wanted, wanted.amount(), ofCard, at), ofCard);
+                yield new Decision(attempted(requested, requested.amount(), cardRejection, at), cardRejection);
             }
         };
     }
 
     private PaymentIntent attempted(
-            MoneyMovement.Authorize wanted, long newAmount, @Nullable Refusal refusal, Instant at) {
-        boolean declined = refusal != null;
+            MoneyMovement.Authorize requested, long newAmount, @Nullable Rejection rejection, Instant at) {
+        boolean declined = rejection != null;
         return new PaymentIntent(
                 id,
                 newAmount,
                 declined ? Status.REQUIRES_PAYMENT : Status.AUTHORIZED,
-                Math.max(attempt, wanted.attempt()),
+                Math.max(attempt, requested.attempt()),
                 declined ? 0 : newAmount,
                 0,
                 0,
                 0,
-                refusal,
+                rejection,
                 createdAt,
                 at,
                 new Terms(
-                        wanted.currency(),
-                        wanted.expectsTest(),
-                        Card.of(wanted.token()),
-                        Card.fingerprintOf(wanted.token())),
+                        requested.currency(),
+                        requested.expectsTest(),
+                        Card.of(requested.token()),
+                        Card.fingerprintOf(requested.token())),
                 aftermath);
     }
 
-    private Decision capture(long wanted, Instant at) {
+    private Decision capture(long requested, Instant at) {
         return switch (status) {
-            case REQUIRES_PAYMENT, VOIDED, REFUNDED -> Decision.refused(Refusal.NOT_AUTHORIZED);
+            case REQUIRES_PAYMENT, VOIDED, REFUNDED -> Decision.rejected(Rejection.NOT_AUTHORIZED);
             case AUTHORIZED ->
-                    wanted <= amount
-                            ? Decision.done(
+                    requested <= amount
+                            ? Decision.accepted(
                                     moved(
                                             Status.CAPTURED,
-                                            wanted,
-                                            wanted,
-                                            authorized - wanted,
+                                            requested,
+                                            requested,
+                                            authorized - requested,
                                             0,
                                             at))
-                            : Decision.refused(Refusal.AMOUNT_MISMATCH);
+                            : Decision.rejected(Rejection.AMOUNT_MISMATCH);
             case CAPTURED ->
-                    wanted == amount
-                            ? Decision.done(this)
-                            : Decision.refused(Refusal.AMOUNT_MISMATCH);
+                    requested == amount
+                            ? Decision.accepted(this)
+                            : Decision.rejected(Rejection.AMOUNT_MISMATCH);
         };
     }
 
     private Decision close(Instant at) {
         return switch (status) {
-            case VOIDED -> Decision.done(this);
+            case VOIDED -> Decision.accepted(this);
             case REQUIRES_PAYMENT, AUTHORIZED ->
-                    Decision.done(moved(Status.VOIDED, amount, 0, authorized, 0, at));
-            case CAPTURED, REFUNDED -> Decision.refused(Refusal.ALREADY_CAPTURED);
+                    Decision.accepted(moved(Status.VOIDED, amount, 0, authorized, 0, at));
+            case CAPTURED, REFUNDED -> Decision.rejected(Rejection.ALREADY_CAPTURED);
         };
     }
 
-    private Decision refund(MoneyMovement.Refund wanted, Instant at) {
+    private Decision refund(MoneyMovement.Refund requested, Instant at) {
         if (captured == 0) {
-            return Decision.refused(Refusal.NOT_CAPTURED);
+            return Decision.rejected(Rejection.NOT_CAPTURED);
         }
-        if (refunded + wanted.amount() > captured) {
-            return Decision.refused(Refusal.REFUND_TOO_LARGE);
+        if (refunded + requested.amount() > captured) {
+            return Decision.rejected(Rejection.REFUND_TOO_LARGE);
         }
         if (aftermath.forbidsRefunds()) {
-            return Decision.refused(Refusal.DISPUTED);
+            return Decision.rejected(Rejection.DISPUTED);
         }
         if (aftermath.cancellations() >= Aftermath.CANCELLATIONS_MAX) {
-            return Decision.refused(Refusal.TOO_MANY_CANCELLATIONS);
+            return Decision.rejected(Rejection.TOO_MANY_CANCELLATIONS);
         }
         var card = terms == null ? Card.GOOD : terms.card();
         if (card == Card.REFUND_REFUSED) {
-            return new Decision(after(aftermath.refused(), refunded, at), Refusal.REFUND_REFUSED);
+            return new Decision(after(aftermath.withRejectedRefund(), refunded, at), Rejection.REFUND_REFUSED);
         }
-        var made =
+        var refund =
                 new Aftermath.Refund(
                         Objects.requireNonNullElse(
-                                wanted.name(), "refund-" + aftermath.cancellations()),
-                        wanted.amount(),
+                                requested.name(), "refund-" + aftermath.cancellations()),
+                        requested.amount(),
                         card == Card.REFUND_PENDING
                                 ? Aftermath.RefundStatus.PENDING
                                 : Aftermath.RefundStatus.SUCCEEDED);
-        return Decision.done(after(aftermath.with(made), refunded + wanted.amount(), at));
+        return Decision.accepted(after(aftermath.with(refund), refunded + requested.amount(), at));
     }
 
     /// The bank decides about the last refund. Also one that had succeeded can fail.
     Decision endRefund(Aftermath.RefundStatus end, Instant at) {
         var refunds = aftermath.refunds();
         if (refunds.isEmpty() || refunds.getLast().status() == Aftermath.RefundStatus.FAILED) {
-            return Decision.refused(Refusal.NO_REFUND);
+            return Decision.rejected(Rejection.NO_REFUND);
         }
-        long back = end == Aftermath.RefundStatus.FAILED ? refunds.getLast().amount() : 0;
-        return Decision.done(after(aftermath.withLastRefund(end), refunded - back, at));
+        long reversed = end == Aftermath.RefundStatus.FAILED ? refunds.getLast().amount() : 0;
+        return Decision.accepted(after(aftermath.withLastRefund(end), refunded - reversed, at));
     }
 
     Decision dispute(Aftermath.DisputeStatus to, Instant at) {
         return status == Status.CAPTURED
-                ? Decision.done(
+                ? Decision.accepted(
                         after(aftermath.withDispute(to, captured - refunded, at), refunded, at))
-                : Decision.refused(Refusal.NOT_CAPTURED);
+                : Decision.rejected(Rejection.NOT_CAPTURED);
     }
 
     private PaymentIntent after(Aftermath next, long nowRefunded, Instant at) {

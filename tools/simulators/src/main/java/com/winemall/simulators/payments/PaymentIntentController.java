@@ -29,14 +29,14 @@ class PaymentIntentController {
     private static final int PAGE_MAX = 1000;
 
     private final PaymentIntentRepository payments;
-    private final FaultInjector behaviour;
-    private final Sleeper delays;
+    private final FaultInjector faultInjector;
+    private final Sleeper sleeper;
 
     PaymentIntentController(
-            PaymentIntentRepository payments, FaultInjector behaviour, Sleeper delays) {
+            PaymentIntentRepository payments, FaultInjector faultInjector, Sleeper sleeper) {
         this.payments = payments;
-        this.behaviour = behaviour;
-        this.delays = delays;
+        this.faultInjector = faultInjector;
+        this.sleeper = sleeper;
     }
 
     /// Returns null if the response is lost on purpose.
@@ -46,20 +46,20 @@ class PaymentIntentController {
             @RequestHeader(IdempotencyKeys.HEADER) String key,
             @RequestBody MoneyMovement.Authorize movement,
             HttpServletRequest request) {
-        behaviour.apply();
+        faultInjector.apply();
         var card = Card.of(movement.token());
-        if (card == Card.UNAVAILABLE && !payments.isAnswered(key)) {
+        if (card == Card.UNAVAILABLE && !payments.hasResult(key)) {
             throw new SimulatedFailureException(HttpStatus.SERVICE_UNAVAILABLE);
         }
-        if (card == Card.SLOW && !payments.isAnswered(key)) {
-            delays.await(SLOW);
+        if (card == Card.SLOW && !payments.hasResult(key)) {
+            sleeper.await(SLOW);
         }
-        var answer = move(id, key, movement);
-        if (card == Card.LOST_REPLY && !answer.repeated()) {
-            ConnectionValve.loseAnswer(request);
+        var result = move(id, key, movement);
+        if (card == Card.LOST_REPLY && !result.replayed()) {
+            ConnectionValve.dropResponse(request);
             return null;
         }
-        return answer.call().intent();
+        return result.call().intent();
     }
 
     @PostMapping("/payment-intents/{id}/capture")
@@ -67,7 +67,7 @@ class PaymentIntentController {
             @PathVariable String id,
             @RequestHeader(IdempotencyKeys.HEADER) String key,
             @RequestBody MoneyMovement.Capture movement) {
-        behaviour.apply();
+        faultInjector.apply();
         return move(id, key, movement).call().intent();
     }
 
@@ -76,7 +76,7 @@ class PaymentIntentController {
             @PathVariable String id,
             @RequestHeader(IdempotencyKeys.HEADER) String key,
             @RequestBody MoneyMovement.Release movement) {
-        behaviour.apply();
+        faultInjector.apply();
         return move(id, key, movement).call().intent();
     }
 
@@ -85,13 +85,13 @@ class PaymentIntentController {
             @PathVariable String id,
             @RequestHeader(IdempotencyKeys.HEADER) String key,
             @RequestBody MoneyMovement.Refund movement) {
-        behaviour.apply();
+        faultInjector.apply();
         return move(id, key, movement).call().intent();
     }
 
     @GetMapping("/payment-intents/{id}")
     PaymentIntent intent(@PathVariable String id) {
-        behaviour.apply();
+        faultInjector.apply();
         return payments.intent(id)
                 .orElseThrow(() -> Problems.notFound("There is no such payment intent"));
     }
@@ -118,13 +118,13 @@ class PaymentIntentController {
         return payments.totals();
     }
 
-    private PaymentIntentRepository.Answer move(String id, String key, MoneyMovement movement) {
+    private PaymentIntentRepository.Result move(String id, String key, MoneyMovement movement) {
         PaymentIntent.checkId("id", id);
         IdempotencyKeys.checkKey(key);
-        var answer = payments.move(key, id, movement);
-        if (answer.call().refusal() != null) {
-            throw answer.call().refusal().problem();
+        var result = payments.move(key, id, movement);
+        if (result.call().refusal() != null) {
+            throw result.call().refusal().problem();
         }
-        return answer;
+        return result;
     }
 }

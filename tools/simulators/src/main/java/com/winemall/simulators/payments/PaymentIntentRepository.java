@@ -25,33 +25,33 @@ class PaymentIntentRepository {
     private final JsonMapper json;
     private final Clock clock;
     private final CheckoutSessionRepository sessions;
-    private final FaultInjector behaviour;
+    private final FaultInjector faultInjector;
 
     PaymentIntentRepository(
             JdbcClient database,
             JsonMapper json,
             Clock clock,
             CheckoutSessionRepository sessions,
-            FaultInjector behaviour) {
+            FaultInjector faultInjector) {
         this.database = database;
         this.json = json;
         this.clock = clock;
         this.sessions = sessions;
-        this.behaviour = behaviour;
+        this.faultInjector = faultInjector;
     }
 
     /// One request and its response.
     ///
     /// @param intent the resulting intent; null if the request was rejected and changed nothing
     /// @param refusal the rejection reason; null if the money has moved
-    record Call(
+    record StoredCall(
             String key,
             String request,
             @Nullable PaymentIntent intent,
-            @Nullable Refusal refusal) {}
+            @Nullable Rejection refusal) {}
 
-    /// @param repeated whether this replays a stored response, with no new effect
-    record Answer(Call call, boolean repeated) {}
+    /// @param replayed whether this replays a stored response, with no new effect
+    record Result(StoredCall call, boolean replayed) {}
 
     /// @param next the cursor of the next page; null on the last one
     record Changes(List<PaymentIntent> content, @Nullable String next) {}
@@ -61,19 +61,19 @@ class PaymentIntentRepository {
 
     /// Moves money if the status of the intent allows it. A retry gets the stored response.
     @Transactional
-    Answer move(String key, String intentId, MoneyMovement movement) {
+    Result move(String key, String intentId, MoneyMovement movement) {
         var request = intentId + ": " + movement.signature();
         var earlier = find(key);
         if (earlier.isPresent()) {
             if (!earlier.get().request().equals(request)) {
                 throw IdempotencyKeys.keyReused();
             }
-            return new Answer(earlier.get(), true);
+            return new Result(earlier.get(), true);
         }
         var decision = decide(intentId, movement);
-        var call = new Call(key, request, decision.intent(), decision.refusal());
+        var call = new StoredCall(key, request, decision.intent(), decision.rejection());
         save(call);
-        return new Answer(call, false);
+        return new Result(call, false);
     }
 
     /// What the customer's bank does by itself.
@@ -83,8 +83,8 @@ class PaymentIntentRepository {
         var before =
                 intent(id).orElseThrow(() -> Problems.notFound("There is no such payment intent"));
         var decision = change.apply(before, clock.instant());
-        if (decision.refusal() != null) {
-            throw decision.refusal().problem();
+        if (decision.rejection() != null) {
+            throw decision.rejection().problem();
         }
         var after = Objects.requireNonNull(decision.intent());
         put("payment_intent", id, after);
@@ -98,8 +98,8 @@ class PaymentIntentRepository {
             return PaymentIntent.decide(id, before, movement, null, now);
         }
         var authorized =
-                PaymentIntent.decide(id, before, movement, refusalOfCard(id, authorize), now);
-        return authorized.refusal() == null && behaviour.chargesAtOnce()
+                PaymentIntent.decide(id, before, movement, cardRejection(id, authorize), now);
+        return authorized.rejection() == null && faultInjector.chargesAtOnce()
                 ? PaymentIntent.decide(
                         id,
                         authorized.intent(),
@@ -109,18 +109,18 @@ class PaymentIntentRepository {
                 : authorized;
     }
 
-    private @Nullable Refusal refusalOfCard(String id, MoneyMovement.Authorize authorize) {
+    private @Nullable Rejection cardRejection(String id, MoneyMovement.Authorize authorize) {
         var token = authorize.token();
         if (!token.startsWith(CheckoutSession.KEY_PREFIX)) {
-            return Card.of(token).refusal(authorize.expectsTest());
+            return Card.of(token).rejection(authorize.expectsTest());
         }
         var session = sessions.find(token).orElse(null);
         return session == null
-                ? Refusal.TOKEN_UNKNOWN
-                : session.refusal(id, authorize.amount(), clock.instant());
+                ? Rejection.TOKEN_UNKNOWN
+                : session.rejection(id, authorize.amount(), clock.instant());
     }
 
-    boolean isAnswered(String key) {
+    boolean hasResult(String key) {
         return find(key).isPresent();
     }
 
@@ -182,14 +182,14 @@ class PaymentIntentRepository {
                 .single();
     }
 
-    private Optional<Call> find(String key) {
+    private Optional<StoredCall> find(String key) {
         return database.sql("select document from payment_call where key = ?")
                 .param(key)
-                .query((row, _) -> json.readValue(row.getString(1), Call.class))
+                .query((row, _) -> json.readValue(row.getString(1), StoredCall.class))
                 .optional();
     }
 
-    private void save(Call call) {
+    private void save(StoredCall call) {
         put("payment_call", call.key(), call);
         if (call.intent() != null) {
             put("payment_intent", call.intent().id(), call.intent());

@@ -20,19 +20,19 @@ class PaymentWebhookSender {
 
     private final SignedCallbackClient shop;
     private final CheckoutSettings settings;
-    private final Sleeper delays;
+    private final Sleeper sleeper;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    PaymentWebhookSender(CheckoutSettings settings, JsonMapper json, Clock clock, Sleeper delays) {
+    PaymentWebhookSender(CheckoutSettings settings, JsonMapper json, Clock clock, Sleeper sleeper) {
         var callback = new CallbackClient(settings.notificationsTo(), RETRIES_MAX);
         this.shop = new SignedCallbackClient(callback, settings.notificationsSecret(), json, clock);
         this.settings = settings;
-        this.delays = delays;
+        this.sleeper = sleeper;
     }
 
     void approved(CheckoutSession session) {
         threads.execute(() -> {
-            delays.await(settings.notifyAfter());
+            sleeper.await(settings.notifyAfter());
             shop.post(
                     session.key(),
                     Map.of(

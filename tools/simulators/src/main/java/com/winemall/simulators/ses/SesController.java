@@ -22,23 +22,23 @@ class SesController {
 
     private final EmailRepository emails;
     private final FeedbackPublisher feedback;
-    private final FaultInjector behaviour;
+    private final FaultInjector faultInjector;
     private final Clock clock;
 
     SesController(
             EmailRepository emails,
             FeedbackPublisher feedback,
-            FaultInjector behaviour,
+            FaultInjector faultInjector,
             Clock clock) {
         this.emails = emails;
         this.feedback = feedback;
-        this.behaviour = behaviour;
+        this.faultInjector = faultInjector;
         this.clock = clock;
     }
 
     @PostMapping("/v2/email/outbound-emails")
     Map<String, UUID> send(@RequestBody JsonNode body) {
-        behaviour.apply();
+        faultInjector.apply();
         var email = new SendEmailRequest(body).email(clock.instant());
         emails.add(email);
         feedback.report(email);
@@ -46,7 +46,7 @@ class SesController {
     }
 
     @ExceptionHandler
-    ResponseEntity<Map<String, String>> refused(BadRequestException e) {
+    ResponseEntity<Map<String, String>> rejected(BadRequestException e) {
         return error(HttpStatus.BAD_REQUEST, "BadRequestException", String.valueOf(e.getMessage()));
     }
 

@@ -31,7 +31,7 @@ class ProductionJob {
 
     private final ProductionOrderRepository orders;
     private final SignedCallbackClient customer;
-    private final Sleeper delays;
+    private final Sleeper sleeper;
     private final AtomicReference<ProductionSettings> settings =
             new AtomicReference<>(ProductionSettings.DEFAULT);
     private final Set<UUID> started = ConcurrentHashMap.newKeySet();
@@ -42,11 +42,11 @@ class ProductionJob {
             Customer mall,
             JsonMapper json,
             Clock clock,
-            Sleeper delays) {
+            Sleeper sleeper) {
         var callback = new CallbackClient(mall.deliveriesTo(), Long.MAX_VALUE);
         this.orders = orders;
         this.customer = new SignedCallbackClient(callback, mall.deliveriesSecret(), json, clock);
-        this.delays = delays;
+        this.sleeper = sleeper;
     }
 
     /// @param deliveriesTo where deliveries are reported
@@ -83,14 +83,14 @@ class ProductionJob {
     private void produce(ProductionOrder accepted) {
         var order = accepted;
         while (order.status() == ProductionOrder.Status.ACCEPTED && isProduced()) {
-            var now = settings.get();
-            var delivery = order.next(now.parts());
+            var current = settings.get();
+            var delivery = order.next(current.parts());
             if (!deliver(delivery)) {
                 return;
             }
             order = order.with(delivery);
             orders.save(order);
-            if (now.twice()) {
+            if (current.twice()) {
                 deliver(delivery);
             }
         }
@@ -108,7 +108,7 @@ class ProductionJob {
         var time = Duration.ZERO;
         while (time.compareTo(settings.get().time()) < 0
                 && !Thread.currentThread().isInterrupted()) {
-            delays.await(STEP);
+            sleeper.await(STEP);
             time = time.plus(STEP);
         }
         return !Thread.currentThread().isInterrupted();

@@ -26,19 +26,19 @@ class ProductionOrderController {
 
     private final ProductionOrderRepository orders;
     private final ProductionJob production;
-    private final FaultInjector behaviour;
+    private final FaultInjector faultInjector;
     private final SettingsChange change;
     private final Clock clock;
 
     ProductionOrderController(
             ProductionOrderRepository orders,
             ProductionJob production,
-            FaultInjector behaviour,
+            FaultInjector faultInjector,
             SettingsChange change,
             Clock clock) {
         this.orders = orders;
         this.production = production;
-        this.behaviour = behaviour;
+        this.faultInjector = faultInjector;
         this.change = change;
         this.clock = clock;
     }
@@ -64,7 +64,7 @@ class ProductionOrderController {
     @PostMapping("/production-orders")
     ResponseEntity<ProductionOrder> order(
             @RequestHeader(IdempotencyKeys.HEADER) String key, @RequestBody OrderRequest request) {
-        behaviour.apply();
+        faultInjector.apply();
         IdempotencyKeys.checkKey(key);
         var order =
                 orders.accept(

@@ -9,11 +9,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class BehaviourController {
 
-    private final FaultInjector behaviour;
+    private final FaultInjector faultInjector;
     private final SettingsChange change;
 
-    BehaviourController(FaultInjector behaviour, SettingsChange change) {
-        this.behaviour = behaviour;
+    BehaviourController(FaultInjector faultInjector, SettingsChange change) {
+        this.faultInjector = faultInjector;
         this.change = change;
     }
 
@@ -24,11 +24,11 @@ class BehaviourController {
 
     @GetMapping("/behaviour")
     BehaviourSettings settings() {
-        return behaviour.settings();
+        return faultInjector.settings();
     }
 
     @PutMapping("/behaviour")
     BehaviourSettings change(@RequestBody Map<String, Object> fields) {
-        return behaviour.change(settings -> change.apply(settings, fields));
+        return faultInjector.change(settings -> change.apply(settings, fields));
     }
 }

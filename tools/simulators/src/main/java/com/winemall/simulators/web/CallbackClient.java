@@ -44,7 +44,7 @@ public final class CallbackClient {
                                 .delay(RETRY_DELAY)
                                 .multiplier(2)
                                 .maxDelay(RETRY_DELAY_MAX)
-                                .predicate(e -> !isRefusal(e))
+                                .predicate(e -> !isPermanentFailure(e))
                                 .build());
     }
 
@@ -76,7 +76,7 @@ public final class CallbackClient {
                 .toBodilessEntity();
     }
 
-    private static boolean isRefusal(Throwable e) {
+    private static boolean isPermanentFailure(Throwable e) {
         return e instanceof HttpClientErrorException
                 && !(e instanceof HttpClientErrorException.TooManyRequests);
     }

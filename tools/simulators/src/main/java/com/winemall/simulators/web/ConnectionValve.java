@@ -25,7 +25,7 @@ public final class ConnectionValve extends ValveBase {
     }
 
     /// The request has its effect, but its caller gets no response.
-    public static void loseAnswer(HttpServletRequest request) {
+    public static void dropResponse(HttpServletRequest request) {
         request.setAttribute(LOST, true);
     }
 

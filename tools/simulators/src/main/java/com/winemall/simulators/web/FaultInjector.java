@@ -10,27 +10,27 @@ import org.springframework.stereotype.Component;
 @Component
 public class FaultInjector {
 
-    private final Sleeper delays;
+    private final Sleeper sleeper;
     private BehaviourSettings settings;
 
-    FaultInjector(BehaviourSettings settings, Sleeper delays) {
+    FaultInjector(BehaviourSettings settings, Sleeper sleeper) {
         this.settings = settings;
-        this.delays = delays;
+        this.sleeper = sleeper;
     }
 
     /// Called for each request before it has any effect.
     ///
     /// @throws SimulatedFailureException if the request has to fail
     public void apply() {
-        var now = next();
-        if (now.down()) {
+        var current = next();
+        if (current.down()) {
             throw new SimulatedFailureException(HttpStatus.SERVICE_UNAVAILABLE);
         }
-        if (now.throttle()) {
+        if (current.throttle()) {
             throw new SimulatedFailureException(HttpStatus.TOO_MANY_REQUESTS);
         }
-        delays.await(now.delay());
-        if (now.failNext() > 0 || ThreadLocalRandom.current().nextDouble() < now.failureRate()) {
+        sleeper.await(current.delay());
+        if (current.failNext() > 0 || ThreadLocalRandom.current().nextDouble() < current.failureRate()) {
             throw new SimulatedFailureException(HttpStatus.INTERNAL_SERVER_ERROR);
         }
     }
@@ -50,8 +50,8 @@ public class FaultInjector {
 
     /// The settings for one request, which uses up one of `failNext`.
     private synchronized BehaviourSettings next() {
-        var now = settings;
-        settings = now.afterOneRequest();
-        return now;
+        var current = settings;
+        settings = current.afterOneRequest();
+        return current;
     }
 }

@@ -34,7 +34,7 @@ class SimulatorProblemAdvice extends ResponseEntityExceptionHandler {
                 ProblemDetail.forStatusAndDetail(
                         HttpStatus.BAD_REQUEST, "Correct the fields listed in errors");
         problem.setProperty("errors", List.of(error(e.field(), e.getMessage())));
-        return answer(problem, request);
+        return toResponse(problem, request);
     }
 
     @ExceptionHandler
@@ -55,13 +55,13 @@ class SimulatorProblemAdvice extends ResponseEntityExceptionHandler {
                                     e.getPath().getLast().getPropertyName(),
                                     e.getOriginalMessage())));
         }
-        return answer(problem, request);
+        return toResponse(problem, request);
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> defect(RuntimeException e, WebRequest request) {
+    ResponseEntity<Object> unexpectedError(RuntimeException e, WebRequest request) {
         log.error("Request failed", e);
-        return answer(ProblemDetail.forStatus(HttpStatus.INTERNAL_SERVER_ERROR), request);
+        return toResponse(ProblemDetail.forStatus(HttpStatus.INTERNAL_SERVER_ERROR), request);
     }
 
     @Override
@@ -87,7 +87,7 @@ class SimulatorProblemAdvice extends ResponseEntityExceptionHandler {
         return super.createResponseEntity(body, headers, status, request);
     }
 
-    private ResponseEntity<Object> answer(ProblemDetail problem, WebRequest request) {
+    private ResponseEntity<Object> toResponse(ProblemDetail problem, WebRequest request) {
         return createResponseEntity(
                 problem, new HttpHeaders(), HttpStatusCode.valueOf(problem.getStatus()), request);
     }

@@ -44,7 +44,7 @@ class BankTest {
     }
 
     @Test
-    void a_pending_refund_fails_and_the_shop_is_told() {
+    void a_pending_refund_fails_and_the_shop_is_notified() {
         paidWith("tok_refund_pending");
         assertThat(refund("r-1").body().at("/aftermath/refunds/0/status").asString())
                 .isEqualTo("PENDING");
@@ -65,7 +65,7 @@ class BankTest {
     }
 
     @Test
-    void refused_refunds_count_towards_the_limit() {
+    void rejected_refunds_count_towards_the_limit() {
         paidWith("tok_refund_refused");
 
         var codes =

@@ -141,9 +141,9 @@ class CheckoutTest {
                 new CheckoutSession(
                         "pay_1", "o-1", AMOUNT, null, URI.create(SHOP), State.APPROVED, at);
 
-        assertThat(session.refusal("o-1", AMOUNT, at.plusSeconds(600))).isNull();
-        assertThat(session.refusal("o-1", AMOUNT, at.plusSeconds(601)))
-                .isEqualTo(Refusal.SESSION_EXPIRED);
+        assertThat(session.rejection("o-1", AMOUNT, at.plusSeconds(600))).isNull();
+        assertThat(session.rejection("o-1", AMOUNT, at.plusSeconds(601)))
+                .isEqualTo(Rejection.SESSION_EXPIRED);
         assertThat(CheckoutPage.of(session, Locale.ENGLISH))
                 .contains("This payment session has ended");
         assertThat(CheckoutPage.of(session, Locale.FRENCH))

@@ -34,11 +34,11 @@ class PaymentsSimulatorTest {
     @TempDir private static Path data;
     private static TestSimulator simulator;
 
-    private static volatile Sleeper delays;
+    private static volatile Sleeper sleeper;
 
     @BeforeAll
     static void start() {
-        simulator = TestSimulator.start("payments", data, delay -> delays.await(delay));
+        simulator = TestSimulator.start("payments", data, delay -> sleeper.await(delay));
     }
 
     @AfterAll
@@ -48,16 +48,16 @@ class PaymentsSimulatorTest {
 
     @BeforeEach
     void reset() {
-        delays = _ -> {};
+        sleeper = _ -> {};
         simulator.reset();
     }
 
     @Test
     void an_authorization_creates_the_intent() {
-        var answer = authorize("k-1", "o-1", 1, "tok_ok");
+        var response = authorize("k-1", "o-1", 1, "tok_ok");
 
-        assertThat(answer.status()).isEqualTo(200);
-        var intent = answer.body();
+        assertThat(response.status()).isEqualTo(200);
+        var intent = response.body();
         assertThat(intent.propertyNames())
                 .containsExactly(
                         "id",
@@ -122,7 +122,7 @@ class PaymentsSimulatorTest {
     }
 
     @Test
-    void a_closed_intent_refuses_a_late_authorization() {
+    void a_closed_intent_rejects_a_late_authorization() {
         release("k-1", "o-1");
 
         var late = authorize("k-2", "o-1", 1, "tok_ok");
@@ -154,10 +154,10 @@ class PaymentsSimulatorTest {
         }
         var ledger = ledger();
 
-        var answer = call("k-1", "o-1", tried);
+        var response = call("k-1", "o-1", tried);
 
-        assertThat(answer.status()).isEqualTo(status);
-        assertThat(answer.code()).isEqualTo(code);
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(response.code()).isEqualTo(code);
         assertThat(ledger()).isEqualTo(ledger);
     }
 
@@ -174,10 +174,10 @@ class PaymentsSimulatorTest {
         capture("k-3", "o-2");
         var ledger = ledger();
 
-        var answer = simulator.post("/payment-intents/" + path, "k-5", body);
+        var response = simulator.post("/payment-intents/" + path, "k-5", body);
 
-        assertThat(answer.status()).isEqualTo(422);
-        assertThat(answer.code()).isEqualTo(code);
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.code()).isEqualTo(code);
         assertThat(ledger()).isEqualTo(ledger);
     }
 
@@ -212,7 +212,7 @@ class PaymentsSimulatorTest {
 
     @ParameterizedTest
     @CsvSource({"tok_declined, CARD_DECLINED", "tok_stolen, TOKEN_UNKNOWN"})
-    void a_declined_card_is_remembered_and_another_one_may_pay(String token, String code) {
+    void a_declined_card_is_recorded_and_another_one_may_pay(String token, String code) {
         var declined = authorize("k-1", "o-1", 1, token);
 
         assertThat(declined.status()).isEqualTo(402);
@@ -228,7 +228,7 @@ class PaymentsSimulatorTest {
     }
 
     @Test
-    void a_call_answered_503_has_stored_nothing() {
+    void a_request_that_gets_503_has_stored_nothing() {
         var unavailable = authorize("k-1", "o-1", 1, "tok_unavailable");
 
         assertThat(unavailable.status()).isEqualTo(503);
@@ -239,7 +239,7 @@ class PaymentsSimulatorTest {
     }
 
     @Test
-    void a_lost_answer_is_given_to_the_same_call() {
+    void a_retry_gets_the_lost_response() {
         assertThatThrownBy(() -> authorize("k-1", "o-1", 1, "tok_lost_reply"))
                 .isInstanceOf(UncheckedIOException.class);
         assertThat(money("o-1")).isEqualTo("AUTHORIZED 39000 0 0 0");
@@ -256,7 +256,7 @@ class PaymentsSimulatorTest {
             throws Exception {
         var delayed = new LinkedBlockingQueue<Duration>();
         var end = new CountDownLatch(1);
-        delays =
+        sleeper =
                 delay -> {
                     if (delay.isPositive()) {
                         delayed.add(delay);
@@ -284,7 +284,7 @@ class PaymentsSimulatorTest {
     }
 
     @Test
-    void the_same_call_gets_the_same_answer_after_the_intent_has_changed() {
+    void the_same_request_gets_the_same_response_after_the_intent_has_changed() {
         authorize("k-1", "o-1", 1, "tok_ok");
         var captured = capture("k-2", "o-1").body();
         refund("k-3", "o-1");
@@ -296,7 +296,7 @@ class PaymentsSimulatorTest {
     }
 
     @Test
-    void a_key_is_for_one_call_only() {
+    void a_key_is_for_one_request_only() {
         authorize("k-1", "o-1", 1, "tok_ok");
 
         assertThat(authorize("k-1", "o-1", 2, "tok_ok").code()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
@@ -310,7 +310,7 @@ class PaymentsSimulatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"one key for all", ""})
     void simultaneous_authorizations_move_money_once(String key) throws Exception {
-        var answers =
+        var responses =
                 atOnce(
                         32,
                         i -> {
@@ -319,7 +319,7 @@ class PaymentsSimulatorTest {
                             return authorize(own, "o-1", attempt, "tok_ok").status();
                         });
 
-        assertThat(answers).containsOnly(200);
+        assertThat(responses).containsOnly(200);
         assertThat(money("o-1")).isEqualTo("AUTHORIZED 39000 0 0 0");
         assertThat(ledger()).isEqualTo("39000 0 0 0 in 1");
     }
@@ -330,7 +330,7 @@ class PaymentsSimulatorTest {
             authorize("k-" + i, "o-" + i, 1, "tok_ok");
         }
 
-        var answers =
+        var responses =
                 atOnce(
                         40,
                         i ->
@@ -339,7 +339,7 @@ class PaymentsSimulatorTest {
                                         : release("v-" + i, "o-" + i / 2).status());
 
         var totals = simulator.call("GET", "/ledger").body();
-        assertThat(answers.stream().filter(status -> status == 200)).hasSize(20);
+        assertThat(responses.stream().filter(status -> status == 200)).hasSize(20);
         assertThat(totals.path("captured").asLong() + totals.path("voided").asLong())
                 .isEqualTo(20L * AMOUNT);
     }
@@ -371,12 +371,12 @@ class PaymentsSimulatorTest {
                 "o-1/refund | {\"amount\":1000000000001} | amount",
                 "o.1/void | {} | id",
             })
-    void a_wrong_field_is_named(String path, String body, String field) {
-        var answer = simulator.post("/payment-intents/" + path, "k-1", body);
+    void an_invalid_field_is_named(String path, String body, String field) {
+        var response = simulator.post("/payment-intents/" + path, "k-1", body);
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.code()).isEqualTo("INVALID_REQUEST");
-        assertThat(answer.body().at("/errors/0/field").asString()).isEqualTo(field);
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.code()).isEqualTo("INVALID_REQUEST");
+        assertThat(response.body().at("/errors/0/field").asString()).isEqualTo(field);
         assertThat(ledger()).isEqualTo("0 0 0 0 in 0");
     }
 
@@ -391,7 +391,7 @@ class PaymentsSimulatorTest {
                 "{\"amount\":99999999999999999999}",
                 "{\"amount\":1,\"currency\":\"KRW\"}",
             })
-    void an_unreadable_body_is_refused(String body) {
+    void an_unreadable_body_is_rejected(String body) {
         assertThat(simulator.post("/payment-intents/" + "o-1/capture", "k-1", body).code())
                 .isEqualTo("INVALID_REQUEST");
         assertThat(simulator.post("/payment-intents/" + "o-1/void", "k-1", body).code())
@@ -400,7 +400,7 @@ class PaymentsSimulatorTest {
     }
 
     @Test
-    void a_call_without_a_key_is_refused() {
+    void a_request_without_a_key_is_rejected() {
         assertThat(simulator.call("POST", "/payment-intents/o-1/void", "{}").code())
                 .isEqualTo("INVALID_REQUEST");
         assertThat(simulator.post("/payment-intents/" + "o-1/void", "k".repeat(256), "{}").code())
@@ -420,7 +420,7 @@ class PaymentsSimulatorTest {
     }
 
     @Test
-    void a_provider_that_is_down_or_fails_moves_no_money_and_its_ledger_still_answers() {
+    void a_provider_that_is_down_or_fails_moves_no_money_and_its_ledger_still_responds() {
         authorize("k-1", "o-1", 1, "tok_ok");
 
         simulator.call("PUT", "/behaviour", "{\"down\":true}");
@@ -437,7 +437,7 @@ class PaymentsSimulatorTest {
     }
 
     @Test
-    void a_restart_forgets_nothing() {
+    void a_restart_loses_nothing() {
         authorize("k-1", "o-1", 1, "tok_ok");
         var captured = capture("k-2", "o-1").body();
         authorize("k-3", "o-2", 1, "tok_declined");

@@ -69,10 +69,10 @@ class SesSimulatorTest {
                 .put("Value", "42");
         email.putObject("ListManagementOptions").put("ContactListName", "customers");
 
-        var answer = simulator.call("POST", OUTBOUND, email.toString());
+        var response = simulator.call("POST", OUTBOUND, email.toString());
 
-        assertThat(answer.status()).isEqualTo(200);
-        var id = answer.body().path("MessageId").asString();
+        assertThat(response.status()).isEqualTo(200);
+        var id = response.body().path("MessageId").asString();
         var received = emails("").get(0);
         assertThat(received.path("id").asString()).isEqualTo(id);
         assertThat(received.path("from").asString()).isEqualTo("no-reply@winemall.local");
@@ -183,11 +183,11 @@ class SesSimulatorTest {
                 """;
         var encoded = Base64.getEncoder().encodeToString(mime.getBytes(UTF_8));
 
-        var answer =
+        var response =
                 simulator.call(
                         "POST", OUTBOUND, "{\"Content\":{\"Raw\":{\"Data\":\"" + encoded + "\"}}}");
 
-        assertThat(answer.status()).isEqualTo(200);
+        assertThat(response.status()).isEqualTo(200);
         var received = emails("?to=kim@example.com").get(0);
         assertThat(received.path("subject").asString()).isEqualTo("와인 and more");
         assertThat(received.path("text").asString()).isEqualTo("café");
@@ -224,20 +224,20 @@ class SesSimulatorTest {
                         + "\"Content\":{\"Simple\":{\"Subject\":{\"Data\":\"s\"},"
                         + "\"Body\":{\"Text\":{\"Data\":\"t\"}}}}}",
             })
-    void an_invalid_email_is_refused_like_by_ses(String body) {
-        var answer = simulator.call("POST", OUTBOUND, body);
+    void an_invalid_email_is_rejected_like_by_ses(String body) {
+        var response = simulator.call("POST", OUTBOUND, body);
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.header("x-amzn-ErrorType")).isEqualTo("BadRequestException");
-        assertThat(answer.body().path("message").asString()).isNotBlank();
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.header("x-amzn-ErrorType")).isEqualTo("BadRequestException");
+        assertThat(response.body().path("message").asString()).isNotBlank();
         assertThat(emails("")).isEmpty();
     }
 
     @Test
-    void a_body_that_is_too_large_is_refused() {
-        var answer = send("kim@example.com", "big", "x".repeat(1 << 20));
+    void a_body_that_is_too_large_is_rejected() {
+        var response = send("kim@example.com", "big", "x".repeat(1 << 20));
 
-        assertThat(answer.status()).isEqualTo(413);
+        assertThat(response.status()).isEqualTo(413);
     }
 
     @Test
@@ -246,22 +246,22 @@ class SesSimulatorTest {
         var html = "<img src=x onerror=alert(1)><script>alert(document.cookie)</script>";
         simulator.call("POST", OUTBOUND, email("kim@example.com", subject, null, html).toString());
 
-        var answer = simulator.call("GET", "/api/messages");
+        var response = simulator.call("GET", "/api/messages");
 
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.header("X-Content-Type-Options")).isEqualTo("nosniff");
-        assertThat(answer.body()).hasSize(1);
-        assertThat(answer.body().at("/0/subject").asString()).isEqualTo(subject);
-        assertThat(answer.body().at("/0/html").asString()).isEqualTo(html);
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
+        assertThat(response.header("X-Content-Type-Options")).isEqualTo("nosniff");
+        assertThat(response.body()).hasSize(1);
+        assertThat(response.body().at("/0/subject").asString()).isEqualTo(subject);
+        assertThat(response.body().at("/0/html").asString()).isEqualTo(html);
     }
 
     @Test
     void half_a_character_is_replaced() {
         var whole = email("kim@example.com", "HALF", "-", null).toString();
 
-        var answer = simulator.call("POST", OUTBOUND, whole.replace("HALF", "a\\ud800b"));
+        var response = simulator.call("POST", OUTBOUND, whole.replace("HALF", "a\\ud800b"));
 
-        assertThat(answer.status()).isEqualTo(200);
+        assertThat(response.status()).isEqualTo(200);
         assertThat(emails("").at("/0/subject").asString()).isEqualTo("a?b");
     }
 
@@ -299,12 +299,12 @@ class SesSimulatorTest {
 
         var message = feedback();
 
-        var said = JSON.readTree(message.get("Message").asString());
-        assertThat(said.get("eventType").asString()).isEqualTo("Bounce");
-        assertThat(said.at("/bounce/bounceType").asString()).isEqualTo("Permanent");
-        assertThat(said.at("/bounce/bouncedRecipients/0/emailAddress").asString())
+        var feedback = JSON.readTree(message.get("Message").asString());
+        assertThat(feedback.get("eventType").asString()).isEqualTo("Bounce");
+        assertThat(feedback.at("/bounce/bounceType").asString()).isEqualTo("Permanent");
+        assertThat(feedback.at("/bounce/bouncedRecipients/0/emailAddress").asString())
                 .isEqualTo("bounce+anna@simulator.amazonses.com");
-        assertThat(said.at("/mail/tags/email-id/0").asString()).isEqualTo("m-1");
+        assertThat(feedback.at("/mail/tags/email-id/0").asString()).isEqualTo("m-1");
         var certificate =
                 simulator
                         .call("GET", URI.create(message.get("SigningCertURL").asString()).getPath())
@@ -330,10 +330,10 @@ class SesSimulatorTest {
         send("bounce@example.com", "Hello", "text");
         send("complaint@simulator.amazonses.com", "Hello", "text");
 
-        var said = JSON.readTree(feedback().get("Message").asString());
+        var feedback = JSON.readTree(feedback().get("Message").asString());
 
-        assertThat(said.get("eventType").asString()).isEqualTo("Complaint");
-        assertThat(said.at("/complaint/complainedRecipients/0/emailAddress").asString())
+        assertThat(feedback.get("eventType").asString()).isEqualTo("Complaint");
+        assertThat(feedback.at("/complaint/complainedRecipients/0/emailAddress").asString())
                 .isEqualTo("complaint@simulator.amazonses.com");
     }
 
@@ -372,11 +372,11 @@ class SesSimulatorTest {
     void a_simulated_failure_has_the_format_of_ses(String behaviour, int status, String type) {
         simulator.call("PUT", "/behaviour", behaviour.replace('`', '"'));
 
-        var answer = send("kim@example.com", "no", "-");
+        var response = send("kim@example.com", "no", "-");
 
-        assertThat(answer.status()).isEqualTo(status);
-        assertThat(answer.header("x-amzn-ErrorType")).isEqualTo(type);
-        assertThat(answer.body().path("message").asString()).isNotBlank();
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(response.header("x-amzn-ErrorType")).isEqualTo(type);
+        assertThat(response.body().path("message").asString()).isNotBlank();
         assertThat(emails("")).isEmpty();
     }
 

@@ -77,7 +77,7 @@ class ProductionJobTest {
     }
 
     @Test
-    void a_repeated_request_is_produced_once() {
+    void a_retried_request_is_produced_once() {
         produce("{\"time\":\"PT0.1S\"}");
 
         order("key-1", ORDER);
@@ -89,7 +89,7 @@ class ProductionJobTest {
     }
 
     @Test
-    void a_delivery_that_is_not_answered_is_repeated() {
+    void a_delivery_without_a_response_is_retried() {
         customer.refuse(503);
         produce("{\"time\":\"PT0S\"}");
 
@@ -100,7 +100,7 @@ class ProductionJobTest {
     }
 
     @Test
-    void a_refused_delivery_is_not_repeated() {
+    void a_rejected_delivery_is_not_retried() {
         customer.refuse(400);
         produce("{\"time\":\"PT0S\"}");
         order("key-1", ORDER);
@@ -138,7 +138,7 @@ class ProductionJobTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"{\"time\":\"PT-1S\"}", "{\"parts\":0}", "{\"parts\":101}", "{\"x\":1}"})
-    void invalid_settings_are_refused(String settings) {
+    void invalid_settings_are_rejected(String settings) {
         assertThat(simulator.call("PUT", "/production", settings).code())
                 .isEqualTo("INVALID_REQUEST");
     }

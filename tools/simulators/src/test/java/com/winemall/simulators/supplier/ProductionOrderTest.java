@@ -70,17 +70,17 @@ class ProductionOrderTest {
 
     @Test
     void an_order_is_accepted_and_can_be_seen() {
-        var answer = order("key-1", ORDER);
+        var response = order("key-1", ORDER);
 
-        assertThat(answer.status()).isEqualTo(201);
-        var order = answer.body();
+        assertThat(response.status()).isEqualTo(201);
+        var order = response.body();
         assertThat(order.path("productId").asString()).isEqualTo(PRODUCT);
         assertThat(order.path("quantity").asInt()).isEqualTo(60);
         assertThat(order.path("reference").asString()).isEqualTo("r-1");
         assertThat(order.path("status").asString()).isEqualTo("ACCEPTED");
-        assertThat(answer.header("Location"))
+        assertThat(response.header("Location"))
                 .isEqualTo("/production-orders/" + order.path("id").asString());
-        assertThat(simulator.call("GET", answer.header("Location")).body()).isEqualTo(order);
+        assertThat(simulator.call("GET", response.header("Location")).body()).isEqualTo(order);
     }
 
     @Test
@@ -94,7 +94,7 @@ class ProductionOrderTest {
     }
 
     @Test
-    void the_same_key_gets_the_same_answer() {
+    void the_same_key_gets_the_same_response() {
         var first = order("key-1", ORDER);
 
         var again = order("key-1", ORDER);
@@ -110,10 +110,10 @@ class ProductionOrderTest {
 
         try (var callers = Executors.newFixedThreadPool(8)) {
             Callable<Object> call = () -> order("key-1", ORDER).body();
-            var answers = callers.invokeAll(Collections.nCopies(16, call));
-            var first = answers.getFirst().get();
-            for (var answer : answers) {
-                assertThat(answer.get()).isEqualTo(first);
+            var responses = callers.invokeAll(Collections.nCopies(16, call));
+            var first = responses.getFirst().get();
+            for (var response : responses) {
+                assertThat(response.get()).isEqualTo(first);
             }
         }
 
@@ -139,12 +139,12 @@ class ProductionOrderTest {
                 "{\"productId\":\"" + PRODUCT + "\",\"quantity\":0} | quantity",
                 "{\"productId\":\"" + PRODUCT + "\",\"quantity\":1000001} | quantity",
             })
-    void a_wrong_field_is_named(String body, String field) {
-        var answer = order("key-1", body);
+    void an_invalid_field_is_named(String body, String field) {
+        var response = order("key-1", body);
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.code()).isEqualTo("INVALID_REQUEST");
-        assertThat(answer.body().at("/errors/0/field").asString()).isEqualTo(field);
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.code()).isEqualTo("INVALID_REQUEST");
+        assertThat(response.body().at("/errors/0/field").asString()).isEqualTo(field);
     }
 
     @ParameterizedTest
@@ -159,16 +159,16 @@ class ProductionOrderTest {
                 "{\"productId\":\"" + PRODUCT + "\",\"quantity\":1,\"price\":5}",
                 "{\"productId\":\"" + PRODUCT + "\",\"quantity\":1}}",
             })
-    void an_unreadable_body_is_refused(String body) {
-        var answer = order("key-1", body);
+    void an_unreadable_body_is_rejected(String body) {
+        var response = order("key-1", body);
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.code()).isEqualTo("INVALID_REQUEST");
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.code()).isEqualTo("INVALID_REQUEST");
         assertThat(simulator.call("GET", "/production-orders").body()).isEmpty();
     }
 
     @Test
-    void an_order_without_a_key_is_refused() {
+    void an_order_without_a_key_is_rejected() {
         assertThat(simulator.call("POST", "/production-orders", ORDER).code())
                 .isEqualTo("INVALID_REQUEST");
         assertThat(order("k".repeat(256), ORDER).code()).isEqualTo("INVALID_REQUEST");

@@ -66,13 +66,13 @@ class BehaviourControllerTest {
                 "null",
                 "",
             })
-    void an_invalid_change_is_refused(String change) {
-        var answer = simulator.call("PUT", "/behaviour", change);
+    void an_invalid_change_is_rejected(String change) {
+        var response = simulator.call("PUT", "/behaviour", change);
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.code()).isEqualTo("INVALID_REQUEST");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
-        assertThat(answer.body().path("type").asString()).isEqualTo("about:blank");
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.code()).isEqualTo("INVALID_REQUEST");
+        assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
+        assertThat(response.body().path("type").asString()).isEqualTo("about:blank");
         assertThat(simulator.call("GET", "/behaviour").http().body()).isEqualTo(PROMPT);
     }
 }

@@ -9,12 +9,12 @@ public final class AfterCommit {
     private AfterCommit() {}
 
     /// @throws IllegalStateException if no transaction is active
-    public static void run(Runnable what) {
+    public static void run(Runnable action) {
         TransactionSynchronizationManager.registerSynchronization(
                 new TransactionSynchronization() {
                     @Override
                     public void afterCommit() {
-                        what.run();
+                        action.run();
                     }
                 });
     }

@@ -38,7 +38,7 @@ public final class GroupCommit<T, R> extends Worker {
     private final Function<List<T>, List<R>> work;
     private final int batchMax;
     private final Linger linger;
-    private final BlockingQueue<Waiting<T, R>> queue;
+    private final BlockingQueue<PendingItem<T, R>> queue;
 
     /// Used by the committing thread only.
     private long pauseEndNanos = System.nanoTime();
@@ -70,16 +70,16 @@ public final class GroupCommit<T, R> extends Worker {
     /// @throws OverloadedException if too many callers are waiting; nothing was committed
     /// @throws RuntimeException thrown by the work for this item; nothing was committed
     public R commit(T item) {
-        var waiting = new Waiting<T, R>(item, new CompletableFuture<>(), Context.current());
-        if (!isRunning() || !queue.offer(waiting)) {
+        var pending = new PendingItem<T, R>(item, new CompletableFuture<>(), Context.current());
+        if (!isRunning() || !queue.offer(pending)) {
             throw new OverloadedException(name);
         }
         // The thread may have ended between the two conditions above.
-        if (!isRunning() && queue.remove(waiting)) {
+        if (!isRunning() && queue.remove(pending)) {
             throw new OverloadedException(name);
         }
         try {
-            return waiting.result().join();
+            return pending.result().join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof RuntimeException failure) {
                 throw failure;
@@ -99,7 +99,7 @@ public final class GroupCommit<T, R> extends Worker {
 
     @Override
     protected void work() {
-        List<Waiting<T, R>> batch = new ArrayList<>();
+        List<PendingItem<T, R>> batch = new ArrayList<>();
         while (isRunning() || !queue.isEmpty()) {
             try {
                 var first = take(queue);
@@ -111,8 +111,8 @@ public final class GroupCommit<T, R> extends Worker {
                 queue.drainTo(batch, batchMax - 1);
                 long beganNanos = System.nanoTime();
                 commitTogether(batch);
-                var took = Duration.ofNanos(System.nanoTime() - beganNanos);
-                pauseEndNanos = System.nanoTime() + linger.pauseAfter(batch.size(), took).toNanos();
+                var elapsed = Duration.ofNanos(System.nanoTime() - beganNanos);
+                pauseEndNanos = System.nanoTime() + linger.pauseAfter(batch.size(), elapsed).toNanos();
             } finally {
                 batch.clear();
             }
@@ -132,24 +132,24 @@ public final class GroupCommit<T, R> extends Worker {
     /// If a batch fails, each item is retried individually, so that an item with an error fails
     /// only its own caller. During an outage all fail at once: one by one they would each wait for
     /// the timeout.
-    private void commitTogether(List<Waiting<T, R>> batch) {
+    private void commitTogether(List<PendingItem<T, R>> batch) {
         try {
             complete(batch);
         } catch (RuntimeException | Error e) {
             if (batch.size() == 1 || Outage.isCauseOf(e)) {
-                batch.forEach(waiting -> waiting.result().completeExceptionally(e));
+                batch.forEach(pending -> pending.result().completeExceptionally(e));
                 return;
             }
             log.atWarn()
                     .addKeyValue("items", batch.size())
                     .setCause(e)
                     .log("group commit failed; committing its items one by one");
-            batch.forEach(waiting -> commitTogether(List.of(waiting)));
+            batch.forEach(pending -> commitTogether(List.of(pending)));
         }
     }
 
-    private void complete(List<Waiting<T, R>> batch) {
-        List<T> items = batch.stream().map(Waiting::item).toList();
+    private void complete(List<PendingItem<T, R>> batch) {
+        List<T> items = batch.stream().map(PendingItem::item).toList();
         List<R> results;
         try (var _ = traceOf(batch).makeCurrent()) {
             results = transaction.execute(_ -> work.apply(items));
@@ -160,16 +160,16 @@ public final class GroupCommit<T, R> extends Worker {
     }
 
     /// The database statements appear in the first sampled trace.
-    private static <T, R> Context traceOf(List<Waiting<T, R>> batch) {
-        for (var waiting : batch) {
-            if (Span.fromContext(waiting.trace()).getSpanContext().isSampled()) {
-                return waiting.trace();
+    private static <T, R> Context traceOf(List<PendingItem<T, R>> batch) {
+        for (var pending : batch) {
+            if (Span.fromContext(pending.trace()).getSpanContext().isSampled()) {
+                return pending.trace();
             }
         }
         return Context.root();
     }
 
-    private record Waiting<T, R>(T item, CompletableFuture<R> result, Context trace) {}
+    private record PendingItem<T, R>(T item, CompletableFuture<R> result, Context trace) {}
 
     /// Thrown to shed load when too many callers are waiting.
     public static class OverloadedException extends RuntimeException {

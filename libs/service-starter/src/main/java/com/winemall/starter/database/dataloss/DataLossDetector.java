@@ -22,8 +22,8 @@ class DataLossDetector extends Worker {
     private static final Logger log = LoggerFactory.getLogger(DataLossDetector.class);
 
     private final DataLossService dataLosses;
-    private final DataLossRepository tables;
-    private final HeartbeatTopicClient published;
+    private final DataLossRepository dataLossRepository;
+    private final HeartbeatTopicClient heartbeatTopicClient;
     private final String service;
     private final Semaphore unpublished = new Semaphore(0);
     private volatile @Nullable UUID database;
@@ -32,21 +32,21 @@ class DataLossDetector extends Worker {
 
     DataLossDetector(
             DataLossService dataLosses,
-            DataLossRepository tables,
-            HeartbeatTopicClient published,
+            DataLossRepository dataLossRepository,
+            HeartbeatTopicClient heartbeatTopicClient,
             Environment environment) {
         super("heartbeats");
         this.dataLosses = dataLosses;
-        this.tables = tables;
-        this.published = published;
+        this.dataLossRepository = dataLossRepository;
+        this.heartbeatTopicClient = heartbeatTopicClient;
         this.service = environment.getRequiredProperty("spring.application.name");
     }
 
     /// The service also starts while Kafka is down. The comparison is then made when Kafka is back.
     @Override
     public void start() {
-        database = tables.identity();
-        if (tables.hasHeartbeats()) {
+        database = dataLossRepository.identity();
+        if (dataLossRepository.hasHeartbeats()) {
             dataLosses.check();
             publish();
         } else {
@@ -85,14 +85,14 @@ class DataLossDetector extends Worker {
         try {
             if (!dataLosses.isStartChecked()) {
                 dataLosses.checkStart(
-                        published
+                        heartbeatTopicClient
                                 .read(service)
                                 .filter(it -> it.database().equals(identity))
                                 .map(Published::heartbeat)
                                 .orElse(null));
-                tables.removeOldHeartbeats();
+                dataLossRepository.removeOldHeartbeats();
             }
-            published.write(
+            heartbeatTopicClient.write(
                     service,
                     new Published(
                             identity,

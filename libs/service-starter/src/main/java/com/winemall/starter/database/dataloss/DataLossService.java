@@ -33,7 +33,7 @@ public class DataLossService {
 
     private static final Logger log = LoggerFactory.getLogger(DataLossService.class);
 
-    private final DataLossRepository tables;
+    private final DataLossRepository dataLossRepository;
     private final TransactionOperations transaction;
     private final UUID instance;
     private final AtomicLong numbers = new AtomicLong();
@@ -44,11 +44,11 @@ public class DataLossService {
     private volatile boolean isStartChecked;
 
     DataLossService(
-            DataLossRepository tables,
+            DataLossRepository dataLossRepository,
             TransactionOperations transaction,
             IdGenerator ids,
             MeterRegistry meters) {
-        this.tables = tables;
+        this.dataLossRepository = dataLossRepository;
         this.transaction = transaction;
         this.instance = ids.next();
         Gauge.builder("winemall.database.data.loss", () -> open == null ? 0 : 1)
@@ -71,25 +71,25 @@ public class DataLossService {
 
     /// Reads [#lastNoticedAt] from the database.
     public Optional<Instant> readLastNoticedAt() {
-        return tables.lastNoticedAt();
+        return dataLossRepository.lastNoticedAt();
     }
 
     /// Reads the database epoch, which changes with each data loss and differs between databases. A
     /// client's cursor is valid only within its epoch.
     public String readEpoch() {
-        var history = tables.identity() + "/" + tables.lastNoticedAt().orElse(Instant.EPOCH);
+        var history = dataLossRepository.identity() + "/" + dataLossRepository.lastNoticedAt().orElse(Instant.EPOCH);
         return HexFormat.of().formatHex(Sha256.of(history), 0, Long.BYTES);
     }
 
     /// Reads all data losses from the database, including the resolved ones.
     public List<DataLoss> readNewestFirst() {
-        return tables.newestFirst();
+        return dataLossRepository.newestFirst();
     }
 
     /// Returns whether the database may have lost data without a [DataLoss] being stored yet. It is
     /// exact in the first transaction after a failover, and takes no lock.
     public boolean mayHaveUnnoticedLoss() {
-        return !isStartChecked || !tables.has(lastCommitted());
+        return !isStartChecked || !dataLossRepository.has(lastCommitted());
     }
 
     /// Returns whether a data loss is open, for a consumer that allocates a limited resource. Call
@@ -133,7 +133,7 @@ public class DataLossService {
         var found =
                 transaction.execute(_ ->
                         beat(Writer.SCHEDULER, expected).hasOpenLoss()
-                                ? tables.open()
+                                ? dataLossRepository.open()
                                 : Optional.<DataLoss>empty());
         if (found.isPresent() && open == null) {
             log.atError()
@@ -148,10 +148,10 @@ public class DataLossService {
     private Written beat(Writer writer, @Nullable Heartbeat expected) {
         long number = numbers.incrementAndGet();
         var written =
-                tables.beat(instance, writer, number, expected)
+                dataLossRepository.beat(instance, writer, number, expected)
                         .orElseGet(() -> {
-                            tables.recordLossOf(Objects.requireNonNull(expected));
-                            return tables.beat(instance, writer, number, null).orElseThrow();
+                            dataLossRepository.recordLossOf(Objects.requireNonNull(expected));
+                            return dataLossRepository.beat(instance, writer, number, null).orElseThrow();
                         });
         // An unacknowledged commit may legitimately be lost, even with a synchronous replica.
         TransactionSynchronizationManager.registerSynchronization(
@@ -178,7 +178,7 @@ public class DataLossService {
     /// @param actor the operator's name and ID
     /// @return whether this database has such a data loss
     public boolean resolve(UUID id, String actor, String reason) {
-        if (!tables.resolve(id, actor, reason)) {
+        if (!dataLossRepository.resolve(id, actor, reason)) {
             return false;
         }
         log.atInfo().addKeyValue("dataLossId", id).log("data loss resolved by an operator");

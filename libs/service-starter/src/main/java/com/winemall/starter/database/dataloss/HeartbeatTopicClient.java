@@ -99,9 +99,9 @@ public class HeartbeatTopicClient implements DisposableBean {
         return admin;
     }
 
-    private static <T> T await(KafkaFuture<T> answer) {
+    private static <T> T await(KafkaFuture<T> future) {
         try {
-            return answer.get();
+            return future.get();
         } catch (ExecutionException e) {
             throw new KafkaException(e.getCause());
         } catch (InterruptedException e) {

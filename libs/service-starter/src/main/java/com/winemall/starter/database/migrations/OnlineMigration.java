@@ -24,7 +24,7 @@ public final class OnlineMigration {
     /// Applies the pending migrations, or waits while another instance does.
     public static void migrate(Flyway flyway) {
         var settings = flyway.getConfiguration();
-        forgetFailures(settings);
+        deleteFailedMigrations(settings);
         try (var connection = settings.getDataSource().getConnection();
                 var _ = suspendTimeouts(connection)) {
             Flyway.configure(settings.getClassLoader())
@@ -41,7 +41,7 @@ public final class OnlineMigration {
 
     /// Flyway records a failure only outside a transaction, and such migrations are idempotent.
     /// `Flyway.repair` would also overwrite checksums.
-    private static void forgetFailures(Configuration settings) {
+    private static void deleteFailedMigrations(Configuration settings) {
         var jdbc = JdbcClient.create(settings.getDataSource());
         var history = settings.getTable();
         if (jdbc.sql("select to_regclass(?) is not null")

@@ -8,7 +8,7 @@ public interface ChannelListener {
     /// converts the name in `listen` to lower case.
     String channel();
 
-    void received(String notice);
+    void received(String payload);
 
     /// Called when notifications may have been lost: after every connect, and after an instance has
     /// died or has dropped some.

@@ -141,14 +141,14 @@ class ChannelPublisher extends Worker {
         List<String> payloads = new ArrayList<>();
         var payload = new StringBuilder();
         int bytes = 0;
-        for (var notice : notifications) {
-            int more = notice.getBytes(UTF_8).length + SEPARATOR.length();
+        for (var notification : notifications) {
+            int more = notification.getBytes(UTF_8).length + SEPARATOR.length();
             if (bytes > 0 && bytes + more > PAYLOAD_BYTES_MAX) {
                 payloads.add(payload.toString());
                 payload.setLength(0);
                 bytes = 0;
             }
-            payload.append(bytes == 0 ? "" : SEPARATOR).append(notice);
+            payload.append(bytes == 0 ? "" : SEPARATOR).append(notification);
             bytes += more;
         }
         payloads.add(payload.toString());

@@ -17,7 +17,7 @@ final class PeerHeartbeatMonitor implements ChannelListener {
 
     private final String self;
     private final LongSupplier nanoTime;
-    private final Map<String, Long> heardNanos = new HashMap<>();
+    private final Map<String, Long> lastSeenNanos = new HashMap<>();
     private boolean hasLoss;
     private long reportedNanos;
 
@@ -33,21 +33,21 @@ final class PeerHeartbeatMonitor implements ChannelListener {
     }
 
     @Override
-    public void received(String notice) {
-        var words = notice.split(" ", 2);
+    public void received(String payload) {
+        var words = payload.split(" ", 2);
         switch (Beat.valueOf(words[0])) {
-            case ALIVE -> heardNanos.put(words[1], nanoTime.getAsLong());
-            case STOPPED -> heardNanos.remove(words[1]);
+            case ALIVE -> lastSeenNanos.put(words[1], nanoTime.getAsLong());
+            case STOPPED -> lastSeenNanos.remove(words[1]);
             case DROPPED -> hasLoss = true;
         }
-        heardNanos.remove(self);
+        lastSeenNanos.remove(self);
     }
 
     /// Returns true once for all losses so far, and not again for some seconds. Reading the state
     /// delays the heartbeats of a busy instance, so one alarm could otherwise cause the next.
     boolean takeLoss() {
         long now = nanoTime.getAsLong();
-        hasLoss |= heardNanos.values().removeIf(heard -> now - heard > SILENCE_MAX.toNanos());
+        hasLoss |= lastSeenNanos.values().removeIf(lastSeen -> now - lastSeen > SILENCE_MAX.toNanos());
         if (!hasLoss || now - reportedNanos < SILENCE_MAX.toNanos()) {
             return false;
         }

@@ -27,35 +27,35 @@ public class PostgresPubSub extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresPubSub.class);
 
-    private static final Duration LISTENING = Duration.ofMillis(500);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
     /// The connection is checked after this time without a notification, because a broken
     /// connection looks the same as a quiet one.
     private static final Duration QUIET_MAX = Duration.ofSeconds(10);
 
-    private static final Duration BEFORE_RECONNECT = Duration.ofSeconds(1);
+    private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
 
-    private final ChannelPublisher sender;
+    private final ChannelPublisher channelPublisher;
     private final DataSource database;
     private final ObjectProvider<ChannelListener> listeners;
     private final LongSupplier nanoTime;
 
     @Autowired
     PostgresPubSub(
-            ChannelPublisher sender,
+            ChannelPublisher channelPublisher,
             DataSource database,
             ObjectProvider<ChannelListener> listeners) {
-        this(sender, database, listeners, System::nanoTime);
+        this(channelPublisher, database, listeners, System::nanoTime);
     }
 
     /// @param nanoTime the monotonic clock that measures how long other instances have been silent
     PostgresPubSub(
-            ChannelPublisher sender,
+            ChannelPublisher channelPublisher,
             DataSource database,
             ObjectProvider<ChannelListener> listeners,
             LongSupplier nanoTime) {
         super("notices");
-        this.sender = sender;
+        this.channelPublisher = channelPublisher;
         this.database = database;
         this.listeners = listeners;
         this.nanoTime = nanoTime;
@@ -67,7 +67,7 @@ public class PostgresPubSub extends Worker {
     ///
     /// @param notifications the payloads, without line breaks
     public void sendWithCommit(String channel, Collection<String> notifications) {
-        sender.sendNow(Map.of(channel, notifications));
+        channelPublisher.sendNow(Map.of(channel, notifications));
     }
 
     /// Sends the notifications shortly after the current transaction has committed. They may arrive
@@ -77,13 +77,13 @@ public class PostgresPubSub extends Worker {
     /// @param notifications the payloads, without line breaks
     public void sendAfterCommit(String channel, Collection<String> notifications) {
         if (!notifications.isEmpty()) {
-            AfterCommit.run(() -> sender.enqueue(channel, notifications));
+            AfterCommit.run(() -> channelPublisher.enqueue(channel, notifications));
         }
     }
 
     @Override
     protected void work() {
-        var heartbeats = new PeerHeartbeatMonitor(sender.instance(), nanoTime);
+        var heartbeats = new PeerHeartbeatMonitor(channelPublisher.instance(), nanoTime);
         var byChannel =
                 Stream.concat(listeners.stream(), Stream.of(heartbeats))
                         .collect(Collectors.toMap(ChannelListener::channel, Function.identity()));
@@ -92,7 +92,7 @@ public class PostgresPubSub extends Worker {
                 listen(byChannel, heartbeats);
             } catch (SQLException | RuntimeException e) {
                 log.atWarn().setCause(e).log("LISTEN connection lost; reconnecting");
-                LockSupport.parkNanos(BEFORE_RECONNECT.toNanos());
+                LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
             }
         }
     }
@@ -109,7 +109,7 @@ public class PostgresPubSub extends Worker {
             byChannel.values().forEach(ChannelListener::resync);
             long quietSince = System.nanoTime();
             while (isRunning()) {
-                var received = notifications.getNotifications((int) LISTENING.toMillis());
+                var received = notifications.getNotifications((int) POLL_TIMEOUT.toMillis());
                 for (var notification : received) {
                     var listener = Objects.requireNonNull(byChannel.get(notification.getName()));
                     notification.getParameter().lines().forEach(listener::received);
@@ -132,7 +132,7 @@ public class PostgresPubSub extends Worker {
     /// Uses a timeout, so that an unresponsive database cannot block shutdown.
     @Override
     public void stop() {
-        stopWithin(LISTENING.multipliedBy(4));
+        stopWithin(POLL_TIMEOUT.multipliedBy(4));
     }
 
     /// Runs before the web server accepts requests and until it has served the last one: a request

@@ -22,13 +22,13 @@ class DeadLetterController implements DeadLetterApi {
     private static final Problem WRONG_STATUS =
             new Problem("WRONG_STATUS", 409, "The dead letter was already redriven or discarded");
 
-    private final DeadLetterRepository table;
+    private final DeadLetterRepository deadLetterRepository;
     private final DeadLetterHandler handler;
     private final String service;
 
     DeadLetterController(
-            DeadLetterRepository table, DeadLetterHandler handler, Environment environment) {
-        this.table = table;
+            DeadLetterRepository deadLetterRepository, DeadLetterHandler handler, Environment environment) {
+        this.deadLetterRepository = deadLetterRepository;
         this.handler = handler;
         this.service = environment.getRequiredProperty("spring.application.name");
     }
@@ -38,23 +38,23 @@ class DeadLetterController implements DeadLetterApi {
     public PageOf<DeadLetterView> search(
             @Nullable String topic, @Nullable Status status, @Nullable String q, Paging paging) {
         var search = new Search(topic, status, q);
-        var letters = table.search(search, paging.offset(), paging.size());
-        return PageOf.of(letters, paging, () -> table.count(search)).map(this::view);
+        var letters = deadLetterRepository.search(search, paging.offset(), paging.size());
+        return PageOf.of(letters, paging, () -> deadLetterRepository.count(search)).map(this::view);
     }
 
     @RolesAllowed("ADMIN")
     @Override
     public DeadLetterView redrive(UUID id) {
-        return answer(handler.redrive(id, Caller.current().nameAndId()), id);
+        return toResponse(handler.redrive(id, Caller.current().nameAndId()), id);
     }
 
     @RolesAllowed("ADMIN")
     @Override
     public DeadLetterView discard(UUID id, Discard body) {
-        return answer(handler.discard(id, Caller.current().nameAndId(), body.reason()), id);
+        return toResponse(handler.discard(id, Caller.current().nameAndId(), body.reason()), id);
     }
 
-    private DeadLetterView answer(Outcome outcome, UUID id) {
+    private DeadLetterView toResponse(Outcome outcome, UUID id) {
         return switch (outcome) {
             case Outcome.Done(var letter) -> view(letter);
             case Outcome.Conflict(var status) ->

@@ -15,16 +15,16 @@ import org.springframework.beans.factory.ObjectProvider;
 /// Number of waiting dead letters of each consumer. Reports 0, too, so that an alert can resolve.
 class DeadLetterGauges {
 
-    private final DeadLetterRepository table;
+    private final DeadLetterRepository deadLetterRepository;
     private final List<Tags> consumers;
     private final MultiGauge deadLetters;
 
     DeadLetterGauges(
-            DeadLetterRepository table,
+            DeadLetterRepository deadLetterRepository,
             ObjectProvider<PollListener<?>> listeners,
             GaugePoller gauges,
             MeterRegistry meters) {
-        this.table = table;
+        this.deadLetterRepository = deadLetterRepository;
         this.consumers =
                 listeners
                         .orderedStream()
@@ -40,7 +40,7 @@ class DeadLetterGauges {
     private void count() {
         Map<Tags, Long> waiting = new HashMap<>();
         consumers.forEach(consumer -> waiting.put(consumer, 0L));
-        table.waiting()
+        deadLetterRepository.waiting()
                 .forEach(found ->
                         waiting.put(tags(found.topic(), found.consumer()), found.waiting()));
         List<Row<?>> rows =

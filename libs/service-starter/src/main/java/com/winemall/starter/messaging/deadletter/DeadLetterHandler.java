@@ -19,19 +19,19 @@ final class DeadLetterHandler {
 
     private static final Logger log = LoggerFactory.getLogger(DeadLetterHandler.class);
 
-    private final DeadLetterRepository table;
+    private final DeadLetterRepository deadLetterRepository;
     private final PollConsumerRegistry consumers;
     private final Outbox outbox;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     DeadLetterHandler(
-            DeadLetterRepository table,
+            DeadLetterRepository deadLetterRepository,
             PollConsumerRegistry consumers,
             Outbox outbox,
             TransactionOperations transaction,
             Clock clock) {
-        this.table = table;
+        this.deadLetterRepository = deadLetterRepository;
         this.consumers = consumers;
         this.outbox = outbox;
         this.transaction = transaction;
@@ -59,17 +59,17 @@ final class DeadLetterHandler {
                     .addKeyValue("by", by)
                     .setCause(e)
                     .log("dead letter redrive failed");
-            return transaction.execute(_ -> keep(id, by, DeadRecord.errorOf(e)));
+            return transaction.execute(_ -> recordFailedRedrive(id, by, DeadRecord.errorOf(e)));
         }
     }
 
     /// Records the failed redrive, unless another operator has redriven or discarded the dead
     /// letter meanwhile.
-    private Outcome keep(UUID id, String by, String error) {
-        var letter = table.lock(id).orElseThrow();
+    private Outcome recordFailedRedrive(UUID id, String by, String error) {
+        var letter = deadLetterRepository.lock(id).orElseThrow();
         return new Outcome.Done(
                 letter.status() == Status.WAITING
-                        ? table.add(
+                        ? deadLetterRepository.add(
                                 Action.failedAgain(by, clock.instant(), error),
                                 letter,
                                 Status.WAITING)
@@ -88,7 +88,7 @@ final class DeadLetterHandler {
     /// @param work the work to run if the dead letter is still waiting
     private Outcome change(UUID id, Status to, Action action, Consumer<DeadLetter> work) {
         return transaction.execute(_ -> {
-            var letter = table.lock(id).orElse(null);
+            var letter = deadLetterRepository.lock(id).orElse(null);
             if (letter == null) {
                 return new Outcome.Unknown();
             }
@@ -99,7 +99,7 @@ final class DeadLetterHandler {
                 return new Outcome.Conflict(letter.status());
             }
             work.accept(letter);
-            var changed = table.add(action, letter, to);
+            var changed = deadLetterRepository.add(action, letter, to);
             log.atInfo()
                     .addKeyValue("deadLetterId", id)
                     .addKeyValue("by", action.by())

@@ -17,11 +17,11 @@ final class DeadLetterListener implements RecordListener {
     private static final Logger log = LoggerFactory.getLogger(DeadLetterListener.class);
 
     private final List<String> topics;
-    private final DeadLetterRepository table;
+    private final DeadLetterRepository deadLetterRepository;
 
-    DeadLetterListener(ObjectProvider<PollListener<?>> listeners, DeadLetterRepository table) {
+    DeadLetterListener(ObjectProvider<PollListener<?>> listeners, DeadLetterRepository deadLetterRepository) {
         this.topics = listeners.orderedStream().map(DeadRecord::topicFor).toList();
-        this.table = table;
+        this.deadLetterRepository = deadLetterRepository;
     }
 
     @Override
@@ -54,7 +54,7 @@ final class DeadLetterListener implements RecordListener {
                                                     "record on a dead-letter topic skipped: unknown format"));
         }
         if (!letters.isEmpty()) {
-            table.insert(letters);
+            deadLetterRepository.insert(letters);
         }
     }
 }

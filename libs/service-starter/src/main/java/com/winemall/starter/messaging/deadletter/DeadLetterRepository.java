@@ -31,7 +31,7 @@ final class DeadLetterRepository implements RetentionPolicyProvider {
 
     /// This is three times as long as the dead-letter topics keep their records in production, so a
     /// deleted dead letter cannot be collected again.
-    private static final Duration KEPT_FOR = Duration.ofDays(90);
+    private static final Duration RETENTION = Duration.ofDays(90);
 
     private static final String LETTER =
             """
@@ -170,7 +170,7 @@ status <> 'WAITING' and given_up_at < :before
 and not exists (select from dead_letter_action
                 where dead_letter_id = dead_letter.id and at >= :before)
 """,
-                        KEPT_FOR));
+                        RETENTION));
     }
 
     /// Number of waiting dead letters by topic and consumer.

@@ -17,13 +17,13 @@ import org.springframework.transaction.annotation.Transactional;
 /// to a consumer, like any other.
 public class DeadLetterWriter {
 
-    private final DeadLetterRepository table;
+    private final DeadLetterRepository deadLetterRepository;
     private final MessageCodec codec;
     private final IdGenerator ids;
     private final Clock clock;
 
-    DeadLetterWriter(DeadLetterRepository table, MessageCodec codec, IdGenerator ids, Clock clock) {
-        this.table = table;
+    DeadLetterWriter(DeadLetterRepository deadLetterRepository, MessageCodec codec, IdGenerator ids, Clock clock) {
+        this.deadLetterRepository = deadLetterRepository;
         this.codec = codec;
         this.ids = ids;
         this.clock = clock;
@@ -43,7 +43,7 @@ public class DeadLetterWriter {
         // A dead letter is identified by the partition and offset of its record. This one has no
         // record, so its offset is random.
         long offset = ids.next().getLeastSignificantBits() & Long.MAX_VALUE;
-        table.insert(
+        deadLetterRepository.insert(
                 List.of(
                         new DeadRecord(
                                 record.topic(),

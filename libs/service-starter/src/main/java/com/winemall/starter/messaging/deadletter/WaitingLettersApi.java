@@ -10,9 +10,9 @@ import org.springframework.web.service.annotation.GetExchange;
 public interface WaitingLettersApi {
 
     @GetExchange("/actuator/deadletters")
-    Answer waiting();
+    WaitingLetters waiting();
 
-    record Answer(List<Waiting> waiting) {}
+    record WaitingLetters(List<Waiting> waiting) {}
 
     /// The waiting letters of one consumer.
     record Waiting(String topic, String consumer, long waiting, Instant oldestAt) {}

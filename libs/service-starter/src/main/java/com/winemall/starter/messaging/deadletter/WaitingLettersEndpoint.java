@@ -10,15 +10,15 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 @ConditionalOnAvailableEndpoint(endpoint = WaitingLettersEndpoint.class)
 class WaitingLettersEndpoint implements WaitingLettersApi {
 
-    private final DeadLetterRepository table;
+    private final DeadLetterRepository deadLetterRepository;
 
-    WaitingLettersEndpoint(DeadLetterRepository table) {
-        this.table = table;
+    WaitingLettersEndpoint(DeadLetterRepository deadLetterRepository) {
+        this.deadLetterRepository = deadLetterRepository;
     }
 
     @Override
     @ReadOperation
-    public Answer waiting() {
-        return new Answer(table.waiting());
+    public WaitingLetters waiting() {
+        return new WaitingLetters(deadLetterRepository.waiting());
     }
 }

@@ -14,14 +14,14 @@ import org.springframework.transaction.annotation.Transactional;
 /// `IllegalTransactionStateException` without one.
 public class Outbox {
 
-    private final OutboxRepository table;
+    private final OutboxRepository outboxRepository;
     private final OutboxSender sender;
-    private final RushDetector rush;
+    private final TrafficSpikeDetector spikeDetector;
 
-    Outbox(OutboxRepository table, OutboxSender sender, RushDetector rush) {
-        this.table = table;
+    Outbox(OutboxRepository outboxRepository, OutboxSender sender, TrafficSpikeDetector spikeDetector) {
+        this.outboxRepository = outboxRepository;
         this.sender = sender;
-        this.rush = rush;
+        this.spikeDetector = spikeDetector;
     }
 
     /// Adds messages to the caller's transaction. They are sent right after its commit, and never
@@ -31,7 +31,7 @@ public class Outbox {
         if (messages.isEmpty()) {
             return;
         }
-        var rows = table.insert(messages);
+        var rows = outboxRepository.insert(messages);
         AfterCommit.run(() -> sender.offer(rows));
     }
 
@@ -41,13 +41,13 @@ public class Outbox {
         add(List.of(message));
     }
 
-    /// Like [#add(List)], but during a [traffic spike][RushDetector] the messages stay in the table until it
-    /// is over, for [RushDetector#DELAY_MAX] at most. Later messages about the same things may
+    /// Like [#add(List)], but during a [traffic spike][TrafficSpikeDetector] the messages stay in the table until it
+    /// is over, for [TrafficSpikeDetector#DELAY_MAX] at most. Later messages about the same things may
     /// overtake them.
     @Transactional(propagation = Propagation.MANDATORY)
-    public void addAfterRush(List<Outgoing> messages) {
-        if (rush.isOn() && !messages.isEmpty()) {
-            var rowIds = table.insertHeld(messages, RushDetector.DELAY_MAX);
+    public void addAfterSpike(List<Outgoing> messages) {
+        if (spikeDetector.isActive() && !messages.isEmpty()) {
+            var rowIds = outboxRepository.insertHeld(messages, TrafficSpikeDetector.DELAY_MAX);
             AfterCommit.run(() -> sender.hold(rowIds));
         } else {
             add(messages);

@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Import;
     OutboxSweepJob.class,
     OutboxRepository.class,
     ResendWatermarkFactory.class,
-    RushDetector.class
+    TrafficSpikeDetector.class
 })
 public class OutboxAutoConfiguration {
 

@@ -29,10 +29,10 @@ final class OutboxSender extends Worker {
     /// Sent rows are deleted after this delay.
     private static final Duration DELETION_DELAY = Duration.ofMillis(200);
 
-    private final OutboxRepository table;
+    private final OutboxRepository outboxRepository;
     private final MessagePublisher publisher;
     private final OutboxLimits limits;
-    private final RushDetector rush;
+    private final TrafficSpikeDetector spikeDetector;
     private final BlockingQueue<OutboxRow> committed;
     private final BlockingQueue<Long> held;
 
@@ -45,15 +45,15 @@ final class OutboxSender extends Worker {
     private long lastDeletion = System.nanoTime();
 
     OutboxSender(
-            OutboxRepository table,
+            OutboxRepository outboxRepository,
             MessagePublisher publisher,
             OutboxLimits limits,
-            RushDetector rush) {
+            TrafficSpikeDetector spikeDetector) {
         super("outbox");
-        this.table = table;
+        this.outboxRepository = outboxRepository;
         this.publisher = publisher;
         this.limits = limits;
-        this.rush = rush;
+        this.spikeDetector = spikeDetector;
         this.committed = new ArrayBlockingQueue<>(limits.queueMax());
         this.held = new ArrayBlockingQueue<>(limits.queueMax());
     }
@@ -69,31 +69,31 @@ final class OutboxSender extends Worker {
         }
     }
 
-    /// Enqueues committed rows that wait for the end of a [traffic spike][RushDetector]. If the queue is
+    /// Enqueues committed rows that wait for the end of a [traffic spike][TrafficSpikeDetector]. If the queue is
     /// full, a row waits until its lease expires.
     void hold(List<Long> rowIds) {
         rowIds.forEach(held::offer);
     }
 
-    /// Sends rows whose lease has expired, after a crash, an outage or a [traffic spike][RushDetector]. Rows
+    /// Sends rows whose lease has expired, after a crash, an outage or a [traffic spike][TrafficSpikeDetector]. Rows
     /// in flight keep their lease, so a slow sender causes no duplicates.
     ///
     /// @return how many rows were sent
     int sweep() {
-        if (!rush.isOn() && !held.isEmpty()) {
+        if (!spikeDetector.isActive() && !held.isEmpty()) {
             List<Long> ids = new ArrayList<>();
             held.drainTo(ids);
-            table.release(ids);
+            outboxRepository.release(ids);
         }
         if (!inFlight.isEmpty()) {
-            table.renewLeases(List.copyOf(inFlight));
+            outboxRepository.renewLeases(List.copyOf(inFlight));
         }
-        var rows = table.leaseAbandoned(limits.batchMax());
+        var rows = outboxRepository.leaseAbandoned(limits.batchMax());
         if (!rows.isEmpty()) {
             log.atInfo()
                     .addKeyValue("rows", rows.size())
                     .log("publishing transactional outbox backlog");
-            send(rows, table::delete);
+            send(rows, outboxRepository::delete);
         }
         return rows.size();
     }
@@ -146,7 +146,7 @@ final class OutboxSender extends Worker {
 
     private void deleteSent() {
         if (!sentRows.isEmpty()) {
-            table.delete(sentRows);
+            outboxRepository.delete(sentRows);
             stopRenewing(sentRows);
             sentRows.clear();
         }
@@ -172,7 +172,7 @@ final class OutboxSender extends Worker {
         }
         if (!unsent.isEmpty()) {
             stopRenewing(unsent.keySet());
-            table.setErrors(unsent);
+            outboxRepository.setErrors(unsent);
             throw new MessagesNotSentException(unsent.size(), unsent.values().iterator().next());
         }
     }

@@ -9,23 +9,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The polling publisher of the transactional outbox: sends messages left behind by a crash, an
-/// outage or a [traffic spike][RushDetector], and measures the backlog.
+/// outage or a [traffic spike][TrafficSpikeDetector], and measures the backlog.
 class OutboxSweepJob implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSweepJob.class);
 
-    private final OutboxRepository table;
+    private final OutboxRepository outboxRepository;
     private final OutboxSender sender;
     private final OutboxLimits limits;
 
     private volatile OutboxRepository.Depth depth = new OutboxRepository.Depth(0, 0, Duration.ZERO);
 
     OutboxSweepJob(
-            OutboxRepository table,
+            OutboxRepository outboxRepository,
             OutboxSender sender,
             OutboxLimits limits,
             MeterRegistry meters) {
-        this.table = table;
+        this.outboxRepository = outboxRepository;
         this.sender = sender;
         this.limits = limits;
         Gauge.builder("winemall.outbox.waiting", () -> depth.waiting())
@@ -77,6 +77,6 @@ class OutboxSweepJob implements PollingJob {
         } catch (MessagesNotSentException e) {
             log.atWarn().setCause(e).log("outbox sweep failed; will be retried");
         }
-        depth = table.depth();
+        depth = outboxRepository.depth();
     }
 }

@@ -113,8 +113,8 @@ public final class ResendWatermarkFactory implements DisposableBean {
         return ends;
     }
 
-    private Map<TopicPartition, Long> offsets(List<TopicPartition> partitions, OffsetSpec which) {
-        var request = partitions.stream().collect(Collectors.toMap(it -> it, _ -> which));
+    private Map<TopicPartition, Long> offsets(List<TopicPartition> partitions, OffsetSpec spec) {
+        var request = partitions.stream().collect(Collectors.toMap(it -> it, _ -> spec));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         await(admin().listOffsets(request).all())
                 .forEach((partition, it) -> offsets.put(partition, it.offset()));

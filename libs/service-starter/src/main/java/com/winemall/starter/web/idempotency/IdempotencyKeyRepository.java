@@ -23,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class IdempotencyKeyRepository implements RetentionPolicyProvider {
 
     /// The API promises to retain a key for one day; the second day is a safety margin.
-    static final Duration KEPT_FOR = Duration.ofDays(2);
+    static final Duration RETENTION = Duration.ofDays(2);
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -49,12 +49,12 @@ public class IdempotencyKeyRepository implements RetentionPolicyProvider {
                 .single();
     }
 
-    public Optional<StoredAnswer> find(IdempotencyKey key) {
+    public Optional<StoredResponse> find(IdempotencyKey key) {
         return findAll(List.of(key)).stream().findAny();
     }
 
     /// Omits keys that have no stored response.
-    public List<StoredAnswer> findAll(Collection<IdempotencyKey> keys) {
+    public List<StoredResponse> findAll(Collection<IdempotencyKey> keys) {
         if (keys.isEmpty()) {
             return List.of();
         }
@@ -72,7 +72,7 @@ public class IdempotencyKeyRepository implements RetentionPolicyProvider {
                         """)
                 .param("people", texts(keys, IdempotencyKey::person))
                 .param("keys", texts(keys, IdempotencyKey::value))
-                .query(IdempotencyKeyRepository::answer)
+                .query(IdempotencyKeyRepository::readResponse)
                 .list();
     }
 
@@ -81,8 +81,8 @@ public class IdempotencyKeyRepository implements RetentionPolicyProvider {
     ///
     /// @return the keys that were new
     @Transactional(propagation = Propagation.MANDATORY)
-    public Set<IdempotencyKey> addNew(Collection<StoredAnswer> answers) {
-        if (answers.isEmpty()) {
+    public Set<IdempotencyKey> addNew(Collection<StoredResponse> responses) {
+        if (responses.isEmpty()) {
             return Set.of();
         }
         return Set.copyOf(
@@ -97,12 +97,12 @@ public class IdempotencyKeyRepository implements RetentionPolicyProvider {
                                 on conflict do nothing
                                 returning person, key
                                 """)
-                        .param("people", texts(answers, answer -> answer.key().person()))
-                        .param("keys", texts(answers, answer -> answer.key().value()))
-                        .param("fingerprints", bytes(answers, StoredAnswer::fingerprint))
-                        .param("statuses", ints(answers, StoredAnswer::status))
-                        .param("locations", texts(answers, StoredAnswer::location))
-                        .param("bodies", texts(answers, StoredAnswer::body))
+                        .param("people", texts(responses, response -> response.key().person()))
+                        .param("keys", texts(responses, response -> response.key().value()))
+                        .param("fingerprints", bytes(responses, StoredResponse::fingerprint))
+                        .param("statuses", ints(responses, StoredResponse::status))
+                        .param("locations", texts(responses, StoredResponse::location))
+                        .param("bodies", texts(responses, StoredResponse::body))
                         .param("now", utc(clock.instant()))
                         .query((row, _) ->
                                 new IdempotencyKey(row.getString("person"), row.getString("key")))
@@ -131,11 +131,11 @@ public class IdempotencyKeyRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.forTable("idempotency_key", "created_at < :before", KEPT_FOR));
+                RetentionPolicy.forTable("idempotency_key", "created_at < :before", RETENTION));
     }
 
-    private static StoredAnswer answer(ResultSet row, int number) throws SQLException {
-        return new StoredAnswer(
+    private static StoredResponse readResponse(ResultSet row, int number) throws SQLException {
+        return new StoredResponse(
                 new IdempotencyKey(row.getString("person"), row.getString("key")),
                 row.getBytes("fingerprint"),
                 row.getInt("status"),

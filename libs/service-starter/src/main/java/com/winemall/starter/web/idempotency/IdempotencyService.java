@@ -21,13 +21,13 @@ public class IdempotencyService {
 
     private static final String ANONYMOUS = "anybody";
 
-    private final IdempotencyKeyRepository answers;
+    private final IdempotencyKeyRepository idempotencyKeyRepository;
     private final TransactionOperations transaction;
     private final JsonMapper json;
 
     IdempotencyService(
-            IdempotencyKeyRepository answers, TransactionOperations transaction, JsonMapper json) {
-        this.answers = answers;
+            IdempotencyKeyRepository idempotencyKeyRepository, TransactionOperations transaction, JsonMapper json) {
+        this.idempotencyKeyRepository = idempotencyKeyRepository;
         this.transaction = transaction;
         this.json = json;
     }
@@ -51,7 +51,7 @@ public class IdempotencyService {
             return transaction.execute(_ -> creation.get());
         }
         var fingerprint = fingerprint(request, body);
-        return transaction.execute(_ -> answerOnce(key, fingerprint, creation));
+        return transaction.execute(_ -> executeOnce(key, fingerprint, creation));
     }
 
     /// @return the key, or null if the request has none
@@ -76,7 +76,7 @@ public class IdempotencyService {
     }
 
     /// @throws ProblemException if the key belongs to a different request
-    public ResponseEntity<?> replay(StoredAnswer stored, byte[] fingerprint) {
+    public ResponseEntity<?> replay(StoredResponse stored, byte[] fingerprint) {
         if (stored.isErased()) {
             throw new ProblemException(
                     CommonProblem.IDEMPOTENCY_KEY_REUSED,
@@ -87,34 +87,34 @@ public class IdempotencyService {
             throw new ProblemException(
                     CommonProblem.IDEMPOTENCY_KEY_REUSED, "Use a new key for each new request");
         }
-        var answer = ResponseEntity.status(stored.status()).contentType(MediaType.APPLICATION_JSON);
+        var response = ResponseEntity.status(stored.status()).contentType(MediaType.APPLICATION_JSON);
         if (stored.location() != null) {
-            answer.location(URI.create(stored.location()));
+            response.location(URI.create(stored.location()));
         }
-        return answer.body(stored.body());
+        return response.body(stored.body());
     }
 
-    public StoredAnswer stored(IdempotencyKey key, byte[] fingerprint, ResponseEntity<?> answer) {
-        return new StoredAnswer(
+    public StoredResponse stored(IdempotencyKey key, byte[] fingerprint, ResponseEntity<?> response) {
+        return new StoredResponse(
                 key,
                 fingerprint,
-                answer.getStatusCode().value(),
-                Objects.toString(answer.getHeaders().getLocation(), null),
-                json.writeValueAsString(answer.getBody()));
+                response.getStatusCode().value(),
+                Objects.toString(response.getHeaders().getLocation(), null),
+                json.writeValueAsString(response.getBody()));
     }
 
-    private ResponseEntity<?> answerOnce(
+    private ResponseEntity<?> executeOnce(
             IdempotencyKey key, byte[] fingerprint, Supplier<ResponseEntity<?>> creation) {
-        if (!answers.tryLock(key)) {
+        if (!idempotencyKeyRepository.tryLock(key)) {
             throw inProgress();
         }
-        var earlier = answers.find(key);
+        var earlier = idempotencyKeyRepository.find(key);
         if (earlier.isPresent()) {
             return replay(earlier.get(), fingerprint);
         }
-        var answer = creation.get();
-        answers.addNew(List.of(stored(key, fingerprint, answer)));
-        return answer;
+        var response = creation.get();
+        idempotencyKeyRepository.addNew(List.of(stored(key, fingerprint, response)));
+        return response;
     }
 
     public static ProblemException inProgress() {

@@ -155,7 +155,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void a_full_queue_refuses_callers_at_once() {
+    void a_full_queue_rejects_callers_at_once() {
         commits.start();
         var first = call(FIRST);
         var waiting =
@@ -171,13 +171,13 @@ class GroupCommitTest {
         first.join();
         assertThat(waiting)
                 .extracting(CompletableFuture::join)
-                .allMatch(answer -> answer.startsWith("done waiting"));
+                .allMatch(result -> result.startsWith("done waiting"));
         assertThat(batches).doesNotContain(List.of("one too many"));
         assertThat(commits.commit("later")).isEqualTo("done later");
     }
 
     @Test
-    void stopping_commits_accepted_items_and_refuses_new_ones() {
+    void stopping_commits_accepted_items_and_rejects_new_ones() {
         commits.start();
         var first = call(FIRST);
         var accepted = callOneAfterTheOther("a", "b");
@@ -197,7 +197,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void it_refuses_items_before_the_start_and_can_be_restarted() {
+    void it_rejects_items_before_the_start_and_can_be_restarted() {
         assertThatThrownBy(() -> commits.commit("early")).isInstanceOf(OverloadedException.class);
 
         commits.start();
@@ -219,16 +219,16 @@ class GroupCommitTest {
                         5000);
         wide.start();
 
-        List<CompletableFuture<String>> answers = new ArrayList<>();
+        List<CompletableFuture<String>> results = new ArrayList<>();
         for (int i = 0; i < 2000; i++) {
             var item = "item " + i;
-            var answer = new CompletableFuture<String>();
-            Thread.ofVirtual().start(() -> answer.complete(wide.commit(item)));
-            answers.add(answer);
+            var result = new CompletableFuture<String>();
+            Thread.ofVirtual().start(() -> result.complete(wide.commit(item)));
+            results.add(result);
         }
 
         for (int i = 0; i < 2000; i++) {
-            assertThat(answers.get(i).join()).isEqualTo("done item " + i);
+            assertThat(results.get(i).join()).isEqualTo("done item " + i);
         }
         assertThat(transactions.committed.get()).isLessThan(2000);
         wide.stop();
@@ -294,21 +294,21 @@ class GroupCommitTest {
     /// Commits on a new thread, and returns when that thread waits.
     private CompletableFuture<String> call(String item) {
         int before = batches.size();
-        var answer = callAndWait(item);
+        var result = callAndWait(item);
         await().until(() -> batches.size() > before);
-        return answer;
+        return result;
     }
 
     private List<CompletableFuture<String>> callOneAfterTheOther(String... items) {
-        List<CompletableFuture<String>> answers = new ArrayList<>();
+        List<CompletableFuture<String>> results = new ArrayList<>();
         for (var item : items) {
-            answers.add(callAndWait(item));
+            results.add(callAndWait(item));
         }
-        return answers;
+        return results;
     }
 
     private CompletableFuture<String> callAndWait(String item) {
-        var answer = new CompletableFuture<String>();
+        var result = new CompletableFuture<String>();
         var caller =
                 Thread.ofPlatform()
                         .daemon()
@@ -316,14 +316,14 @@ class GroupCommitTest {
                                 Context.current()
                                         .wrap(() -> {
                                             try {
-                                                answer.complete(commits.commit(item));
+                                                result.complete(commits.commit(item));
                                             } catch (RuntimeException e) {
-                                                answer.completeExceptionally(e);
+                                                result.completeExceptionally(e);
                                             }
                                         }));
         await().pollInterval(Duration.ofMillis(1))
-                .until(() -> caller.getState() == State.WAITING || answer.isDone());
-        return answer;
+                .until(() -> caller.getState() == State.WAITING || result.isDone());
+        return result;
     }
 
     private static String[] done(String items) {

@@ -59,7 +59,7 @@ class DataLossIT {
     }
 
     @Test
-    void a_running_instance_notices_one_lost_heartbeat_and_tells_the_others() {
+    void a_running_instance_notices_one_lost_heartbeat_and_notifies_the_others() {
         var running = new Instance();
         running.tick();
         var kept = running.dataLosses.lastCommitted().at();
@@ -75,7 +75,7 @@ class DataLossIT {
         assertThat(loss.lostAfter()).isEqualTo(kept);
         assertThat(loss.noticedAt()).isBetween(kept, now());
         assertThat(running.meters.get("winemall.database.data.loss").gauge().value()).isOne();
-        assertThat(running.published.dataLossesOf(List.of(service, "silent")))
+        assertThat(running.heartbeatTopicClient.dataLossesOf(List.of(service, "silent")))
                 .isEqualTo(
                         Map.of(
                                 service,
@@ -100,7 +100,7 @@ class DataLossIT {
         assertThat(after.dataLosses.resolve(id, "Bert", "once more")).isTrue();
         after.tick();
         assertThat(after.poll()).isFalse();
-        assertThat(after.published.read(service).orElseThrow().lastLossAt()).isNotNull();
+        assertThat(after.heartbeatTopicClient.read(service).orElseThrow().lastLossAt()).isNotNull();
         assertThat(new Instance().dataLosses.open()).isEmpty();
         assertThat(
                         jdbc.sql("select resolved_by || ': ' || reason from database_data_loss")
@@ -223,7 +223,7 @@ class DataLossIT {
     private final class Instance {
 
         final MeterRegistry meters = new SimpleMeterRegistry();
-        final HeartbeatTopicClient published;
+        final HeartbeatTopicClient heartbeatTopicClient;
         final DataLossService dataLosses;
         final DataLossDetector detector;
 
@@ -231,15 +231,15 @@ class DataLossIT {
             this(new HeartbeatTopicClient(kafka));
         }
 
-        Instance(HeartbeatTopicClient published) {
+        Instance(HeartbeatTopicClient heartbeatTopicClient) {
             var tables = new DataLossRepository(jdbc);
-            this.published = published;
+            this.heartbeatTopicClient = heartbeatTopicClient;
             dataLosses = new DataLossService(tables, transaction, UUID::randomUUID, meters);
             detector =
                     new DataLossDetector(
                             dataLosses,
                             tables,
-                            published,
+                            heartbeatTopicClient,
                             new MockEnvironment().withProperty("spring.application.name", service));
             detector.start();
             instances.add(this);
@@ -254,7 +254,7 @@ class DataLossIT {
                         await().atMost(Duration.ofSeconds(2))
                                 .pollInterval(Duration.ofMillis(10))
                                 .until(() ->
-                                        published
+                                        heartbeatTopicClient
                                                 .read(service)
                                                 .filter(it -> it.heartbeat().equals(heartbeat))
                                                 .isPresent());
@@ -269,7 +269,7 @@ class DataLossIT {
 
         void kill() {
             detector.stop();
-            published.destroy();
+            heartbeatTopicClient.destroy();
         }
     }
 

@@ -52,7 +52,7 @@ class FailoverWatcherIT {
         try (postgres;
                 pool) {
             watcher.stop();
-            postgres.network().shut();
+            postgres.network().stopListening();
         }
     }
 
@@ -73,7 +73,7 @@ class FailoverWatcherIT {
 
     /// A client cannot vanish on the loopback interface, so this queries the server for the options of its socket.
     @Test
-    void the_server_gives_up_a_client_that_is_silent_for_30_seconds() {
+    void the_server_drops_a_client_that_is_silent_for_30_seconds() {
         var settings =
                 jdbc.sql("select name || '=' || setting from pg_settings where name like 'tcp%'");
 
@@ -87,7 +87,7 @@ class FailoverWatcherIT {
 
     /// The old primary has lost its replica, so it responds to the watcher but finishes no commit.
     @Test
-    void only_the_connections_to_a_replaced_primary_end_even_if_it_still_answers()
+    void only_the_connections_to_a_replaced_primary_end_even_if_it_still_responds()
             throws Exception {
         postgres.promoteReplica();
         long began = System.nanoTime();
@@ -112,10 +112,10 @@ class FailoverWatcherIT {
     @Test
     void a_statement_to_a_silent_server_fails_after_one_timeout() throws Exception {
         var timeout = Duration.ofSeconds(3);
-        try (var ours = pool.getDataSource().getConnection();
-                var statement = ours.createStatement()) {
-            ours.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
-            postgres.network().silence();
+        try (var connection = pool.getDataSource().getConnection();
+                var statement = connection.createStatement()) {
+            connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
+            postgres.network().blackhole();
             long began = System.nanoTime();
 
             assertThatThrownBy(() -> statement.execute("select 1"))

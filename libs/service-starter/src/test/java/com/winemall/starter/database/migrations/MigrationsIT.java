@@ -62,7 +62,7 @@ class MigrationsIT {
     void only_migrates_without_other_servers_and_exits() throws Exception {
         var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
 
-        assertThat(ended.exitCode()).as(ended.said()).isZero();
+        assertThat(ended.exitCode()).as(ended.output()).isZero();
         assertThat(tables()).contains("outbox", "dead_letter", "effect");
     }
 
@@ -74,11 +74,11 @@ class MigrationsIT {
 
         var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
 
-        assertThat(ended.exitCode()).as(ended.said()).isZero();
+        assertThat(ended.exitCode()).as(ended.output()).isZero();
     }
 
     @Test
-    void an_older_version_refuses_data_that_it_cannot_handle_and_names_the_backup()
+    void an_older_version_rejects_data_that_it_cannot_handle_and_names_the_backup()
             throws Exception {
         migrate();
         addHolidays();
@@ -86,8 +86,8 @@ class MigrationsIT {
 
         var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
 
-        assertThat(ended.exitCode()).as(ended.said()).isEqualTo(1);
-        assertThat(ended.said())
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(1);
+        assertThat(ended.output())
                 .contains("cannot handle: a holiday (migration V1000)")
                 .contains("restore the last backup from before 2026-03-05T04:00:12Z");
     }
@@ -113,7 +113,7 @@ class MigrationsIT {
                 "locale_provider builtin builtin_locale 'C.UTF-8' lc_ctype 'C'",
                 "locale_provider builtin builtin_locale 'C'"
             })
-    void a_database_in_which_searches_would_miss_words_is_refused(String options) {
+    void a_database_in_which_searches_would_miss_words_is_rejected(String options) {
         useDatabaseWith(options);
 
         assertThatThrownBy(this::migrate)
@@ -161,8 +161,8 @@ class MigrationsIT {
     void await_ends_with_an_error_after_the_timeout() throws Exception {
         var ended = run("await", "--winemall.migrations-await-max=1s");
 
-        assertThat(ended.exitCode()).as(ended.said()).isEqualTo(1);
-        assertThat(ended.said())
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(1);
+        assertThat(ended.output())
                 .contains(
                         "migrations are missing after 1 s of waiting; the first is V1__schema.sql of classpath:db/starter")
                 .contains("Run this version once with winemall.migrations=only");
@@ -188,7 +188,7 @@ class MigrationsIT {
     }
 
     @Test
-    void a_changed_migration_of_the_service_is_refused() {
+    void a_changed_migration_of_the_service_is_rejected() {
         migrate();
         jdbc.sql("update flyway_schema_history set checksum = checksum + 1 where version = '1'")
                 .update();
@@ -216,8 +216,8 @@ class MigrationsIT {
 
         var ended = run(migrations, "--winemall.kafka.servers=127.0.0.1:1");
 
-        assertThat(ended.exitCode()).as(ended.said()).isEqualTo(1);
-        assertThat(ended.said())
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(1);
+        assertThat(ended.output())
                 .containsPattern("Description:\\s+The database was created by an incompatible")
                 .containsPattern("Action:\\s+.*mall up --fresh");
         assertThat(tables()).containsExactlyInAnyOrder("other", "flyway_schema_history_starter");
@@ -287,5 +287,5 @@ class MigrationsIT {
         }
     }
 
-    private record Ended(int exitCode, String said) {}
+    private record Ended(int exitCode, String output) {}
 }

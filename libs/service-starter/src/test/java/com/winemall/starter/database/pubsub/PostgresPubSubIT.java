@@ -35,7 +35,7 @@ class PostgresPubSubIT {
 
     private final URI database =
             URI.create(Backends.get().freshDatabase().substring("jdbc:".length()));
-    private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final List<String> received = new CopyOnWriteArrayList<>();
     private final AtomicLong nanoTime = new AtomicLong();
     @AutoClose private final TcpProxy network = TcpProxy.to(database);
     private final DataSource ofSender = connect(network.through(database));
@@ -50,10 +50,10 @@ class PostgresPubSubIT {
         var direct = connect(database.toString());
         listening = instance(senderOn(direct), direct);
         listening.start();
-        awaitHeard(RESYNC);
+        awaitReceived(RESYNC);
         sender.start();
         commit("first");
-        awaitHeard("first");
+        awaitReceived("first");
     }
 
     @AfterEach
@@ -71,27 +71,27 @@ class PostgresPubSubIT {
         });
         commit("next");
 
-        awaitHeard("next");
+        awaitReceived("next");
     }
 
     @Test
     void the_others_resync_when_an_instance_is_cut_off_between_commit_and_notification() {
         transaction.executeWithoutResult(_ -> {
-            AfterCommit.run(network::shut);
+            AfterCommit.run(network::stopListening);
             sending.sendAfterCommit(CHANNEL, List.of("late"));
         });
 
         // The last heartbeat may arrive after a first advance.
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> {
-                    if (heard.isEmpty()) {
+                    if (received.isEmpty()) {
                         nanoTime.addAndGet(LONG_SILENCE.toNanos());
                     }
-                    return !heard.isEmpty();
+                    return !received.isEmpty();
                 });
-        awaitHeard(RESYNC);
-        network.open();
-        awaitHeard("late");
+        awaitReceived(RESYNC);
+        network.resumeListening();
+        awaitReceived("late");
     }
 
     @Test
@@ -100,7 +100,7 @@ class PostgresPubSubIT {
 
         sender.stop();
 
-        awaitHeard("last");
+        awaitReceived("last");
         awaitDirect("stopped");
 
         nanoTime.addAndGet(LONG_SILENCE.toNanos());
@@ -119,8 +119,8 @@ class PostgresPubSubIT {
 
         sender.start();
 
-        await().until(() -> heard.contains(RESYNC));
-        await().untilAsserted(() -> assertThat(heard).hasSize(ChannelPublisher.QUEUE_MAX + 1));
+        await().until(() -> received.contains(RESYNC));
+        await().untilAsserted(() -> assertThat(received).hasSize(ChannelPublisher.QUEUE_MAX + 1));
     }
 
     private void commit(String notice) {
@@ -130,13 +130,13 @@ class PostgresPubSubIT {
     /// Sends a notification past the sender, and waits until only that one has been received.
     private void awaitDirect(String notice) {
         listening.sendWithCommit(CHANNEL, List.of(notice));
-        awaitHeard(notice);
+        awaitReceived(notice);
     }
 
-    private void awaitHeard(String notice) {
+    private void awaitReceived(String notice) {
         await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(heard).containsExactly(notice));
-        heard.clear();
+                .untilAsserted(() -> assertThat(received).containsExactly(notice));
+        received.clear();
     }
 
     private PostgresPubSub instance(ChannelPublisher its, DataSource source) {
@@ -149,12 +149,12 @@ class PostgresPubSubIT {
 
                     @Override
                     public void received(String notice) {
-                        heard.add(notice);
+                        received.add(notice);
                     }
 
                     @Override
                     public void resync() {
-                        heard.add(RESYNC);
+                        received.add(RESYNC);
                     }
                 };
         var beans = new StaticListableBeanFactory(Map.of("listener", listener));

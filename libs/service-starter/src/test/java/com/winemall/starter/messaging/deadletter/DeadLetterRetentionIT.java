@@ -30,7 +30,7 @@ class DeadLetterRetentionIT {
         add(jdbc, 1, "WAITING", 91);
 
         new HousekeepingJob(List.of(), jdbc, Clock.systemUTC())
-                .tidy(new DeadLetterRepository(jdbc, UUID::randomUUID));
+                .purge(new DeadLetterRepository(jdbc, UUID::randomUUID));
 
         assertThat(jdbc.sql("select status from dead_letter").query(String.class).list())
                 .containsExactlyInAnyOrder("REDRIVEN", "WAITING");

@@ -8,7 +8,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.test.ServiceTest;
@@ -97,7 +97,7 @@ class OutboxIT {
         assertThat(record.key()).isEqualTo(message.key());
         assertThat(record.value()).isEqualTo(codec.value(message));
         assertThat(TestTopic.header(record, "ce_id")).isEqualTo("message-1");
-        assertThat(TestTopic.header(record, "ce_type")).isEqualTo("CustomerLeft");
+        assertThat(TestTopic.header(record, "ce_type")).isEqualTo("CustomerDeleted");
         assertThat(TestTopic.header(record, "ce_source")).isEqualTo("/test-service");
         assertThat(TestTopic.header(record, "traceparent")).isEqualTo(traceparent);
         assertThat(Instant.parse(TestTopic.header(record, "ce_time")))
@@ -107,7 +107,7 @@ class OutboxIT {
     @Test
     void after_a_rollback_nothing_is_sent() {
         var never = aMessage();
-        var after = new CustomerLeft(never.customerId(), 2, AT);
+        var after = new CustomerDeleted(never.customerId(), 2, AT);
 
         transaction.executeWithoutResult(status -> {
             outbox.add(outgoing(never));
@@ -141,7 +141,7 @@ class OutboxIT {
         events.await(message::equals);
         var record = recordOf(message);
         assertThat(TestTopic.header(record, "ce_id")).isEqualTo("left-behind");
-        assertThat(TestTopic.header(record, "ce_type")).isEqualTo("CustomerLeft");
+        assertThat(TestTopic.header(record, "ce_type")).isEqualTo("CustomerDeleted");
         assertThat(TestTopic.header(record, "ce_time")).isEqualTo(AT.toString());
         assertThat(record.key()).isEqualTo(message.key());
         assertThat(record.value()).isEqualTo(codec.value(message));
@@ -151,15 +151,15 @@ class OutboxIT {
 
     @Test
     void a_leased_row_is_not_sent_by_others() {
-        var theirs = aMessage();
-        var abandoned = new CustomerLeft(theirs.customerId(), 2, AT);
-        insert("theirs", theirs, Duration.ofMinutes(1));
+        var otherEvent = aMessage();
+        var abandoned = new CustomerDeleted(otherEvent.customerId(), 2, AT);
+        insert("theirs", otherEvent, Duration.ofMinutes(1));
 
         insert("abandoned", abandoned, Duration.ofSeconds(-1));
         sender.sweep();
 
         events.await(abandoned::equals);
-        assertThat(events.messages()).doesNotContain(theirs);
+        assertThat(events.messages()).doesNotContain(otherEvent);
         assertThat(
                         jdbc.sql("select attempts from outbox where message_id = 'theirs'")
                                 .query(Integer.class)
@@ -273,7 +273,7 @@ class OutboxIT {
         }
     }
 
-    private void insert(String id, CustomerLeft message, Duration leaseLeft) {
+    private void insert(String id, CustomerDeleted message, Duration leaseLeft) {
         jdbc.sql(
                         """
                         insert into outbox (message_id, topic, message_key, type, payload,
@@ -291,7 +291,7 @@ class OutboxIT {
                 .update();
     }
 
-    private ConsumerRecord<String, byte[]> recordOf(CustomerLeft message) {
+    private ConsumerRecord<String, byte[]> recordOf(CustomerDeleted message) {
         return events.records().stream()
                 .filter(record -> record.key().equals(message.key()))
                 .findFirst()
@@ -306,11 +306,11 @@ class OutboxIT {
         return jdbc.sql("select count(*) from outbox").query(Integer.class).single();
     }
 
-    private static Outgoing outgoing(CustomerLeft message) {
+    private static Outgoing outgoing(CustomerDeleted message) {
         return Outgoing.to(Topics.USER_EVENTS, UUID.randomUUID().toString(), message);
     }
 
-    private static CustomerLeft aMessage() {
-        return new CustomerLeft(new CustomerId(UUID.randomUUID()), 1, AT);
+    private static CustomerDeleted aMessage() {
+        return new CustomerDeleted(new CustomerId(UUID.randomUUID()), 1, AT);
     }
 }

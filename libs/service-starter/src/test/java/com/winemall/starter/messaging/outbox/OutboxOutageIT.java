@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.KafkaBroker;
 import com.winemall.embedded.TcpProxy;
@@ -70,7 +70,7 @@ class OutboxOutageIT {
     @AutoClose private static KafkaBroker broker;
     @AutoClose private static HikariDataSource database;
 
-    private final RushDetector rush = new RushDetector();
+    private final TrafficSpikeDetector spikeDetector = new TrafficSpikeDetector();
     private final TestClock clock = new TestClock(Instant.parse("2026-03-05T04:00:00Z"));
     private final String topic = "outbox." + UUID.randomUUID();
 
@@ -112,13 +112,13 @@ class OutboxOutageIT {
 
     @BeforeAll
     static void startServers(@TempDir Path logs) {
-        broker = KafkaBroker.start(logs, FreePorts.one(), FreePorts.one());
+        broker = KafkaBroker.start(logs, FreePorts.next(), FreePorts.next());
         database = freshDatabase();
     }
 
     @BeforeEach
     void beginOutage() {
-        network.shut();
+        network.stopListening();
         jdbc.sql("delete from outbox").update();
     }
 
@@ -128,24 +128,24 @@ class OutboxOutageIT {
     }
 
     @Test
-    void what_follows_from_a_rush_waits_for_its_end_but_not_for_ever() {
+    void what_follows_from_a_spike_waits_for_its_end_but_not_for_ever() {
         var table = table(limits(100, 100));
-        var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
-        var outbox = new Outbox(table, sender, rush);
+        var sender = new OutboxSender(table, publisher, limits(100, 100), spikeDetector);
+        var outbox = new Outbox(table, sender, spikeDetector);
         var messages = messages(2);
         endOutage();
-        rush.observe(100, RushDetector.DELAY_MAX);
-        transaction.executeWithoutResult(_ -> outbox.addAfterRush(messages));
+        spikeDetector.observe(100, TrafficSpikeDetector.DELAY_MAX);
+        transaction.executeWithoutResult(_ -> outbox.addAfterSpike(messages));
         jdbc.sql(
                         "update outbox set leased_until = leased_until - interval '46 s' where message_id = :id")
                 .param("id", messages.getFirst().id())
                 .update();
 
         assertThat(sender.sweep()).as("the one that has waited too long").isOne();
-        var idle = new OutboxSender(table, publisher, limits(100, 100), new RushDetector());
+        var idle = new OutboxSender(table, publisher, limits(100, 100), new TrafficSpikeDetector());
         assertThat(idle.sweep()).as("by an instance without a traffic spike").isZero();
         // An observation with a duration of zero ends the spike.
-        rush.observe(100, Duration.ZERO);
+        spikeDetector.observe(100, Duration.ZERO);
         assertThat(sender.sweep()).isOne();
 
         assertThat(idsOnTheTopic())
@@ -155,11 +155,11 @@ class OutboxOutageIT {
     @Test
     void messages_wait_during_a_kafka_outage() {
         var table = table(limits(100, 100));
-        var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
+        var sender = new OutboxSender(table, publisher, limits(100, 100), spikeDetector);
         sender.start();
 
         var addedAt = clock.instant();
-        var id = add(new Outbox(table, sender, rush), 1).getFirst();
+        var id = add(new Outbox(table, sender, spikeDetector), 1).getFirst();
 
         await().atMost(TIMEOUT)
                 .until(() -> lastErrors(), errors -> errors.contains("TimeoutException"));
@@ -186,11 +186,11 @@ class OutboxOutageIT {
     void a_row_is_parked_after_too_many_attempts() {
         var limits = limits(100, 2);
         var table = table(limits);
-        var sender = new OutboxSender(table, publisher, limits, rush);
+        var sender = new OutboxSender(table, publisher, limits, spikeDetector);
         var meters = new SimpleMeterRegistry();
         var sweeper = new OutboxSweepJob(table, sender, limits, meters);
-        var crashed = new OutboxSender(table, publisher, limits, rush);
-        add(new Outbox(table, crashed, rush), 3);
+        var crashed = new OutboxSender(table, publisher, limits, spikeDetector);
+        add(new Outbox(table, crashed, spikeDetector), 3);
 
         sweeper.sweep();
         assertThat(meters.get("winemall.outbox.waiting").gauge().value()).isEqualTo(3);
@@ -215,14 +215,14 @@ class OutboxOutageIT {
         endOutage();
         var limits = limits(100, 100);
         var table = table(limits);
-        var slow = new OutboxSender(table, publisher, limits, rush);
-        add(new Outbox(table, slow, rush), 3);
+        var slow = new OutboxSender(table, publisher, limits, spikeDetector);
+        add(new Outbox(table, slow, spikeDetector), 3);
         var addedAt = clock.instant();
 
         letTheLeasePass();
 
         assertThat(slow.sweep()).isZero();
-        assertThat(new OutboxSender(table, publisher, limits, rush).sweep()).isZero();
+        assertThat(new OutboxSender(table, publisher, limits, spikeDetector).sweep()).isZero();
         assertThat(table.hasWaiting(List.of(topic), addedAt)).isTrue();
         assertThat(table.hasWaiting(List.of(topic), addedAt.minusMillis(1))).isFalse();
         slow.start();
@@ -236,9 +236,9 @@ class OutboxOutageIT {
         endOutage();
         var limits = limits(10, 100);
         var table = table(limits);
-        var sender = new OutboxSender(table, publisher, limits, rush);
+        var sender = new OutboxSender(table, publisher, limits, spikeDetector);
 
-        var ids = add(new Outbox(table, sender, rush), 50);
+        var ids = add(new Outbox(table, sender, spikeDetector), 50);
         sender.start();
 
         await().atMost(TIMEOUT).until(() -> rows() == 40);
@@ -253,8 +253,8 @@ class OutboxOutageIT {
     void a_message_that_cannot_be_sent_does_not_affect_others() {
         endOutage();
         var table = table(limits(100, 100));
-        var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
-        var outbox = new Outbox(table, sender, rush);
+        var sender = new OutboxSender(table, publisher, limits(100, 100), spikeDetector);
+        var outbox = new Outbox(table, sender, spikeDetector);
 
         var before = add(outbox, 2);
         transaction.executeWithoutResult(_ -> outbox.add(outgoing("no.such.topic")));
@@ -275,8 +275,8 @@ class OutboxOutageIT {
     void stopping_during_a_kafka_outage_keeps_the_rows() {
         var limits = limits(2000, 100);
         var table = table(limits);
-        var sender = new OutboxSender(table, publisher, limits, rush);
-        add(new Outbox(table, sender, rush), 1000);
+        var sender = new OutboxSender(table, publisher, limits, spikeDetector);
+        add(new Outbox(table, sender, spikeDetector), 1000);
         sender.start();
         await().atMost(TIMEOUT).until(() -> !lastErrors().isEmpty());
 
@@ -290,7 +290,7 @@ class OutboxOutageIT {
         return new Outgoing(
                 topic,
                 UUID.randomUUID().toString(),
-                new CustomerLeft(new CustomerId(UUID.randomUUID()), 1, Instant.EPOCH),
+                new CustomerDeleted(new CustomerId(UUID.randomUUID()), 1, Instant.EPOCH),
                 null);
     }
 
@@ -350,7 +350,7 @@ class OutboxOutageIT {
     }
 
     private void endOutage() {
-        network.open();
+        network.resumeListening();
         try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
         } catch (ExecutionException | InterruptedException e) {

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.Http;
-import com.winemall.starter.Http.Answer;
+import com.winemall.starter.Http.Response;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.LockWaits;
 import com.winemall.test.ServiceTest;
@@ -30,7 +30,7 @@ class IdempotencyIT {
     @Autowired private HousekeepingJob housekeeping;
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
-    private final IdempotencyKeyRepository answers;
+    private final IdempotencyKeyRepository idempotencyKeyRepository;
     private final Http anna;
     private final Http bert;
 
@@ -40,17 +40,17 @@ class IdempotencyIT {
     IdempotencyIT(
             JdbcClient jdbc,
             TransactionOperations transaction,
-            IdempotencyKeyRepository answers,
+            IdempotencyKeyRepository idempotencyKeyRepository,
             @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.transaction = transaction;
-        this.answers = answers;
+        this.idempotencyKeyRepository = idempotencyKeyRepository;
         this.anna = customer(port);
         this.bert = customer(port);
     }
 
     @Test
-    void a_repeated_request_gets_the_stored_answer() {
+    void a_retried_request_gets_the_stored_response() {
         var first = with(anna, key).post("/effects", effect(1));
         var second = with(anna, key).post("/effects", effect(1));
 
@@ -66,7 +66,7 @@ class IdempotencyIT {
     }
 
     @Test
-    void the_same_key_with_another_body_is_refused() {
+    void the_same_key_with_another_body_is_rejected() {
         var first = with(anna, key).post("/effects", effect(1));
         var second = with(anna, key).post("/effects", effect(2));
 
@@ -125,18 +125,18 @@ class IdempotencyIT {
                         .mapToObj(_ -> with(anna, key).postAsync("/effects", effect(1)))
                         .toList();
 
-        var answers = requests.stream().map(CompletableFuture::join).toList();
+        var responses = requests.stream().map(CompletableFuture::join).toList();
 
-        assertThat(answers)
-                .allMatch(answer -> answer.status() == 201 || isInProgress(answer))
-                .anyMatch(answer -> answer.status() == 201);
-        assertThat(answers.stream().filter(answer -> answer.status() == 201).map(Answer::body))
+        assertThat(responses)
+                .allMatch(response -> response.status() == 201 || isInProgress(response))
+                .anyMatch(response -> response.status() == 201);
+        assertThat(responses.stream().filter(response -> response.status() == 201).map(Response::body))
                 .containsOnly(with(anna, key).post("/effects", effect(1)).body());
         assertThat(created()).isEqualTo(1);
     }
 
     @Test
-    void a_repeated_request_during_the_first_gets_409() {
+    void a_retried_request_during_the_first_gets_409() {
         var gate = UUID.randomUUID();
         jdbc.sql("insert into effect values (:id, 'gate')").param("id", gate).update();
         var body = after(gate);
@@ -159,11 +159,11 @@ class IdempotencyIT {
     }
 
     @Test
-    void a_refusal_is_rolled_back_and_not_stored() {
+    void a_rejection_is_rolled_back_and_not_stored() {
         var later = UUID.randomUUID();
 
-        var refused = with(anna, key).post("/effects", after(later));
-        assertThat(refused.status()).isEqualTo(404);
+        var rejected = with(anna, key).post("/effects", after(later));
+        assertThat(rejected.status()).isEqualTo(404);
         assertThat(created()).isZero();
 
         jdbc.sql("insert into effect values (:id, 'later')").param("id", later).update();
@@ -182,11 +182,11 @@ class IdempotencyIT {
     @Test
     void a_key_has_1_to_255_characters() {
         for (var bad : List.of("", "   ", "k".repeat(256))) {
-            var answer = with(anna, bad).post("/effects", effect(1));
+            var response = with(anna, bad).post("/effects", effect(1));
 
-            assertThat(answer.status()).isEqualTo(400);
-            assertThat(answer.json().get("code").asString()).isEqualTo("INVALID_REQUEST");
-            assertThat(answer.json().get("errors").get(0).get("field").asString())
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.json().get("code").asString()).isEqualTo("INVALID_REQUEST");
+            assertThat(response.json().get("errors").get(0).get("field").asString())
                     .isEqualTo("Idempotency-Key");
         }
         assertThat(created()).isZero();
@@ -206,31 +206,31 @@ class IdempotencyIT {
     }
 
     @Test
-    void without_a_key_a_refusal_is_rolled_back() {
-        var refused = anna.post("/effects", after(UUID.randomUUID()));
+    void without_a_key_a_rejection_is_rolled_back() {
+        var rejected = anna.post("/effects", after(UUID.randomUUID()));
 
-        assertThat(refused.status()).isEqualTo(404);
+        assertThat(rejected.status()).isEqualTo(404);
         assertThat(created()).as("undone").isZero();
     }
 
     @Test
-    void answers_are_deleted_after_48_hours() {
+    void responses_are_deleted_after_48_hours() {
         var recent = UUID.randomUUID().toString();
         var old = with(anna, key).post("/effects", effect(1));
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
         with(anna, recent).post("/effects", effect(1));
 
-        TestClock.RUNNING.advance(IdempotencyKeyRepository.KEPT_FOR.minusMinutes(1));
+        TestClock.RUNNING.advance(IdempotencyKeyRepository.RETENTION.minusMinutes(1));
 
         assertThat(with(anna, recent).post("/effects", effect(1)).status()).isEqualTo(201);
         assertThat(created()).as("the recent one was replayed").isEqualTo(2);
         assertThat(with(anna, key).post("/effects", effect(1)).body()).isNotEqualTo(old.body());
         assertThat(created()).as("the old one is new again").isEqualTo(3);
-        assertThat(IdempotencyKeyRepository.KEPT_FOR).isGreaterThanOrEqualTo(Duration.ofHours(24));
+        assertThat(IdempotencyKeyRepository.RETENTION).isGreaterThanOrEqualTo(Duration.ofHours(24));
     }
 
     @Test
-    void all_old_answers_are_deleted() {
+    void all_old_responses_are_deleted() {
         int many = HousekeepingJob.BATCH_MAX * 2 + 1;
         jdbc.sql(
                         """
@@ -242,7 +242,7 @@ class IdempotencyIT {
                 .param("many", many)
                 .update();
 
-        housekeeping.tidy(answers);
+        housekeeping.purge(idempotencyKeyRepository);
 
         assertThat(
                         jdbc.sql("select count(*) from idempotency_key where person = 'old'")
@@ -273,14 +273,14 @@ class IdempotencyIT {
                 .single();
     }
 
-    private static void assertReused(Answer answer) {
-        assertThat(answer.status()).isEqualTo(422);
-        assertThat(answer.json().get("code").asString()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
+    private static void assertReused(Response response) {
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.json().get("code").asString()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
     }
 
-    private static boolean isInProgress(Answer answer) {
-        return answer.status() == 409
-                && answer.json().get("code").asString().equals("REQUEST_IN_PROGRESS");
+    private static boolean isInProgress(Response response) {
+        return response.status() == 409
+                && response.json().get("code").asString().equals("REQUEST_IN_PROGRESS");
     }
 
     private static Http with(Http client, String key) {

@@ -43,18 +43,18 @@ class PhotoTest {
     }
 
     @Test
-    void what_cannot_be_read_is_refused() throws IOException {
-        assertRefused(new byte[0], "JPEG or PNG");
-        assertRefused(file("gif", 30, 90), "JPEG or PNG");
-        assertRefused(Arrays.copyOf(file("png", 30, 90), 60), "damaged");
+    void what_cannot_be_read_is_rejected() throws IOException {
+        assertRejected(new byte[0], "JPEG or PNG");
+        assertRejected(file("gif", 30, 90), "JPEG or PNG");
+        assertRejected(Arrays.copyOf(file("png", 30, 90), 60), "damaged");
     }
 
     @Test
-    void a_small_file_with_many_pixels_is_refused_before_they_are_decoded() throws IOException {
+    void a_small_file_with_many_pixels_is_rejected_before_they_are_decoded() throws IOException {
         var file = file("png", 4_001, 1_000);
 
         assertThat(file).hasSizeLessThan(10_000);
-        assertRefused(file, "at most 4000000 pixels");
+        assertRejected(file, "at most 4000000 pixels");
     }
 
     @Test
@@ -150,11 +150,11 @@ class PhotoTest {
                 .array();
     }
 
-    private static void assertRefused(byte[] file, String reason) {
+    private static void assertRejected(byte[] file, String reason) {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> Photo.of(file))
                 .withMessageContaining(reason)
-                .matches(refused -> refused.problem().code().equals("UNREADABLE_PHOTO"));
+                .matches(rejected -> rejected.problem().code().equals("UNREADABLE_PHOTO"));
     }
 
     private static byte[] file(String format, int width, int height) throws IOException {

@@ -103,13 +103,13 @@ public record Adjustment(
         return with(null, null, stockSettledAt, dueAt);
     }
 
-    public Adjustment withNotes(@Nullable String why, @Nullable String words) {
-        return with(why, words, stockSettledAt, dueAt);
+    public Adjustment withNotes(@Nullable String newReason, @Nullable String newMessage) {
+        return with(newReason, newMessage, stockSettledAt, dueAt);
     }
 
     private Adjustment with(
-            @Nullable String why,
-            @Nullable String words,
+            @Nullable String newReason,
+            @Nullable String newMessage,
             @Nullable Instant settledAt,
             @Nullable Instant due) {
         return new Adjustment(
@@ -122,8 +122,8 @@ public record Adjustment(
                 amount,
                 retained,
                 repriced,
-                why,
-                words,
+                newReason,
+                newMessage,
                 requestedAt,
                 settledAt,
                 due);

@@ -35,8 +35,8 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
     /// higher one is goodwill, and beyond the order total it reverses earlier deductions.
     ///
     /// @return empty if the amount is for a wine or for the delivery, and that costs less
-    public Optional<BillChange> refunding(long wanted, AmountFor subject) {
-        long excess = wanted - refund();
+    public Optional<BillChange> refunding(long amount, AmountFor subject) {
+        long excess = amount - refund();
         long goodwill =
                 Math.clamp(
                         excess,
@@ -61,7 +61,7 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
                                 after.after(member.with(basis)),
                                 discountLost,
                                 goodwill))
-                .filter(it -> it.refund() == wanted);
+                .filter(it -> it.refund() == amount);
     }
 
     Bill billBefore() {

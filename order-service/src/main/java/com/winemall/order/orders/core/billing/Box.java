@@ -107,14 +107,14 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
     /// whose wines have become cheaper.
     private Map<OrderId, Long> deliveryShares(long delivery) {
         Map<OrderId, Long> shares = new HashMap<>();
-        long open = delivery;
+        long unallocated = delivery;
         for (boolean mayRise : List.of(false, true)) {
             for (var member : paid().toList()) {
                 long room = Math.max(0, member.bill().total() - member.wines().total());
-                long most = mayRise ? room : Math.min(room, member.bill().deliveryCost());
-                long more = Math.min(open, most - shares.getOrDefault(member.id(), 0L));
+                long limit = mayRise ? room : Math.min(room, member.bill().deliveryCost());
+                long more = Math.min(unallocated, limit - shares.getOrDefault(member.id(), 0L));
                 shares.merge(member.id(), more, Long::sum);
-                open -= more;
+                unallocated -= more;
             }
         }
         return shares;

@@ -17,8 +17,8 @@ public record DepartedUnits(Order order, List<Adjustment> adjustments) {
     /// Returns the units of each wine of the order, or nothing if they may have changed after this
     /// time.
     public Map<ProductId, Integer> at(Instant time) {
-        boolean hasLeft = order.status().hasLeft();
-        if ((hasLeft && handedOverAt().isAfter(time))
+        boolean hasLeft = order.status().isDispatched();
+        if ((hasLeft && dispatchedAt().isAfter(time))
                 || adjustments.stream()
                         .anyMatch(
                                 it -> !it.removed().isEmpty() && it.requestedAt().isAfter(time))) {
@@ -33,7 +33,7 @@ public record DepartedUnits(Order order, List<Adjustment> adjustments) {
     }
 
     /// An order that has left without a shipment was handed to its customer.
-    private Instant handedOverAt() {
+    private Instant dispatchedAt() {
         var shippedAt = order.handover().shippedAt();
         return shippedAt != null
                 ? shippedAt

@@ -42,7 +42,7 @@ public final class BillingState {
 
     /// Returns the bottles below which the customer can only cancel the whole order. Bottles that
     /// the shop has taken out go on counting towards the minimum of its offer.
-    public int bottlesToKeep() {
+    public int minimumBottlesRemaining() {
         var takenOut =
                 Bottles.sum(
                         state.basis.lines(),

@@ -38,25 +38,25 @@ public record FulfilmentSettings(
     }
 
     /// Returns today's rate for the address, or empty if there is no address or it has no zone.
-    public Optional<DeliveryRate> rateTo(@Nullable Fulfilment wanted) {
-        var address = wanted == null ? null : wanted.address();
+    public Optional<DeliveryRate> rateTo(@Nullable Fulfilment requested) {
+        var address = requested == null ? null : requested.address();
         return address == null
                 ? Optional.empty()
                 : tariff.rateAt(address.country(), address.postalCode());
     }
 
     /// Returns the rate that the order has if its customer makes this choice.
-    public DeliveryRate rateFor(Order order, Fulfilment wanted) {
+    public DeliveryRate rateFor(Order order, Fulfilment requested) {
         var agreed = order.conditions();
-        return rateTo(wanted).map(agreed::rateInZoneOf).orElse(agreed.delivery());
+        return rateTo(requested).map(agreed::rateInZoneOf).orElse(agreed.delivery());
     }
 
     /// Returns whether an order with this choice pays for delivery.
     ///
-    /// @param wanted the customer's choice, or null. An order without one counts as a delivery if
+    /// @param requested the customer's choice, or null. An order without one counts as a delivery if
     ///   the shop offers no pick-up. Otherwise staff decide later, and delivery is not charged.
-    public boolean chargesDelivery(@Nullable Fulfilment wanted) {
-        return wanted == null ? !pickup : wanted.type() == Fulfilment.Type.DELIVERY;
+    public boolean chargesDelivery(@Nullable Fulfilment requested) {
+        return requested == null ? !pickup : requested.type() == Fulfilment.Type.DELIVERY;
     }
 
     /// Returns whether the order still needs an address: the customer has given none, and the shop
@@ -66,8 +66,8 @@ public record FulfilmentSettings(
     }
 
     /// Returns false for a delivery to a place without a zone.
-    public boolean reaches(Fulfilment wanted) {
-        return wanted.address() == null || rateTo(wanted).isPresent();
+    public boolean reaches(Fulfilment requested) {
+        return requested.address() == null || rateTo(requested).isPresent();
     }
 
     public boolean offers(Fulfilment.Type type) {
@@ -79,8 +79,8 @@ public record FulfilmentSettings(
 
     /// The customer's choice holds even if the shop has stopped offering it since.
     public boolean canReachCustomerBy(Order order, Fulfilment.Type type) {
-        var wanted = order.fulfilment();
-        return wanted == null ? offers(type) : wanted.type() == type;
+        var fulfilment = order.fulfilment();
+        return fulfilment == null ? offers(type) : fulfilment.type() == type;
     }
 
     /// @param id the store ID; null for the first open store

@@ -35,15 +35,15 @@ public final class Handover {
 
     /// An order that was added to a box leaves it.
     @Internal
-    public void choose(Fulfilment wanted, VatRate vat, long deliveryCost) {
-        moveTo(wanted, vat);
+    public void choose(Fulfilment requested, VatRate vat, long deliveryCost) {
+        moveTo(requested, vat);
         revision.edit().boxId = null;
         order.setBill(state.bill.withDeliveryCost(deliveryCost));
     }
 
     @Internal
-    public void changeAddress(Fulfilment wanted, VatRate vat) {
-        moveTo(wanted, vat);
+    public void changeAddress(Fulfilment requested, VatRate vat) {
+        moveTo(requested, vat);
         revision.edit().addressChangedAt =
                 state.status == OrderStatus.PREPARING ? revision.now() : state.addressChangedAt;
     }
@@ -53,9 +53,9 @@ public final class Handover {
         revision.edit().conditions = order.conditions().with(vat);
     }
 
-    private void moveTo(Fulfilment wanted, VatRate vat) {
+    private void moveTo(Fulfilment requested, VatRate vat) {
         setVat(vat);
-        revision.edit().fulfilment = wanted;
+        revision.edit().fulfilment = requested;
     }
 
     @Internal
@@ -100,9 +100,9 @@ public final class Handover {
     }
 
     private void withdrawNumbersExcept(List<String> kept) {
-        var present = state.shipment == null ? List.<String>of() : state.shipment.trackingNumbers();
+        var current = state.shipment == null ? List.<String>of() : state.shipment.trackingNumbers();
         revision.edit().withdrawnNumbers =
-                Stream.concat(state.withdrawnNumbers.stream(), present.stream())
+                Stream.concat(state.withdrawnNumbers.stream(), current.stream())
                         .filter(it -> !kept.contains(it))
                         .distinct()
                         .toList();
@@ -179,10 +179,10 @@ public final class Handover {
     }
 
     public boolean goesToCountryOf(Fulfilment other) {
-        var own = state.fulfilment == null ? null : state.fulfilment.address();
-        return own != null
+        var address = state.fulfilment == null ? null : state.fulfilment.address();
+        return address != null
                 && other.address() != null
-                && own.country().equals(other.address().country());
+                && address.country().equals(other.address().country());
     }
 
     /// Returns whether the other order is in the same parcel as this one, or is to go into it. An

@@ -77,7 +77,7 @@ public record OfflinePayment(
         return new OfflinePayment(method, choices, keptUntil, pendingPickup, amount, entries);
     }
 
-    public OfflinePayment askedUntil(Instant deadline) {
+    public OfflinePayment withRequestedDeadline(Instant deadline) {
         return new OfflinePayment(method, choices, deadline, pendingPickup, used, entries);
     }
 

@@ -80,7 +80,7 @@ public final class OfflinePaymentState {
     }
 
     /// Returns whether a reopened order's bottles were sold at the point of sale (POS).
-    public boolean hasLostItsBottles() {
+    public boolean hasLostStock() {
         return state.isReopened && state.isShort && state.status == OrderStatus.NOTPAYED;
     }
 
@@ -101,7 +101,7 @@ public final class OfflinePaymentState {
     @Internal
     public void setOfflinePayment(OfflinePayment next) {
         order.revision().edit().offlinePayment = next;
-        order.wakeIfDecided();
+        order.scheduleNowIfDecided();
     }
 
     /// Undoes [Order#markPaid], and all that staff have done since to prepare the order.

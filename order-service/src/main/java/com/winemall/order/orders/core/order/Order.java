@@ -98,15 +98,15 @@ public final class Order {
 
     /// Creates an order that reinstates this lapsed one, with its prices and conditions.
     public Order successor(
-            Placement next, Checkout checkout, OfflinePayment account, OrderTimes times) {
+            Placement next, Checkout checkout, OfflinePayment ledger, OrderTimes times) {
         var lines =
-                linesLeft().stream()
+                remainingLines().stream()
                         .map(it -> LineItem.agreed(it.productId(), it.quantity(), it.unitPrice()))
                         .toList();
         var successor = OrderState.pending(lines, checkout, times, next.at());
         successor.fulfilment = state.fulfilment;
         successor.conditions = conditions();
-        successor.offlinePayment = account.askedUntil(next.at());
+        successor.offlinePayment = ledger.withRequestedDeadline(next.at());
         successor.reinstates = id();
         return new Order(next, successor);
     }
@@ -134,7 +134,7 @@ public final class Order {
 
     /// Called once, when the order is placed.
     @Internal
-    public void agree(Conditions conditions) {
+    public void setConditions(Conditions conditions) {
         state.conditions = conditions;
     }
 
@@ -157,9 +157,9 @@ public final class Order {
     }
 
     @Internal
-    public void backorder(int place, Instant askAgainAt) {
-        revision.edit().position = place;
-        move(OrderTransition.BACKORDER, askAgainAt);
+    public void backorder(int position, Instant resendAt) {
+        revision.edit().position = position;
+        move(OrderTransition.BACKORDER, resendAt);
     }
 
     /// Sets the prices once the stock is reserved. A backorder leaves its queue.
@@ -177,35 +177,35 @@ public final class Order {
     }
 
     @Internal
-    public void requestCancellation(Cancellation wanted, Instant askAgainAt) {
-        revision.edit().cancellation = wanted;
-        reschedule(askAgainAt);
+    public void requestCancellation(Cancellation cancellation, Instant resendAt) {
+        revision.edit().cancellation = cancellation;
+        reschedule(resendAt);
     }
 
     /// Ends the order before the saga has compensated.
     ///
-    /// @param askAgainAt when to resend the event to the saga
+    /// @param resendAt when to resend the event to the saga
     @Internal
-    public void end(Cancellation why, Instant askAgainAt) {
-        boolean isTimeout = why.reason() == CancelReason.PAYMENT_TIMEOUT;
-        move(isTimeout ? OrderTransition.TIME_OUT : OrderTransition.CANCEL, askAgainAt);
-        recordEnd(why);
+    public void end(Cancellation cancellation, Instant resendAt) {
+        boolean isTimeout = cancellation.reason() == CancelReason.PAYMENT_TIMEOUT;
+        move(isTimeout ? OrderTransition.TIME_OUT : OrderTransition.CANCEL, resendAt);
+        recordEnd(cancellation);
     }
 
     /// Ends the order because the saga has compensated.
     @Internal
-    public void endWithSaga(Cancellation why) {
-        move(OrderTransition.ofSagaCancellation(why.reason()), null);
-        recordEnd(why);
+    public void endWithSaga(Cancellation cancellation) {
+        move(OrderTransition.ofSagaCancellation(cancellation.reason()), null);
+        recordEnd(cancellation);
     }
 
     /// Keeps the reason, and any note or message that staff wrote.
-    private void recordEnd(Cancellation why) {
-        revision.edit().reason = why.reason();
+    private void recordEnd(Cancellation cancellation) {
+        revision.edit().reason = cancellation.reason();
         revision.edit().position = null;
-        if (why.reason() == CancelReason.OPERATOR
-                && (why.note() != null || why.message() != null)) {
-            revision.edit().cancellation = why;
+        if (cancellation.reason() == CancelReason.OPERATOR
+                && (cancellation.note() != null || cancellation.message() != null)) {
+            revision.edit().cancellation = cancellation;
         }
     }
 
@@ -218,8 +218,8 @@ public final class Order {
     }
 
     @Internal
-    public void authorize(@Nullable Instant askAgainAt) {
-        move(OrderTransition.AUTHORISE_PAYMENT, askAgainAt);
+    public void authorize(@Nullable Instant resendAt) {
+        move(OrderTransition.AUTHORISE_PAYMENT, resendAt);
     }
 
     @Internal
@@ -244,14 +244,14 @@ public final class Order {
     @Internal
     public void setBill(Bill next) {
         revision.edit().bill = next;
-        wakeIfDecided();
+        scheduleNowIfDecided();
     }
 
     /// Triggers the timer when recorded payments cover the order, or when a reopened order has lost
     /// its stock, whichever change caused it.
-    void wakeIfDecided() {
+    void scheduleNowIfDecided() {
         var offline = offline();
-        if (offline.isCovered() || offline.hasLostItsBottles()) {
+        if (offline.isCovered() || offline.hasLostStock()) {
             setDueAt(revision.now());
         }
     }
@@ -268,8 +268,8 @@ public final class Order {
     }
 
     @Internal
-    public void markTold(Instant at) {
-        revision.edit(Change.INTERNAL).toldAt = at;
+    public void markNotified(Instant at) {
+        revision.edit(Change.INTERNAL).notifiedAt = at;
     }
 
     @Internal
@@ -285,7 +285,7 @@ public final class Order {
     @Internal
     public void setShort(boolean isShort) {
         revision.edit().isShort = isShort;
-        wakeIfDecided();
+        scheduleNowIfDecided();
     }
 
     @Internal
@@ -295,9 +295,9 @@ public final class Order {
 
     @Internal
     public void erasePersonalData() {
-        var was = state.cancellation;
+        var previous = state.cancellation;
         revision.edit(Change.INTERNAL).cancellation =
-                was == null ? null : new Cancellation(was.reason(), null);
+                previous == null ? null : new Cancellation(previous.reason(), null);
         revision.edit(Change.INTERNAL).erasedCountry = handover().country();
         revision.edit(Change.INTERNAL).fulfilment = null;
     }
@@ -321,7 +321,7 @@ public final class Order {
 
     private void reschedule(@Nullable Instant due) {
         revision.edit().dueAt = due;
-        wakeIfDecided();
+        scheduleNowIfDecided();
     }
 
     /// Returns the status that the order had when it was loaded.
@@ -331,7 +331,7 @@ public final class Order {
 
     /// Returns whether the saga rejected the order, so that the customer never got a payment
     /// request.
-    public boolean wasRefused() {
+    public boolean wasRejected() {
         return state.status.isEnded() && state.paymentDueAt == null && state.cancellation == null;
     }
 
@@ -346,15 +346,15 @@ public final class Order {
 
     /// Whether it has left the shop, and all its bottles or all its money were refunded since.
     public boolean isRefunded() {
-        return state.refunded || (state.status.hasLeft() && units() == 0);
+        return state.refunded || (state.status.isDispatched() && units() == 0);
     }
 
     /// Returns whether only staff can cancel the order. A customer cannot cancel a packed order,
     /// because staff have to unpack the parcel.
-    public boolean needsStaffFor(Cancellation wanted) {
+    public boolean needsStaffFor(Cancellation cancellation) {
         return state.status == OrderStatus.PREPARING
                 && state.packedAt != null
-                && wanted.reason() == CancelReason.CUSTOMER_REQUEST;
+                && cancellation.reason() == CancelReason.CUSTOMER_REQUEST;
     }
 
     /// Creates the cancellation that this caller requests: as the customer if the order is the
@@ -384,7 +384,7 @@ public final class Order {
     }
 
     /// Returns the lines without those that were cancelled or refunded completely.
-    public List<LineItem> linesLeft() {
+    public List<LineItem> remainingLines() {
         return lines().stream().filter(line -> line.quantity() > 0).toList();
     }
 
@@ -523,8 +523,8 @@ public final class Order {
     }
 
     /// Returns when the ballot winner was emailed; null before that, and for other orders.
-    public @Nullable Instant toldAt() {
-        return state.toldAt;
+    public @Nullable Instant notifiedAt() {
+        return state.notifiedAt;
     }
 
     public @Nullable Instant deadlineCountsFrom() {

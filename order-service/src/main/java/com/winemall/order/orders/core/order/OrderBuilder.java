@@ -63,8 +63,8 @@ public final class OrderBuilder {
         return this;
     }
 
-    public OrderBuilder toldAt(@Nullable Instant toldAt) {
-        state().toldAt = toldAt;
+    public OrderBuilder notifiedAt(@Nullable Instant notifiedAt) {
+        state().notifiedAt = notifiedAt;
         return this;
     }
 

@@ -15,7 +15,7 @@ public final class OrderRevision {
     private final OrderState state;
     private @Nullable Instant now;
     private boolean isChanged;
-    private boolean isAnnounced;
+    private boolean needsNotification;
     private boolean hasUnpublishedVersion;
 
     OrderRevision(OrderState state) {
@@ -53,7 +53,7 @@ public final class OrderRevision {
         if (change != Change.BY_AUDIT) {
             state.updatedAt = time;
         }
-        isAnnounced |= change != Change.TRANSIENT;
+        needsNotification |= change != Change.TRANSIENT;
         return state;
     }
 
@@ -77,8 +77,8 @@ public final class OrderRevision {
     }
 
     /// Returns whether waiting requests and connected clients have to be notified.
-    public boolean isAnnounced() {
-        return isAnnounced;
+    public boolean needsNotification() {
+        return needsNotification;
     }
 
     enum Change {

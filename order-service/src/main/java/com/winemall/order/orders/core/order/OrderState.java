@@ -37,7 +37,7 @@ final class OrderState {
     @Nullable Integer position;
 
     @Nullable Instant paymentDueAt;
-    @Nullable Instant toldAt;
+    @Nullable Instant notifiedAt;
 
     /// See [GracePeriod#isAtProvider].
     boolean isAtProvider;

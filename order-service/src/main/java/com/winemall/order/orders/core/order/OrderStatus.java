@@ -25,7 +25,7 @@ public enum OrderStatus {
     }
 
     /// Whether the order is decided, not being paid, and not sent or collected.
-    public boolean isCancellableAtOnce() {
+    public boolean isImmediatelyCancellable() {
         return this == NOTPAYED || this == PREPARING || this == READY;
     }
 
@@ -35,13 +35,13 @@ public enum OrderStatus {
     }
 
     /// Whether the carrier or the customer has the wine.
-    public boolean hasLeft() {
+    public boolean isDispatched() {
         return this == SHIPPING || this == DELIVERED || this == COLLECTED;
     }
 
     /// Whether the order is paid and has not ended.
     public boolean isPaid() {
-        return isInShop() || hasLeft();
+        return isInShop() || isDispatched();
     }
 
     public boolean isEnded() {

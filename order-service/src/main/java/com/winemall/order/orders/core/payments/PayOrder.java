@@ -15,7 +15,7 @@ public record PayOrder(
 
         /// The payment is authorised, or its result is still unknown. The order status shows
         /// whether it is paid, still PAYING, or has ended.
-        record Taken(Order order) implements Outcome {}
+        record Accepted(Order order) implements Outcome {}
 
         /// The provider declined the card. The customer may try another one before the deadline.
         record Declined(Order order, String reason) implements Outcome {}
@@ -36,33 +36,33 @@ public record PayOrder(
 
         /// This service has not confirmed a payment. The provider's payment window may nevertheless
         /// have charged the customer.
-        sealed interface Refusal extends Outcome {
+        sealed interface Rejection extends Outcome {
 
             Order order();
         }
 
         /// The provider cannot be reached.
-        record Unavailable(Order order) implements Refusal {}
+        record Unavailable(Order order) implements Rejection {}
 
         /// The deadline has passed.
-        record WindowClosed(Order order) implements Refusal {}
+        record WindowClosed(Order order) implements Rejection {}
 
         /// The order has no address, and the shop offers no pick-up.
-        record AddressMissing(Order order) implements Refusal {}
+        record AddressMissing(Order order) implements Rejection {}
 
         /// With the chosen pick-up or delivery, the amount would be too small to charge.
-        record TooCheap(Order order) implements Refusal {}
+        record BelowMinimumCharge(Order order) implements Rejection {}
 
         /// Paying at pick-up is only possible for an order that is collected in a store.
-        record PickupNeeded(Order order) implements Refusal {}
+        record PickupRequired(Order order) implements Rejection {}
 
         /// The customer has changed the payment method too often.
-        record MethodIsFixed(Order order) implements Refusal {}
+        record MethodIsFixed(Order order) implements Rejection {}
 
         /// The order costs more than the customer was shown.
-        record TotalRose(Order order) implements Refusal {}
+        record TotalIncreased(Order order) implements Rejection {}
 
         /// The order's status does not allow a payment.
-        record NotPayable(Order order) implements Refusal {}
+        record NotPayable(Order order) implements Rejection {}
     }
 }

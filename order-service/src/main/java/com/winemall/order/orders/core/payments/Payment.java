@@ -82,7 +82,7 @@ public record Payment(
 
     /// Creates a payment for money that the provider's payment window has charged without a request
     /// from this service. The money has to be returned.
-    public static Payment unasked(OrderId order, long amount, PaymentMode mode, Instant now) {
+    public static Payment unsolicited(OrderId order, long amount, PaymentMode mode, Instant now) {
         return new Payment(
                 order,
                 amount,
@@ -122,8 +122,8 @@ public record Payment(
 
     /// Returns whether this is a test payment and the shop has gone live since. The shop's live
     /// keys cannot reach such a payment at the provider.
-    public boolean isFromTrialBefore(PaymentMode now) {
-        return test && !now.test();
+    public boolean isFromTrialBefore(PaymentMode currentMode) {
+        return test && !currentMode.test();
     }
 
     public Charge charge() {
@@ -131,7 +131,7 @@ public record Payment(
     }
 
     /// Returns the refundable balance, in minor units.
-    public long rest() {
+    public long refundableAmount() {
         return amount - refunded;
     }
 
@@ -144,20 +144,20 @@ public record Payment(
     /// Keeps the lease, which doubles as the first timeout of the wait for the saga (ADR 118).
     ///
     /// @param providerReference the provider's payment ID; null if it has none
-    /// @param takenAt the capture time; null if the payment is only authorised
+    /// @param captureTime the capture time; null if the payment is only authorised
     public Payment authorized(
-            @Nullable String providerReference, @Nullable Instant takenAt, Instant now) {
-        var known = providerReference == null ? reference : providerReference;
-        return moved(PaymentStatus.AUTHORIZED, takenAt, dueAt, null, known, now);
+            @Nullable String providerReference, @Nullable Instant captureTime, Instant now) {
+        var mergedReference = providerReference == null ? reference : providerReference;
+        return withStatus(PaymentStatus.AUTHORIZED, captureTime, dueAt, null, mergedReference, now);
     }
 
     /// Ends the lease of an authorised payment, whose order's timer takes over.
     public Payment withoutLease() {
-        return withNextCall(attempt, null, 0, null, updatedAt);
+        return withNextRequest(attempt, null, 0, null, updatedAt);
     }
 
     public Payment failed(String reason, Instant now) {
-        return moved(PaymentStatus.FAILED, capturedAt, null, reason, reference, now);
+        return withStatus(PaymentStatus.FAILED, capturedAt, null, reason, reference, now);
     }
 
     /// Makes a failed attempt of an offline payment that was a mistake. If the provider has yet to
@@ -188,15 +188,15 @@ public record Payment(
     /// Keeps the lease if it outlasts a capture, because a new due time prevents a HOT update.
     public Payment capturing(Instant now) {
         var due = dueAt != null && dueAt.isAfter(now.plus(CAPTURE_MAX)) ? dueAt : now.plus(LEASE);
-        return moved(PaymentStatus.CAPTURING, capturedAt, due, null, reference, now);
+        return withStatus(PaymentStatus.CAPTURING, capturedAt, due, null, reference, now);
     }
 
     public Payment returning(@Nullable String reason, Instant now) {
-        return moved(PaymentStatus.RETURNING, capturedAt, now.plus(LEASE), reason, reference, now);
+        return withStatus(PaymentStatus.RETURNING, capturedAt, now.plus(LEASE), reason, reference, now);
     }
 
     /// Adds the provider's id of the payment, if it is missing.
-    public Payment knownAs(@Nullable String providerReference) {
+    public Payment withReferenceIfAbsent(@Nullable String providerReference) {
         return new Payment(
                 orderId,
                 amount,
@@ -239,7 +239,7 @@ public record Payment(
         return idle(PaymentStatus.RETURNED, capturedAt, reference, now);
     }
 
-    public Payment leftToRefund(Instant now) {
+    public Payment handedToRefund(Instant now) {
         return idle(PaymentStatus.RETURNED, capturedOr(now), reference, now);
     }
 
@@ -253,32 +253,32 @@ public record Payment(
             @Nullable Instant captured,
             @Nullable String providerReference,
             Instant now) {
-        return moved(to, captured, null, null, providerReference, now);
+        return withStatus(to, captured, null, null, providerReference, now);
     }
 
     /// Records that the provider did not respond, and schedules a retry.
     public Payment postponed(Instant due, String reason, Instant now) {
-        return withNextCall(attempt, due, failures + 1, reason, now);
+        return withNextRequest(attempt, due, failures + 1, reason, now);
     }
 
     /// Leases an offline payment to void or refund the order's earlier online attempt.
     public Payment closingEarlierAttempt(Instant now) {
-        return withNextCall(attempt, now.plus(LEASE), 0, null, now);
+        return withNextRequest(attempt, now.plus(LEASE), 0, null, now);
     }
 
     /// Records that the provider has closed the attempt that came before this offline payment.
     public Payment earlierAttemptClosed(Instant now) {
-        return withNextCall(attempt, null, 0, null, now);
+        return withNextRequest(attempt, null, 0, null, now);
     }
 
     /// Records that the provider rejected the refund of the earlier online attempt. The retry uses a
     /// new name and backs off.
-    public Payment refundRefused(Duration delay, String reason, Instant now) {
+    public Payment refundRejected(Duration delay, String reason, Instant now) {
         var due = now.plus(delay.multipliedBy(attempt - 1L));
-        return withNextCall(attempt + 1, due, failures + 1, reason, now);
+        return withNextRequest(attempt + 1, due, failures + 1, reason, now);
     }
 
-    private Payment withNextCall(
+    private Payment withNextRequest(
             int nextAttempt,
             @Nullable Instant due,
             int failedCalls,
@@ -302,7 +302,7 @@ public record Payment(
                 method);
     }
 
-    private Payment moved(
+    private Payment withStatus(
             PaymentStatus to,
             @Nullable Instant captured,
             @Nullable Instant due,

@@ -31,21 +31,21 @@ public record PaymentExtension(
         return new CommandId(orderId + "/extension/" + number);
     }
 
-    public boolean awaits(CommandId answered) {
-        return status == Status.REQUESTED && commandId().equals(answered);
+    public boolean awaits(CommandId replyId) {
+        return status == Status.REQUESTED && commandId().equals(replyId);
     }
 
     public PaymentExtension grant() {
         return new PaymentExtension(orderId, number, granted + 1, Status.GRANTED, paymentDueAt);
     }
 
-    public PaymentExtension refuse() {
-        return new PaymentExtension(orderId, number, granted, Status.REFUSED, paymentDueAt);
+    public PaymentExtension reject() {
+        return new PaymentExtension(orderId, number, granted, Status.REJECTED, paymentDueAt);
     }
 
     public enum Status {
         REQUESTED,
         GRANTED,
-        REFUSED
+        REJECTED
     }
 }

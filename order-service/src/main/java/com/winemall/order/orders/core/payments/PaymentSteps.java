@@ -5,18 +5,18 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
-import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaidTwice;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
@@ -32,14 +32,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the provider requests for each payment step. They block and run outside any transaction;
-/// `PaymentRules.applyAnswer` then applies the response. Idempotency keys make retries safe.
+/// `PaymentRules.applyResponse` then applies the response. Idempotency keys make retries safe.
 public record PaymentSteps(
         PaymentProvider provider, Attempts payments, PaymentMode mode, InstantSource clock) {
 
     /// Authorises a payment that has just started.
     public Authorization pay(Payment payment) {
-        var answer = authorize(payment);
-        return answer instanceof Unknown ? recover(payment) : answer;
+        var response = authorize(payment);
+        return response instanceof Unknown ? recover(payment) : response;
     }
 
     private Authorization authorize(Payment payment) {
@@ -47,18 +47,18 @@ public record PaymentSteps(
         return switch (provider.open(payment.charge())) {
             case Opened(var reference) ->
                     confirm(payment, payment.charge().withReference(reference), token);
-            case NotDone notDone -> notDone;
+            case NotProcessed notDone -> notDone;
         };
     }
 
     private Authorization confirm(Payment payment, Charge charge, PaymentToken token) {
-        if (!charge.equals(payment.charge()) && !payments.rememberReference(charge)) {
-            return new NotDone("another instance has ended this attempt");
+        if (!charge.equals(payment.charge()) && !payments.storeReference(charge)) {
+            return new NotProcessed("another instance has ended this attempt");
         }
-        var answer = provider.authorize(charge, token);
-        return answer instanceof Declined declined && charge.attempt() > 1
+        var response = provider.authorize(charge, token);
+        return response instanceof Declined declined && charge.attempt() > 1
                 ? declinedUnlessPaid(charge, declined)
-                : answer;
+                : response;
     }
 
     /// Checks whether the order is paid although this attempt was declined. An earlier attempt may
@@ -66,15 +66,15 @@ public record PaymentSteps(
     /// payment for the order.
     private Authorization declinedUnlessPaid(Charge charge, Declined declined) {
         return switch (provider.find(charge)) {
-            case Intent intent -> intent.answerTo(charge, mode).orElse(declined);
-            case NotKnown _ -> declined;
+            case Intent intent -> intent.authorizationFor(charge, mode).orElse(declined);
+            case IntentNotFound _ -> declined;
             case Unknown unknown -> unknown;
         };
     }
 
     /// Takes the next step of a payment that is due. An order that costs nothing goes through the
     /// same steps, but the provider is not called.
-    public Answer next(Payment payment) {
+    public ProviderResponse next(Payment payment) {
         if (payment.isOffline()) {
             return closeEarlierAttempt(payment);
         }
@@ -82,7 +82,7 @@ public record PaymentSteps(
             case AUTHORIZING -> payment.isFree() ? new Authorized(null) : recover(payment);
             case AUTHORIZED -> new StockPending();
             case CAPTURING -> capture(payment);
-            case RETURNING -> giveBack(payment);
+            case RETURNING -> voidOrRefund(payment);
             case FAILED, CAPTURED, RETURNED ->
                     throw new IllegalStateException(
                             payment.orderId() + " has no next step in " + payment.status());
@@ -90,7 +90,7 @@ public record PaymentSteps(
     }
 
     /// An attempt treated as failed may still have been authorised or captured (ADR 87).
-    private Answer closeEarlierAttempt(Payment offline) {
+    private ProviderResponse closeEarlierAttempt(Payment offline) {
         if (offline.isFromTrialBefore(mode)) {
             return new Released();
         }
@@ -99,72 +99,72 @@ public record PaymentSteps(
 
     /// The money was never revenue, so the order gets no refund of its own. It stays at the
     /// provider if it is disputed or cannot be refunded.
-    private Answer refundSecondPayment(Payment offline, Intent intent) {
+    private ProviderResponse refundSecondPayment(Payment offline, Intent intent) {
         var name = "paid-twice-" + offline.attempt();
-        long left = intent.atProvider();
-        var made = intent.refunds().get(name);
-        if (left == 0 || made != null || !intent.disputes().isEmpty()) {
-            return new PaidTwice(intent.amount(), left > 0 && !isAccepted(made));
+        long refundable = intent.atProvider();
+        var existing = intent.refunds().get(name);
+        if (refundable == 0 || existing != null || !intent.disputes().isEmpty()) {
+            return new PaidTwice(intent.amount(), refundable > 0 && !isAccepted(existing));
         }
-        var answer =
+        var response =
                 provider.refund(
                         offline.charge().withReference(intent.reference()),
-                        new RefundRequest(name, left, left));
-        return answer instanceof Answer tryAgain
+                        new RefundRequest(name, refundable, refundable));
+        return response instanceof ProviderResponse tryAgain
                 ? tryAgain
-                : new PaidTwice(intent.amount(), !isAccepted(answer));
+                : new PaidTwice(intent.amount(), !isAccepted(response));
     }
 
-    private static boolean isAccepted(@Nullable RefundAnswer answer) {
-        return answer instanceof Refunded || answer instanceof RefundPending;
+    private static boolean isAccepted(@Nullable RefundResponse response) {
+        return response instanceof Refunded || response instanceof RefundPending;
     }
 
     /// Recovers the result of an authorisation whose response was lost.
-    private Authorization recover(Payment asked) {
+    private Authorization recover(Payment submitted) {
         // Reload the payment, because the earlier request may have stored the provider's reference.
-        var payment = payments.find(asked.orderId()).filter(asked::isSameAttemptAs).orElse(asked);
+        var payment = payments.find(submitted.orderId()).filter(submitted::isSameAttemptAs).orElse(submitted);
         return switch (provider.find(payment.charge())) {
             case Intent intent ->
-                    intent.answerTo(payment.charge(), mode)
-                            .orElseGet(() -> notTaken(payment, intent));
-            case NotKnown _ -> authorizeAgain(payment);
+                    intent.authorizationFor(payment.charge(), mode)
+                            .orElseGet(() -> declineOrRetry(payment, intent));
+            case IntentNotFound _ -> authorizeAgain(payment);
             case Unknown unknown -> unknown;
         };
     }
 
-    private Authorization notTaken(Payment payment, Intent intent) {
+    private Authorization declineOrRetry(Payment payment, Intent intent) {
         return intent.money() == Money.NONE && intent.attempt() >= payment.attempt()
                 ? new Declined("the card was declined")
                 : authorizeAgain(payment);
     }
 
     /// Retries the authorisation with the same idempotency key, so the provider deduplicates a
-    /// delayed original. The original may still succeed after the retry returns [NotDone]. The next
+    /// delayed original. The original may still succeed after the retry returns [NotProcessed]. The next
     /// attempt then finds that authorisation, or it is voided when the order ends.
     private Authorization authorizeAgain(Payment payment) {
         return !payment.isLookup() && clock.instant().isBefore(payment.authorizeUntil())
                 ? authorize(payment)
-                : new NotDone("the deadline passed before the provider received the payment");
+                : new NotProcessed("the deadline passed before the provider received the payment");
     }
 
-    private Answer capture(Payment payment) {
+    private ProviderResponse capture(Payment payment) {
         boolean wasChargedAtOnce = payment.capturedAt() != null;
         return wasChargedAtOnce || payment.isFree() || payment.isFromTrialBefore(mode)
                 ? new Captured()
                 : provider.capture(payment.charge());
     }
 
-    private Answer giveBack(Payment payment) {
+    private ProviderResponse voidOrRefund(Payment payment) {
         if (payment.isFree() || payment.isFromTrialBefore(mode)) {
             return new Released();
         }
         if (payment.capturedAt() != null) {
-            return new RefundDue(payment.rest());
+            return new RefundDue(payment.refundableAmount());
         }
         return release(payment, intent -> new RefundDue(intent.amount()));
     }
 
-    private Answer release(Payment payment, Function<Intent, Answer> ifCaptured) {
+    private ProviderResponse release(Payment payment, Function<Intent, ProviderResponse> ifCaptured) {
         return switch (provider.release(payment.charge())) {
             case Released released -> released;
             // This service did not know of the capture, so it looks up the amount, which may differ
@@ -185,6 +185,6 @@ public record PaymentSteps(
         /// Stores the provider's id of a payment that is being authorised.
         ///
         /// @return false if that attempt is over
-        boolean rememberReference(Charge charge);
+        boolean storeReference(Charge charge);
     }
 }

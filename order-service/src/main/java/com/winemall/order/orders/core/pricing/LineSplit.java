@@ -12,14 +12,14 @@ import java.util.Optional;
 /// The lines of an order, split into the removed units and the rest. It only counts units, and
 /// `Box` prices them.
 ///
-/// @param rest all order lines with their remaining quantities, which may be 0
+/// @param remaining all order lines with their remaining quantities, which may be 0
 @Internal
-public record LineSplit(List<LineItem> removed, List<LineItem> rest) {
+public record LineSplit(List<LineItem> removed, List<LineItem> remaining) {
 
     /// @return empty if the order does not have these units
-    public static Optional<LineSplit> of(List<LineItem> lines, List<OrderLine> wanted) {
+    public static Optional<LineSplit> of(List<LineItem> lines, List<OrderLine> requested) {
         Map<ProductId, Integer> units = new HashMap<>();
-        wanted.forEach(line -> units.merge(line.productId(), line.quantity(), Math::addExact));
+        requested.forEach(line -> units.merge(line.productId(), line.quantity(), Math::addExact));
         List<LineItem> removed = new ArrayList<>();
         List<LineItem> rest = new ArrayList<>();
         for (var line : lines) {
@@ -32,7 +32,7 @@ public record LineSplit(List<LineItem> removed, List<LineItem> rest) {
             removed.add(line.withUnits(quantity));
             rest.add(line.withUnits(line.quantity() - quantity));
         }
-        return units.values().stream().allMatch(left -> left == 0)
+        return units.values().stream().allMatch(remaining -> remaining == 0)
                 ? Optional.of(new LineSplit(removed, rest))
                 : Optional.empty();
     }
@@ -44,10 +44,10 @@ public record LineSplit(List<LineItem> removed, List<LineItem> rest) {
 
     /// Returns whether the order keeps at least these units.
     public boolean keeps(List<OrderLine> units) {
-        return of(rest, units).isPresent();
+        return of(remaining, units).isPresent();
     }
 
     public boolean isEverything() {
-        return rest.stream().allMatch(line -> line.quantity() == 0);
+        return remaining.stream().allMatch(line -> line.quantity() == 0);
     }
 }

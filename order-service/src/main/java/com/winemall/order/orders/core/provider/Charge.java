@@ -20,7 +20,7 @@ public record Charge(OrderId orderId, long amount, int attempt, @Nullable String
                 : orderId + "/" + operation;
     }
 
-    public Charge withReference(@Nullable String known) {
-        return new Charge(orderId, amount, attempt, known);
+    public Charge withReference(@Nullable String providerReference) {
+        return new Charge(orderId, amount, attempt, providerReference);
     }
 }

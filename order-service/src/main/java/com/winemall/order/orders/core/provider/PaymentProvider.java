@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public interface PaymentProvider {
 
     /// Returns false in a shop that has no payment provider yet. No payment may begin there.
-    default boolean isSetUp() {
+    default boolean isConfigured() {
         return true;
     }
 
@@ -33,12 +33,12 @@ public interface PaymentProvider {
     /// Begins a payment. No money moves until [#authorize].
     ///
     /// @param returnTo the return URL, which receives the token for [#authorize] as `paymentKey`
-    Begun begin(Charge charge, URI returnTo);
+    BeginResponse begin(Charge charge, URI returnTo);
 
     /// Creates the provider's record of an attempt, for providers that choose the id themselves.
     /// The caller stores that id before it calls [#authorize], so no money is ever reserved under
     /// an id that is lost. The record of an earlier attempt is either reused or closed.
-    default Opening open(Charge charge) {
+    default OpenResponse open(Charge charge) {
         return new Opened(charge.reference());
     }
 
@@ -55,9 +55,9 @@ public interface PaymentProvider {
     /// with the request's name yet.
     ///
     /// @param charge the charge, with the reference from the [Intent]
-    RefundAnswer refund(Charge charge, RefundRequest request);
+    RefundResponse refund(Charge charge, RefundRequest request);
 
-    Found find(Charge charge);
+    IntentLookup find(Charge charge);
 
     /// Looks up a captured payment's card fingerprint, never the card number.
     default CardLookup cardOf(Charge charge) {
@@ -75,7 +75,7 @@ public interface PaymentProvider {
     /// state in the webhook, but fetches it from the provider.
     ///
     /// @param headers the request headers, with lower-case names
-    Notice read(Map<String, String> headers, byte[] body);
+    ProviderNotification parseWebhook(Map<String, String> headers, byte[] body);
 
     /// @param next the next page's cursor; null on the last page
     record LedgerPage(List<LedgerEntry> entries, @Nullable String next) {}
@@ -95,33 +95,33 @@ public interface PaymentProvider {
             this(orderId, money, amount, refunded, mode, null);
         }
 
-        public LedgerEntry withReference(@Nullable String known) {
-            return new LedgerEntry(orderId, money, amount, refunded, mode, known);
+        public LedgerEntry withReference(@Nullable String providerReference) {
+            return new LedgerEntry(orderId, money, amount, refunded, mode, providerReference);
         }
     }
 
     /// @param name the refund's name, which the provider stores and a retry reuses
-    /// @param left the refundable balance before this refund, in minor units; some providers reject
+    /// @param refundableAmount the refundable balance before this refund, in minor units; some providers reject
     ///   the refund if it has changed
-    record RefundRequest(String name, long amount, long left) {}
+    record RefundRequest(String name, long amount, long refundableAmount) {}
 
-    sealed interface Begun {}
+    sealed interface BeginResponse {}
 
-    sealed interface Opening {}
+    sealed interface OpenResponse {}
 
-    sealed interface Answer {}
+    sealed interface ProviderResponse {}
 
-    sealed interface Authorization extends Answer {}
+    sealed interface Authorization extends ProviderResponse {}
 
-    sealed interface Capture extends Answer {}
+    sealed interface Capture extends ProviderResponse {}
 
     sealed interface Release {}
 
-    sealed interface RefundAnswer {}
+    sealed interface RefundResponse {}
 
-    sealed interface Found {}
+    sealed interface IntentLookup {}
 
-    sealed interface Notice {}
+    sealed interface ProviderNotification {}
 
     sealed interface CardLookup {}
 
@@ -132,10 +132,10 @@ public interface PaymentProvider {
     ///
     /// @param url the provider's page, or `/pay/{id}` if its window needs a script of its own
     /// @param parameters the parameters for that script
-    record PaymentPage(URI url, Map<String, String> parameters) implements Begun {}
+    record PaymentPage(URI url, Map<String, String> parameters) implements BeginResponse {}
 
     /// @param reference the provider's own id of the payment; null if it has none yet
-    record Opened(@Nullable String reference) implements Opening {}
+    record Opened(@Nullable String reference) implements OpenResponse {}
 
     /// @param reference the provider's own id of the payment
     record Authorized(@Nullable String reference) implements Authorization {}
@@ -160,48 +160,48 @@ public interface PaymentProvider {
     /// The request had no effect: the provider was unreachable or reported itself unavailable. This
     /// says nothing about earlier requests, or about what the customer did in the provider's
     /// window.
-    record NotDone(String reason) implements Authorization, Begun, Opening {}
+    record NotProcessed(String reason) implements Authorization, BeginResponse, OpenResponse {}
 
     /// The lease of an authorised payment has expired before the saga committed the stock.
-    record StockPending() implements Answer {}
+    record StockPending() implements ProviderResponse {}
 
     record Captured() implements Capture {}
 
     /// The authorisation is no longer valid.
-    record CaptureRefused(String reason) implements Capture {}
+    record CaptureRejected(String reason) implements Capture {}
 
-    record Released() implements Release, Answer {}
+    record Released() implements Release, ProviderResponse {}
 
     /// The money was captured before and has to be refunded.
     record AlreadyCaptured() implements Release {}
 
     /// The money of an order that has ended was captured, and a refund has to return it.
-    record RefundDue(long amount) implements Answer {}
+    record RefundDue(long amount) implements ProviderResponse {}
 
     /// The provider has charged an order that was paid at pick-up or by transfer.
     ///
-    /// @param isLeft whether it cannot refund that money; otherwise it has accepted the refund
-    record PaidTwice(long amount, boolean isLeft) implements Answer {}
+    /// @param isUnrefunded whether it cannot refund that money; otherwise it has accepted the refund
+    record PaidTwice(long amount, boolean isUnrefunded) implements ProviderResponse {}
 
-    record Refunded() implements RefundAnswer {}
+    record Refunded() implements RefundResponse {}
 
     /// The provider has accepted the refund. It may still fail.
-    record RefundPending() implements RefundAnswer {}
+    record RefundPending() implements RefundResponse {}
 
     /// A retryable refund failure. Providers count the attempts.
-    record RefundRefused(String reason) implements RefundAnswer, Answer {}
+    record RefundRejected(String reason) implements RefundResponse, ProviderResponse {}
 
     /// A permanent refund failure.
-    record RefundFailed(String reason) implements RefundAnswer {}
+    record RefundFailed(String reason) implements RefundResponse {}
 
     /// The payment is disputed, so a refund and a chargeback could pay the customer twice.
-    record Disputed() implements RefundAnswer {}
+    record Disputed() implements RefundResponse {}
 
     /// No request was sent to the provider, because the order is in doubt.
-    record InDoubt() implements RefundAnswer {}
+    record InDoubt() implements RefundResponse {}
 
     /// The payment was charged back.
-    record ChargedBack() implements RefundAnswer {}
+    record ChargedBack() implements RefundResponse {}
 
     /// The provider's state of an intent.
     ///
@@ -216,15 +216,15 @@ public interface PaymentProvider {
             long amount,
             long refunded,
             PaymentMode mode,
-            Map<String, RefundAnswer> refunds,
+            Map<String, RefundResponse> refunds,
             List<Dispute> disputes)
-            implements Found {
+            implements IntentLookup {
 
         /// Returns what this intent means for an attempt to pay. Returns empty if the intent has no
         /// money, or has only reserved money of another amount or currency.
         ///
         /// @param expected the shop's payment mode
-        public Optional<Authorization> answerTo(Charge charge, PaymentMode expected) {
+        public Optional<Authorization> authorizationFor(Charge charge, PaymentMode expected) {
             if (money == Money.NONE) {
                 return Optional.empty();
             }
@@ -238,12 +238,12 @@ public interface PaymentProvider {
                                         ? "this shop takes no test payments"
                                         : "this shop is in trial mode, and takes test payments only"));
             }
-            boolean isOurs = mode.equals(expected) && amount == charge.amount();
+            boolean matchesCharge = mode.equals(expected) && amount == charge.amount();
             if (money == Money.AUTHORIZED) {
-                return isOurs ? Optional.of(new Authorized(reference)) : Optional.empty();
+                return matchesCharge ? Optional.of(new Authorized(reference)) : Optional.empty();
             }
             return Optional.of(
-                    isOurs ? new Charged(reference) : new Rejected("another amount was paid"));
+                    matchesCharge ? new Charged(reference) : new Rejected("another amount was paid"));
         }
 
         /// Returns the amount that is authorised, or captured and not refunded, in minor units.
@@ -293,31 +293,31 @@ public interface PaymentProvider {
         CLOSED
     }
 
-    record NotKnown() implements Found {}
+    record IntentNotFound() implements IntentLookup {}
 
     /// The response was missing or unexpected, so the operation may have succeeded.
     record Unknown(String reason)
             implements Authorization,
                     Capture,
                     Release,
-                    RefundAnswer,
-                    Found,
-                    Answer,
-                    Notice,
+                    RefundResponse,
+                    IntentLookup,
+                    ProviderResponse,
+                    ProviderNotification,
                     CardLookup {}
 
     /// @param approved the token of a payment that the customer has approved at the provider's
     ///   page, and that this service still has to confirm; null if the webhook is about something
     ///   else
-    record About(OrderId orderId, @Nullable PaymentToken approved) implements Notice {}
+    record PaymentUpdated(OrderId orderId, @Nullable PaymentToken approved) implements ProviderNotification {}
 
     /// A payment is disputed. The provider's record of the payment may not list the dispute.
-    record DisputeOpened(OrderId orderId) implements Notice {}
+    record DisputeOpened(OrderId orderId) implements ProviderNotification {}
 
     /// The webhook is not about a payment of this shop, or reports a change that needs no action.
-    record Irrelevant() implements Notice {}
+    record Irrelevant() implements ProviderNotification {}
 
-    record BadSignature() implements Notice {}
+    record BadSignature() implements ProviderNotification {}
 
     enum Money {
         NONE,
@@ -331,20 +331,20 @@ public interface PaymentProvider {
 
         private static final long serialVersionUID = 1;
 
-        private final boolean isKeyRefused;
+        private final boolean isKeyRejected;
 
         public LedgerUnavailableException(String reason) {
             this(reason, false);
         }
 
-        public LedgerUnavailableException(String reason, boolean isKeyRefused) {
+        public LedgerUnavailableException(String reason, boolean isKeyRejected) {
             super(reason);
-            this.isKeyRefused = isKeyRefused;
+            this.isKeyRejected = isKeyRejected;
         }
 
         /// Returns true if the provider rejected the shop's API key.
-        public boolean isKeyRefused() {
-            return isKeyRefused;
+        public boolean isKeyRejected() {
+            return isKeyRejected;
         }
     }
 }

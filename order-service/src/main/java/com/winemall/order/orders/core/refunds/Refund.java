@@ -9,10 +9,10 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Disputed;
 import com.winemall.order.orders.core.provider.PaymentProvider.InDoubt;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
@@ -69,7 +69,7 @@ public record Refund(
 
     /// A confirmed refund is checked daily for this long, in case it fails later and the webhook
     /// about that is lost. Stripe reports a failure within weeks.
-    private static final Duration FAILS_WITHIN = Duration.ofDays(45);
+    private static final Duration LATE_FAILURE_WINDOW = Duration.ofDays(45);
 
     public static Refund requested(UUID id, OrderId order, long amount, Instant now, Instant due) {
         return new Refund(
@@ -80,21 +80,21 @@ public record Refund(
     ///
     /// @param disputes the payment's disputes, including decisions recorded by staff
     /// @return empty if the refund still has to be requested from the provider
-    Optional<RefundAnswer> answerIn(Intent intent, List<Dispute> disputes) {
-        var made = madeIn(intent);
+    Optional<RefundResponse> responseFrom(Intent intent, List<Dispute> disputes) {
+        var existing = findExistingIn(intent);
         var failure = Optional.ofNullable(intent.refunds().get(name(attempt)));
-        if (made.isPresent()) {
-            return made;
+        if (existing.isPresent()) {
+            return existing;
         }
         if (failure.isEmpty() && state == RefundState.REFUNDED) {
             return Optional.of(new Refunded());
         }
         // A dispute takes precedence over a failure. Otherwise staff might pay a failed refund by
         // hand, and the bank might return the same money.
-        return answerOf(disputes, intent).or(() -> failure).or(() -> answerOf(intent.money()));
+        return responseOf(disputes, intent).or(() -> failure).or(() -> responseOf(intent.money()));
     }
 
-    private static Optional<RefundAnswer> answerOf(List<Dispute> disputes, Intent intent) {
+    private static Optional<RefundResponse> responseOf(List<Dispute> disputes, Intent intent) {
         if (disputes.stream().anyMatch(it -> it.status() == DisputeStatus.OPEN)) {
             return Optional.of(new Disputed());
         }
@@ -113,7 +113,7 @@ public record Refund(
                                 "the bank has returned a part in a dispute: pay only the rest"));
     }
 
-    private Optional<RefundAnswer> answerOf(Money money) {
+    private Optional<RefundResponse> responseOf(Money money) {
         if (state == RefundState.FAILED) {
             // A failed refund stays failed until staff begin another attempt.
             return Optional.of(new RefundFailed(Objects.requireNonNull(error)));
@@ -141,10 +141,10 @@ public record Refund(
     }
 
     private boolean isAccountedFor(Intent intent) {
-        return state.isPaid() || madeIn(intent).isPresent();
+        return state.isPaid() || findExistingIn(intent).isPresent();
     }
 
-    private Optional<RefundAnswer> madeIn(Intent intent) {
+    private Optional<RefundResponse> findExistingIn(Intent intent) {
         return IntStream.rangeClosed(1, attempt)
                 .mapToObj(it -> intent.refunds().get(name(it)))
                 .filter(it -> it != null && !(it instanceof RefundFailed))
@@ -154,8 +154,8 @@ public record Refund(
     /// Creates the request to the provider. It requests no more than the refundable balance,
     /// because staff may have refunded a part in the provider's dashboard.
     RefundRequest request(Intent intent) {
-        long left = intent.amount() - intent.refunded();
-        return new RefundRequest(name(attempt), Math.min(amount, left), left);
+        long refundable = intent.amount() - intent.refunded();
+        return new RefundRequest(name(attempt), Math.min(amount, refundable), refundable);
     }
 
     /// Returns the name of an attempt, which is unique within the payment. Providers store these
@@ -166,14 +166,14 @@ public record Refund(
     }
 
     /// Returns the refund's next state for a provider response.
-    public Refund after(RefundAnswer answer, PaymentSettings settings, Instant now) {
-        return switch (answer) {
+    public Refund after(RefundResponse response, PaymentSettings settings, Instant now) {
+        return switch (response) {
             case Refunded _ -> refunded(now);
-            case RefundPending _ -> waiting(RefundState.ACCEPTED, null, now);
-            case Disputed _, InDoubt _ -> waiting(RefundState.HELD, null, now);
-            case ChargedBack _ -> moved(RefundState.CHARGED_BACK, null, now, null);
-            case RefundFailed(var reason) -> moved(RefundState.FAILED, reason, now, null);
-            case RefundRefused(var reason) ->
+            case RefundPending _ -> withNextPoll(RefundState.ACCEPTED, null, now);
+            case Disputed _, InDoubt _ -> withNextPoll(RefundState.HELD, null, now);
+            case ChargedBack _ -> withState(RefundState.CHARGED_BACK, null, now, null);
+            case RefundFailed(var reason) -> withState(RefundState.FAILED, reason, now, null);
+            case RefundRejected(var reason) ->
                     attempt < ATTEMPTS_MAX
                             ? nextAttempt(
                                     reason,
@@ -183,28 +183,28 @@ public record Refund(
                                                     .multipliedBy(
                                                             Math.powExact(
                                                                     RETRY_FACTOR, attempt - 1))))
-                            : moved(RefundState.FAILED, reason, now, null);
+                            : withState(RefundState.FAILED, reason, now, null);
             case Unknown(var reason) ->
                     state == RefundState.REFUNDED
                             ? refunded(now)
-                            : waiting(state, state == RefundState.FAILED ? error : reason, now);
+                            : withNextPoll(state, state == RefundState.FAILED ? error : reason, now);
         };
     }
 
     private Refund refunded(Instant now) {
-        boolean mayFail = state != RefundState.REFUNDED || now.isBefore(since.plus(FAILS_WITHIN));
-        return moved(
+        boolean mayFail = state != RefundState.REFUNDED || now.isBefore(since.plus(LATE_FAILURE_WINDOW));
+        return withState(
                 RefundState.REFUNDED, null, now, mayFail ? now.plus(Duration.ofDays(1)) : null);
     }
 
     /// Polls with backoff: the next check comes after a tenth of the time already waited.
-    private Refund waiting(RefundState to, @Nullable String reason, Instant now) {
+    private Refund withNextPoll(RefundState to, @Nullable String reason, Instant now) {
         var tenth = Duration.between(to == state ? since : now, now).dividedBy(10);
         long delay =
                 Math.max(
                         PaymentSettings.RETRY_MIN.toMillis(),
                         Math.min(tenth.toMillis(), POLL_MAX.toMillis()));
-        return moved(to, reason, now, now.plusMillis(delay));
+        return withState(to, reason, now, now.plusMillis(delay));
     }
 
     /// Begins another attempt at once, after staff have removed the cause of the failure.
@@ -212,15 +212,15 @@ public record Refund(
         return nextAttempt(null, now, now);
     }
 
-    public Refund leftToStaff(Instant now) {
-        return moved(RefundState.DUE, null, now, null);
+    public Refund dueFromStaff(Instant now) {
+        return withState(RefundState.DUE, null, now, null);
     }
 
     public Refund setOff(Instant now) {
-        return moved(RefundState.SET_OFF, null, now, null);
+        return withState(RefundState.SET_OFF, null, now, null);
     }
 
-    public Refund settled(String words, String by, Instant now) {
+    public Refund settled(String note, String by, Instant now) {
         return new Refund(
                 id,
                 orderId,
@@ -228,7 +228,7 @@ public record Refund(
                 RefundState.SETTLED,
                 attempt,
                 error,
-                words,
+                note,
                 by,
                 requestedAt,
                 now,
@@ -255,7 +255,7 @@ public record Refund(
                 due);
     }
 
-    private Refund moved(
+    private Refund withState(
             RefundState to, @Nullable String reason, Instant now, @Nullable Instant due) {
         return new Refund(
                 id,

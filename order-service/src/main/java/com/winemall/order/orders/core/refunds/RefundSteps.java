@@ -7,8 +7,8 @@ import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.InDoubt;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/// Sends the provider requests for a refund; `RefundRules.answered` applies the response. It looks
+/// Sends the provider requests for a refund; `RefundRules.applyResponse` applies the response. It looks
 /// up the payment first and skips a refund that already exists, so a retry never pays twice, even
 /// after the idempotency key has expired.
 ///
@@ -33,7 +33,7 @@ public record RefundSteps(
 
     /// @param ofOrder the supplier of the order's current refunds
     /// @param isInDoubt whether the order is in doubt, in which case no new refund is requested
-    public RefundAnswer next(
+    public RefundResponse next(
             Refund refund,
             Payment payment,
             Supplier<Collection<Refund>> ofOrder,
@@ -46,13 +46,13 @@ public record RefundSteps(
             case Intent intent -> {
                 var disputed = disputes.apply(refund.orderId(), intent.disputes());
                 var charge = payment.charge().withReference(intent.reference());
-                yield refund.answerIn(intent, disputed)
+                yield refund.responseFrom(intent, disputed)
                         .or(() -> unexplainedMoney(refund, intent, before, ofOrder))
                         .or(() -> isInDoubt ? Optional.of(new InDoubt()) : Optional.empty())
                         .orElseGet(() -> provider.refund(charge, refund.request(intent)));
             }
             // The shop has changed its keys or its provider since the order was paid.
-            case NotKnown _ ->
+            case IntentNotFound _ ->
                     refund.state() == RefundState.REFUNDED
                             ? new Refunded()
                             : new RefundFailed("the provider does not know the payment");
@@ -65,16 +65,16 @@ public record RefundSteps(
     ///
     /// @param before the order's refunds before the provider lookup
     /// @return empty if the shop's refunds explain all that the provider has refunded
-    private static Optional<RefundAnswer> unexplainedMoney(
+    private static Optional<RefundResponse> unexplainedMoney(
             Refund refund,
             Intent intent,
             Collection<Refund> before,
-            Supplier<Collection<Refund>> now) {
+            Supplier<Collection<Refund>> currentRefunds) {
         if (!refund.mayBePaidAlready(intent, before)) {
             return Optional.empty();
         }
         return Optional.of(
-                refund.mayBePaidAlready(intent, now.get())
+                refund.mayBePaidAlready(intent, currentRefunds.get())
                         ? new RefundFailed(MAY_BE_PAID)
                         : new Unknown("another refund of the order was made at the same time"));
     }

@@ -34,14 +34,14 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
 
     /// Cancels and refunds lines of an unshipped order. If the customer cancels, the minimums for
     /// the offer, the coupon and free delivery are rechecked against the remainder.
-    public Outcome cancel(List<OrderLine> lines, Order.Cancellation why) {
+    public Outcome cancel(List<OrderLine> lines, Order.Cancellation cancellation) {
         if (wereRemoved(lines) || order.status() == OrderStatus.CANCELLED) {
             return new Outcome.Settled(order);
         }
-        if (!order.status().isCancellableAtOnce()) {
+        if (!order.status().isImmediatelyCancellable()) {
             return notPossible("The order is " + order.status());
         }
-        if (order.needsStaffFor(why)) {
+        if (order.needsStaffFor(cancellation)) {
             return notPossible(OrderCancellationRules.PACKED);
         }
         var split = LineSplit.of(order.lines(), lines).orElse(null);
@@ -49,25 +49,25 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             return tooManyBottles();
         }
         if (split.isEverything()) {
-            if (new BoxRules(order, batch).prevents(why)) {
+            if (new BoxRules(order, batch).prevents(cancellation)) {
                 return notPossible(BoxRules.HAS_ADDED_ORDERS);
             }
-            new OrderCancellationRules(order, batch).end(why);
+            new OrderCancellationRules(order, batch).end(cancellation);
             return new Outcome.Settled(order);
         }
         boolean isPaid = captured() != null;
         if (isPaid && order.isInDoubt()) {
             return notPossible(IN_DOUBT);
         }
-        boolean isCustomer = why.reason() == CancelReason.CUSTOMER_REQUEST;
+        boolean isCustomer = cancellation.reason() == CancelReason.CUSTOMER_REQUEST;
         if (isCustomer
-                && Bottles.sum(split.rest(), LineItem::bottles).count()
-                        < order.billing().bottlesToKeep()) {
+                && Bottles.sum(split.remaining(), LineItem::bottles).count()
+                        < order.billing().minimumBottlesRemaining()) {
             return notPossible(
                     "The offer has a minimum. Keep at least %d bottles, or cancel the whole order"
-                            .formatted(order.billing().bottlesToKeep()));
+                            .formatted(order.billing().minimumBottlesRemaining()));
         }
-        var withdrawn = withdrawals().announcedAmong(split.removedUnits());
+        var withdrawn = withdrawals().requestedAmong(split.removedUnits());
         var difference =
                 without(split, withdrawn, isCustomer ? WithdrawalReason.CHANGED_MIND : null);
         if (!isPaid && difference.billAfter().total() < batch.settings.payments().chargeMin()) {
@@ -78,95 +78,95 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                     "Without its coupon or its free delivery, the rest would cost more than was paid. Keep the order, or cancel all of it");
         }
         withdrawals().refunded(withdrawn, null, false);
-        return reduce(split, true, difference, why.note(), why.message());
+        return adjust(split, true, difference, cancellation.note(), cancellation.message());
     }
 
     /// Returns whether all these lines are already removed, which detects a retry that has no
     /// idempotency key.
     private boolean wereRemoved(List<OrderLine> lines) {
         return lines.stream()
-                .allMatch(wanted ->
+                .allMatch(requested ->
                         order.lines().stream()
                                 .anyMatch(line ->
-                                        line.productId().equals(wanted.productId())
+                                        line.productId().equals(requested.productId())
                                                 && line.quantity() == 0));
     }
 
     /// Refunds lines, an amount or both, even after shipping. Units with an open return are
     /// refunded first, so that receiving them does not cause a double refund.
-    public Outcome refund(AdjustOrder wanted) {
-        return whyNotRefundable().orElseGet(() -> refundDespiteHold(wanted));
+    public Outcome refund(AdjustOrder request) {
+        return refundRejection().orElseGet(() -> refundDespiteHold(request));
     }
 
     /// Call it only for an order whose payment is captured.
-    Outcome refundDespiteHold(AdjustOrder wanted) {
-        var split = LineSplit.of(order.lines(), wanted.lines()).orElse(null);
+    Outcome refundDespiteHold(AdjustOrder request) {
+        var split = LineSplit.of(order.lines(), request.lines()).orElse(null);
         if (split == null) {
             return tooManyBottles();
         }
-        if (wanted.besideWithdrawals() && !split.keeps(withdrawals().announced())) {
+        if (request.besideWithdrawals() && !split.keeps(withdrawals().requestedUnits())) {
             return new Outcome.TooMuch(
                     "The order does not have that many bottles besides those that are being returned");
         }
-        long rest = Objects.requireNonNull(captured()).rest();
-        if (wanted.amount() != null && wanted.amount() > rest) {
-            return new Outcome.TooMuch("At most " + rest + " can be refunded");
+        long refundable = Objects.requireNonNull(captured()).refundableAmount();
+        if (request.amount() != null && request.amount() > refundable) {
+            return new Outcome.TooMuch("At most " + refundable + " can be refunded");
         }
-        var withdrawn = withdrawn(split, wanted.besideWithdrawals());
-        var difference = asStaffWant(split, withdrawn, wanted).orElse(null);
+        var withdrawn = withdrawn(split, request.besideWithdrawals());
+        var difference = billChangeForRefund(split, withdrawn, request).orElse(null);
         if (difference == null) {
             return new Outcome.TooMuch("The amount is more than the price of what it is for");
         }
         withdrawals()
                 .refunded(
                         withdrawn,
-                        wanted.withdrawalReason(),
-                        order.status().hasLeft() && !wanted.restock());
+                        request.withdrawalReason(),
+                        order.status().isDispatched() && !request.restock());
         return endsWith(split)
-                ? end(split, rest, wanted)
-                : reduce(split, wanted.restock(), difference, wanted.reason(), wanted.message());
+                ? end(split, refundable, request)
+                : adjust(split, request.restock(), difference, request.reason(), request.message());
     }
 
     /// If staff refund units in full, the shop takes the return upon itself. The rest then keeps
     /// its terms, and the coupon stays used.
-    private Optional<BillChange> asStaffWant(
-            LineSplit split, List<Withdrawal> withdrawn, AdjustOrder wanted) {
-        var worth = without(split, withdrawn, wanted.withdrawalReason());
-        var amount = wanted.amount();
+    private Optional<BillChange> billChangeForRefund(
+            LineSplit split, List<Withdrawal> withdrawn, AdjustOrder request) {
+        var change = without(split, withdrawn, request.withdrawalReason());
+        var amount = request.amount();
         if (amount == null) {
-            return Optional.of(worth);
+            return Optional.of(change);
         }
         var inFull =
-                BillChange.without(worth.before(), order.id(), split.removedUnits(), List.of());
-        boolean isInFull = worth.refund() < inFull.refund() && inFull.refund() <= amount;
-        return (isInFull ? inFull : worth).refunding(amount, wanted.amountFor());
+                BillChange.without(change.before(), order.id(), split.removedUnits(), List.of());
+        boolean isInFull = change.refund() < inFull.refund() && inFull.refund() <= amount;
+        return (isInFull ? inFull : change).refunding(amount, request.amountFor());
     }
 
     /// Refunds units that the customer has returned.
     Outcome refundReturned(OrderLine units, WithdrawalReason reason, Withdrawal.Receipt receipt) {
-        var obstacle = whyNotRefundable();
-        if (obstacle.isPresent()) {
-            return obstacle.get();
+        var rejection = refundRejection();
+        if (rejection.isPresent()) {
+            return rejection.get();
         }
         var split = LineSplit.of(order.lines(), List.of(units)).orElse(null);
         if (split == null) {
             return tooManyBottles();
         }
-        var worth = without(split, List.of(), reason);
-        if (receipt.deduction() > worth.refund()) {
-            return new Outcome.TooMuch("At most " + worth.refund() + " can be deducted");
+        var change = without(split, List.of(), reason);
+        if (receipt.deduction() > change.refund()) {
+            return new Outcome.TooMuch("At most " + change.refund() + " can be deducted");
         }
         var difference =
-                worth.refunding(worth.refund() - receipt.deduction(), new AmountFor.WholeOrder())
+                change.refunding(change.refund() - receipt.deduction(), new AmountFor.WholeOrder())
                         .orElseThrow();
-        return reduce(split, receipt.restock(), difference, "withdrawal", receipt.message());
+        return adjust(split, receipt.restock(), difference, "withdrawal", receipt.message());
     }
 
     /// Restocks units that were refunded, and therefore written off, before they arrived.
     void restock(OrderLine units) {
         var line = order.bill().lineOf(units.productId());
         order.setBill(order.bill().with(line.plusWrittenOff(-units.quantity())));
-        askForStock(
+        requestStockSettlement(
                 Adjustment.restocking(new AdjustmentId(batch.ids.get()), order, line, batch.now));
     }
 
@@ -175,18 +175,18 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     ///
     /// @return empty if the order does not have these units
     public Optional<Quote> quoteForCustomer(List<OrderLine> lines, WithdrawalReason reason) {
-        var announced = withdrawals().announced();
+        var requestedUnits = withdrawals().requestedUnits();
         // Bottles that are still in the shop can only be cancelled, which is the customer's choice.
         var byCustomer =
-                reason.isShopsFault() && order.status().hasLeft() ? List.<OrderLine>of() : lines;
+                reason.isShopsFault() && order.status().isDispatched() ? List.<OrderLine>of() : lines;
         return LineSplit.of(order.lines(), lines)
-                .filter(it -> it.keeps(announced))
+                .filter(it -> it.keeps(requestedUnits))
                 .map(_ ->
                         BillChange.without(
                                 billing().box(),
                                 order.id(),
-                                announced,
-                                givenUp(withdrawals().requested())))
+                                requestedUnits,
+                                returnedByChoice(withdrawals().requested())))
                 .map(it -> BillChange.without(it.after(), order.id(), lines, byCustomer).quote());
     }
 
@@ -200,12 +200,12 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                 .map(it ->
                         payment != null && endsWith(it)
                                 ? ending(
-                                        it, payment.rest(), reason == WithdrawalReason.CHANGED_MIND)
+                                        it, payment.refundableAmount(), reason == WithdrawalReason.CHANGED_MIND)
                                 : without(it, withdrawn(it, besideWithdrawals), reason))
                 .map(BillChange::quote);
     }
 
-    private Optional<Outcome> whyNotRefundable() {
+    private Optional<Outcome> refundRejection() {
         if (captured() == null) {
             return Optional.of(
                     notPossible(
@@ -220,28 +220,28 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     }
 
     private List<Withdrawal> withdrawn(LineSplit split, boolean besideWithdrawals) {
-        return besideWithdrawals ? List.of() : withdrawals().announcedAmong(split.removedUnits());
+        return besideWithdrawals ? List.of() : withdrawals().requestedAmong(split.removedUnits());
     }
 
     /// @param reason the return reason, as in [AdjustOrder#withdrawalReason]
     private BillChange without(
             LineSplit split, List<Withdrawal> withdrawn, @Nullable WithdrawalReason reason) {
         var units = split.removedUnits();
-        var byCustomer = givenUp(withdrawn);
+        var byCustomer = returnedByChoice(withdrawn);
         if (reason != null) {
             byCustomer = reason.isShopsFault() ? List.of() : units;
         }
         return BillChange.without(billing().box(), order.id(), units, byCustomer);
     }
 
-    private static List<OrderLine> givenUp(List<Withdrawal> withdrawn) {
+    private static List<OrderLine> returnedByChoice(List<Withdrawal> withdrawn) {
         return withdrawn.stream()
                 .filter(it -> !it.reason().isShopsFault())
                 .map(Withdrawal::units)
                 .toList();
     }
 
-    private Outcome reduce(
+    private Outcome adjust(
             LineSplit split,
             boolean restock,
             BillChange difference,
@@ -256,45 +256,45 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             writeOff(split);
         }
         var adjustment = billing().refund(difference, split.removed()).withNotes(reason, message);
-        askForStock(adjustment);
+        requestStockSettlement(adjustment);
         return new Outcome.Adjusted(order, adjustment);
     }
 
     /// An order that ends is refunded in full. Only if that is its customer's request does it go on
     /// paying the delivery that the rest of its box needs.
-    private BillChange ending(LineSplit split, long rest, boolean isCustomersChoice) {
-        var worth =
+    private BillChange ending(LineSplit split, long refundable, boolean isCustomersChoice) {
+        var change =
                 without(split, List.of(), isCustomersChoice ? WithdrawalReason.CHANGED_MIND : null);
-        long forBox = isCustomersChoice ? worth.billAfter().total() : 0;
-        return worth.refunding(rest - forBox, new AmountFor.WholeOrder()).orElseThrow();
+        long forBox = isCustomersChoice ? change.billAfter().total() : 0;
+        return change.refunding(refundable - forBox, new AmountFor.WholeOrder()).orElseThrow();
     }
 
     private boolean endsWith(LineSplit split) {
         return !split.removed().isEmpty()
                 && split.isEverything()
-                && order.status().isCancellableAtOnce();
+                && order.status().isImmediatelyCancellable();
     }
 
     /// Ends an order that has nothing left to send. It keeps its lines, and the saga returns their
     /// stock.
-    private Outcome end(LineSplit split, long rest, AdjustOrder wanted) {
+    private Outcome end(LineSplit split, long refundable, AdjustOrder request) {
         boolean isCustomersChoice =
-                wanted.withdrawalReason() == WithdrawalReason.CHANGED_MIND
-                        && (wanted.amount() == null || wanted.amount() < rest);
-        var difference = ending(split, rest, isCustomersChoice);
+                request.withdrawalReason() == WithdrawalReason.CHANGED_MIND
+                        && (request.amount() == null || request.amount() < refundable);
+        var difference = ending(split, refundable, isCustomersChoice);
         var adjustment =
                 batch.adjustments.put(
                         billing()
                                 .refund(difference, split.removed())
-                                .withNotes(wanted.reason(), wanted.message())
+                                .withNotes(request.reason(), request.message())
                                 .with(batch.now, null));
-        if (!wanted.restock()) {
+        if (!request.restock()) {
             writeOff(split);
         }
         // The cancellation has no message for the customer, because the refund carries it.
         new OrderCancellationRules(order, batch)
                 .end(
-                        new Order.Cancellation(CancelReason.OPERATOR, wanted.reason()),
+                        new Order.Cancellation(CancelReason.OPERATOR, request.reason()),
                         isCustomersChoice);
         return new Outcome.Adjusted(order, adjustment);
     }
@@ -307,11 +307,11 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     }
 
     /// Publishes the adjustment, and schedules a retry until its stock is settled.
-    private void askForStock(Adjustment adjustment) {
+    private void requestStockSettlement(Adjustment adjustment) {
         boolean isSettled = adjustment.isStockSettled();
         batch.adjustments.put(
                 adjustment.with(
-                        adjustment.stockSettledAt(), isSettled ? null : batch.askAgainAt()));
+                        adjustment.stockSettledAt(), isSettled ? null : batch.resendAt()));
         if (!isSettled) {
             batch.publish(OrderEvents.adjusted(order, adjustment));
         }
@@ -320,7 +320,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     public void handleDue() {
         for (var adjustment : batch.adjustments.of(order)) {
             if (adjustment.dueAt() != null && !adjustment.dueAt().isAfter(batch.now)) {
-                askForStock(adjustment);
+                requestStockSettlement(adjustment);
             }
         }
     }
@@ -336,7 +336,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         }
         // The units of an order that has ended meanwhile are counted when its saga ends.
         if (!wasSettled && isStockSettled() && !order.status().isEnded()) {
-            batch.partIsBack(order);
+            batch.recordPartialRestock(order);
         }
     }
 

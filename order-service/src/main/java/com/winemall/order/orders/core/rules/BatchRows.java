@@ -20,7 +20,7 @@ final class BatchRows<T> {
     private final Function<T, Object> keyOf;
     private final Map<OrderId, Map<Object, T>> current = new HashMap<>();
     private final Map<Object, T> changed = new LinkedHashMap<>();
-    private Set<OrderId> read = Set.of();
+    private Set<OrderId> loadedOrders = Set.of();
 
     /// @param orders a live view of the batch's order IDs, which grows when a box is locked
     BatchRows(
@@ -35,10 +35,10 @@ final class BatchRows<T> {
     }
 
     List<T> of(Order order) {
-        if (!read.contains(order.id())) {
+        if (!loadedOrders.contains(order.id())) {
             source.of(orders)
                     .forEach(row -> rowsOf(orderOf.apply(row)).putIfAbsent(keyOf.apply(row), row));
-            read = Set.copyOf(orders);
+            loadedOrders = Set.copyOf(orders);
         }
         return List.copyOf(rowsOf(order.id()).values());
     }

@@ -50,7 +50,7 @@ record BillingRules(Order order, OrderBatch batch) {
         }
         var before = box();
         var member = before.member(order.id());
-        var units = order.linesLeft().stream().map(LineItem::toOrderLine).toList();
+        var units = order.remainingLines().stream().map(LineItem::toOrderLine).toList();
         var after =
                 before.after(
                         isCustomersChoice
@@ -95,8 +95,8 @@ record BillingRules(Order order, OrderBatch batch) {
         long amount = difference.refund();
         if (amount > 0) {
             var payment = Objects.requireNonNull(batch.payments.find(order));
-            if (order.status().hasLeft()
-                    && amount == payment.rest()
+            if (order.status().isDispatched()
+                    && amount == payment.refundableAmount()
                     && !order.billing().basis().keepsUnitsWithoutGoodwill()) {
                 order.billing().markRefunded();
             }

@@ -58,7 +58,7 @@ public record BoxRules(Order order, OrderBatch batch) {
             return new Outcome.BoxClosed();
         }
         if (order.bill().wines() < batch.settings.payments().chargeMin()) {
-            return new Outcome.TooCheap();
+            return new Outcome.BelowMinimumCharge();
         }
         order.setDeliveryRate(offer.rateFor(order, destination));
         var vat = new VatRules(order, batch).rebookTo(destination);
@@ -102,23 +102,23 @@ public record BoxRules(Order order, OrderBatch batch) {
     }
 
     /// Changes the address of all orders in the box that have not left the shop.
-    public Outcome changeAddress(Fulfilment wanted, boolean byStaff) {
+    public Outcome changeAddress(Fulfilment requested, boolean byStaff) {
         var others =
                 batch.othersInBoxOf(order).stream()
                         .filter(it -> it.status() == OrderStatus.PREPARING || it.awaitsPayment())
-                        .filter(it -> !wanted.equals(it.fulfilment()))
+                        .filter(it -> !requested.equals(it.fulfilment()))
                         .toList();
         if (others.stream().anyMatch(it -> it.handover().packedAt() != null)) {
             return new Outcome.Packed();
         }
-        if (!byStaff && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(wanted))) {
+        if (!byStaff && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(requested))) {
             return new Outcome.CountryIsFixed();
         }
-        var outcome = rulesOf(order).changeAddress(wanted, byStaff);
+        var outcome = rulesOf(order).changeAddress(requested, byStaff);
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
-                var vat = new VatRules(other, batch).rebookTo(wanted);
-                other.handover().changeAddress(wanted, vat);
+                var vat = new VatRules(other, batch).rebookTo(requested);
+                other.handover().changeAddress(requested, vat);
                 if (other.status() == OrderStatus.PREPARING) {
                     batch.publish(OrderEvents.addressChanged(other, byStaff, batch.settings));
                 }
@@ -154,7 +154,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (outcome instanceof Outcome.Done) {
             batch.othersInBoxOf(order).stream()
                     .filter(it -> it.status() == OrderStatus.NOTPAYED)
-                    .forEach(this::takeOut);
+                    .forEach(this::removeFromBox);
         }
         return outcome;
     }
@@ -177,8 +177,8 @@ public record BoxRules(Order order, OrderBatch batch) {
 
     /// Returns whether this cancellation would refund the delivery cost of a box that still has
     /// other paid orders. Staff can cancel nevertheless, and the shop then bears the cost.
-    boolean prevents(Order.Cancellation wanted) {
-        return wanted.reason() == CancelReason.CUSTOMER_REQUEST
+    boolean prevents(Order.Cancellation cancellation) {
+        return cancellation.reason() == CancelReason.CUSTOMER_REQUEST
                 && order.status() == OrderStatus.PREPARING
                 && !order.handover().isAddedToBox()
                 && batch.othersInBoxOf(order).stream()
@@ -188,22 +188,22 @@ public record BoxRules(Order order, OrderBatch batch) {
     /// Called when the order ends. If it was packed, the box must be repacked without it. If the
     /// customer cancelled the box's first order, the unpaid ones are charged their own delivery
     /// again.
-    void ended() {
-        boolean wasGivenUp =
+    void orderEnded() {
+        boolean isFirstOrderCancelled =
                 !order.handover().isAddedToBox() && order.reason() == CancelReason.CUSTOMER_REQUEST;
-        if (order.handover().packedAt() == null && !wasGivenUp) {
+        if (order.handover().packedAt() == null && !isFirstOrderCancelled) {
             return;
         }
         for (var other : batch.othersInBoxOf(order)) {
             if (other.status() == OrderStatus.PREPARING) {
                 new ShippingRules(other, batch).unpack();
-            } else if (wasGivenUp && other.status() == OrderStatus.NOTPAYED) {
-                takeOut(other);
+            } else if (isFirstOrderCancelled && other.status() == OrderStatus.NOTPAYED) {
+                removeFromBox(other);
             }
         }
     }
 
-    private void takeOut(Order unpaid) {
+    private void removeFromBox(Order unpaid) {
         rulesOf(unpaid).choose(Objects.requireNonNull(unpaid.fulfilment()));
     }
 
@@ -227,14 +227,14 @@ public record BoxRules(Order order, OrderBatch batch) {
         var outcome = step.apply(new ShippingRules(order, batch));
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
-                var its = step.apply(new ShippingRules(other, batch));
-                if (!(its instanceof Outcome.Done || its instanceof Outcome.Refunded)) {
+                var otherOutcome = step.apply(new ShippingRules(other, batch));
+                if (!(otherOutcome instanceof Outcome.Done || otherOutcome instanceof Outcome.Refunded)) {
                     throw new IllegalStateException(
                             other.id()
                                     + " cannot follow "
                                     + order.id()
                                     + " in their box: "
-                                    + its.getClass().getSimpleName());
+                                    + otherOutcome.getClass().getSimpleName());
                 }
             }
         }

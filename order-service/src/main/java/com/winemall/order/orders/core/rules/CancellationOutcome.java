@@ -9,7 +9,7 @@ public sealed interface CancellationOutcome {
     /// The order was cancelled, or the saga was asked to cancel it.
     record Done(Order order) implements CancellationOutcome {}
 
-    record Already(Order order) implements CancellationOutcome {}
+    record AlreadyCancelled(Order order) implements CancellationOutcome {}
 
     /// The order has been packed or shipped, or has ended for another reason.
     record NotPossible(Order order, String detail) implements CancellationOutcome {}

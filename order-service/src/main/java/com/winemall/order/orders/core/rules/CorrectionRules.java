@@ -25,12 +25,12 @@ record CorrectionRules(Order order, OrderBatch batch) {
     ///
     /// @return whether the order was reopened, in which case its customer needs a new payment
     ///   request
-    boolean followMoney() {
-        if (lacksMoney() && canBeReopened()) {
+    boolean reconcileBalance() {
+        if (isUnderpaid() && canBeReopened()) {
             reopen();
             return true;
         }
-        if (lacksMoney() && !order.offline().isCorrected()) {
+        if (isUnderpaid() && !order.offline().isCorrected()) {
             order.offline().setCorrected(true);
             book(Kind.CORRECTION, revenue());
         }
@@ -43,7 +43,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
     }
 
     /// An order that is being paid is corrected after the saga replies.
-    private boolean lacksMoney() {
+    private boolean isUnderpaid() {
         if (order.awaitsPayment() || order.offline().moneyMissing() == 0) {
             return false;
         }
@@ -81,17 +81,17 @@ record CorrectionRules(Order order, OrderBatch batch) {
         if (order.status() == OrderStatus.READY) {
             new PickupRules(order, batch).withdrawReadiness();
         }
-        var account = Objects.requireNonNull(order.offlinePayment());
+        var ledger = Objects.requireNonNull(order.offlinePayment());
         var extensions = new ExtensionRules(order, batch);
-        var promised = Collections.max(List.of(extensions.latestDeadline(), account.keptUntil()));
+        var promised = Collections.max(List.of(extensions.latestDeadline(), ledger.keptUntil()));
 
-        var left = Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
-        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(left);
+        var remaining = Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
+        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(remaining);
         order.offline()
                 .setOfflinePayment(
-                        account.withUsed(0)
+                        ledger.withUsed(0)
                                 .withPendingPickup(pendingPickup)
-                                .askedUntil(Objects.requireNonNull(order.paymentDueAt())));
+                                .withRequestedDeadline(Objects.requireNonNull(order.paymentDueAt())));
         boolean hasMoved = order.handover().addressChangedAt() != null;
         order.offline().reopen();
         if (hasMoved) {

@@ -30,11 +30,11 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     private static final Duration TRANSFER_WAIT_MAX = Duration.ofDays(1);
 
     /// Records when a ballot winner was emailed. Idempotent: only the first report counts.
-    public void told(Instant at) {
-        if (order.toldAt() == null) {
-            order.markTold(at);
+    public void winnerNotified(Instant at) {
+        if (order.notifiedAt() == null) {
+            order.markNotified(at);
             skipClosedDays();
-            followEmail();
+            extendForWinnerEmail();
         }
     }
 
@@ -42,7 +42,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// it is still unsent.
     ///
     /// @return whether the deadline moves, which it does when product-service has replied
-    boolean followEmail() {
+    boolean extendForWinnerEmail() {
         if (order.origin() != OrderOrigin.BALLOT
                 || order.status() != OrderStatus.NOTPAYED
                 || order.offlinePayment() != null) {
@@ -55,7 +55,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         var from =
                 Collections.min(
                         List.of(
-                                Objects.requireNonNullElse(order.toldAt(), batch.now),
+                                Objects.requireNonNullElse(order.notifiedAt(), batch.now),
                                 order.placedAt().plus(EMAIL_DELAY_MAX)));
         var end = QuietHours.deadline(from, window, batch.settings.law().zone());
         var later = QuietHours.isLong(window) ? batch.closedDays().postpone(end, from) : end;
@@ -90,7 +90,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
                                 Duration.between(order.placedAt(), deadline).toSeconds(),
                                 TRANSFER_WAIT_MIN.toSeconds(),
                                 TRANSFER_WAIT_MAX.toSeconds()));
-        boolean moves = batch.hasUndecidedTransfer(order) && !extensions.wasRefused(later);
+        boolean moves = batch.hasUndecidedTransfer(order) && !extensions.wasRejected(later);
         if (moves) {
             extensions.grantAtLeast(later);
         }
@@ -134,8 +134,8 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         if (!isReady && (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now))) {
             return new Outcome.WrongStatus(order);
         }
-        var told = isReady ? deadline() : order.paymentDueAt();
-        if (later.equals(told)) {
+        var currentDeadline = isReady ? deadline() : order.paymentDueAt();
+        if (later.equals(currentDeadline)) {
             return new Outcome.Extended(order);
         }
         var latest = batch.now.plus(AHEAD_MAX);
@@ -145,7 +145,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         moveTo(later);
         return isReady || order.offline().isReopened()
                 ? new Outcome.Extended(order)
-                : new Outcome.Unanswered(order);
+                : new Outcome.ReplyPending(order);
     }
 
     /// Starts the pick-up window and returns its deadline.

@@ -23,32 +23,32 @@ public record DisputeRules(Order order, OrderBatch batch) {
     /// @param reported the disputes that the provider currently reports
     public void update(List<Dispute> reported) {
         for (var dispute : reported) {
-            var known = find(dispute.id()).orElse(null);
-            if (known == null) {
+            var existing = find(dispute.id()).orElse(null);
+            if (existing == null) {
                 store(dispute, null, true);
-            } else if (differ(known.dispute(), dispute)
-                    && (known.decidedBy() == null || dispute.status() != DisputeStatus.OPEN)) {
+            } else if (differ(existing.dispute(), dispute)
+                    && (existing.decidedBy() == null || dispute.status() != DisputeStatus.OPEN)) {
                 store(
-                        dispute.with(dispute.status(), known.dispute().openedAt()),
+                        dispute.with(dispute.status(), existing.dispute().openedAt()),
                         null,
-                        needsResponseAgain(known.dispute(), dispute));
+                        needsResponseAgain(existing.dispute(), dispute));
             }
         }
     }
 
-    private static boolean differ(Dispute known, Dispute reported) {
-        return known.status() != reported.status()
-                || known.amount() != reported.amount()
-                || !Objects.equals(known.respondBy(), reported.respondBy());
+    private static boolean differ(Dispute existing, Dispute reported) {
+        return existing.status() != reported.status()
+                || existing.amount() != reported.amount()
+                || !Objects.equals(existing.respondBy(), reported.respondBy());
     }
 
     /// Returns whether staff have to respond to a known dispute again, because it was reopened or
     /// has a new deadline. An inquiry that becomes a chargeback keeps its id, but gets a new
     /// deadline.
-    private static boolean needsResponseAgain(Dispute known, Dispute reported) {
-        return known.status() != DisputeStatus.OPEN
+    private static boolean needsResponseAgain(Dispute existing, Dispute reported) {
+        return existing.status() != DisputeStatus.OPEN
                 || (reported.respondBy() != null
-                        && !reported.respondBy().equals(known.respondBy()));
+                        && !reported.respondBy().equals(existing.respondBy()));
     }
 
     /// Records a dispute that is known only from a webhook. Does nothing if the order already has a
@@ -107,18 +107,18 @@ public record DisputeRules(Order order, OrderBatch batch) {
                 .toList();
     }
 
-    private void store(Dispute dispute, @Nullable String decidedBy, boolean isNews) {
+    private void store(Dispute dispute, @Nullable String decidedBy, boolean needsResponse) {
         var before = find(dispute.id());
         var stored = batch.disputes.put(new OrderDispute(order.id(), dispute, decidedBy));
         updateHold();
-        long change = amountTakenBy(stored) - before.map(this::amountTakenBy).orElse(0L);
+        long change = chargebackAmountOf(stored) - before.map(this::chargebackAmountOf).orElse(0L);
         if (change != 0) {
             batch.book(order, Kind.CHARGEBACK, change);
         }
         if (stored.isLost() && before.filter(OrderDispute::isLost).isEmpty()) {
-            batch.publish(OrderEvents.chargedBack(order, dispute, isNothingKept()));
+            batch.publish(OrderEvents.chargedBack(order, dispute, isFullyChargedBack()));
         }
-        if (isNews && dispute.status() == DisputeStatus.OPEN) {
+        if (needsResponse && dispute.status() == DisputeStatus.OPEN) {
             batch.publish(OrderEvents.disputed(order, dispute));
         }
     }
@@ -131,23 +131,23 @@ public record DisputeRules(Order order, OrderBatch batch) {
 
     /// Returns the chargeback amount, in minor units. Some providers report no amount, so a dispute
     /// decided by staff may carry the full payment. Only the unrefunded part then counts.
-    private long amountTakenBy(OrderDispute known) {
-        if (!known.isLost()) {
+    private long chargebackAmountOf(OrderDispute existing) {
+        if (!existing.isLost()) {
             return 0;
         }
         var payment = batch.payments.find(order);
-        if (known.decidedBy() == null || payment == null) {
-            return known.dispute().amount();
+        if (existing.decidedBy() == null || payment == null) {
+            return existing.dispute().amount();
         }
         long notRefunded = payment.amount() - new RefundRules(order, batch).confirmedAmount();
-        return Math.min(known.dispute().amount(), notRefunded);
+        return Math.min(existing.dispute().amount(), notRefunded);
     }
 
-    private boolean isNothingKept() {
+    private boolean isFullyChargedBack() {
         var payment = batch.payments.find(order);
         return payment == null
                 || with(DisputeStatus.LOST).stream().mapToLong(Dispute::amount).sum()
-                        >= payment.rest();
+                        >= payment.refundableAmount();
     }
 
     private @Nullable FulfilmentHold hold() {

@@ -35,7 +35,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
             return new Outcome.WrongStatus(order);
         }
         if (order.saleId() != null) {
-            return new Outcome.OthersWait(order);
+            return new Outcome.OthersWaiting(order);
         }
         var last = batch.extensions.find(order);
         if (last != null && last.granted() >= EXTENSIONS_MAX) {
@@ -44,15 +44,15 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         var later =
                 Objects.requireNonNull(order.paymentDueAt())
                         .plus(batch.settings.timesToPay().paymentWindow());
-        askForHold(
+        requestHoldExtension(
                 last == null ? PaymentExtension.first(order.id(), later) : last.next(later), false);
-        return new Outcome.Unanswered(order);
+        return new Outcome.ReplyPending(order);
     }
 
     /// Moves the deadline because the shop has decided so, whatever other orders wait for the wine.
     void grant(Instant later) {
         var last = batch.extensions.find(order);
-        askForHold(
+        requestHoldExtension(
                 last == null ? PaymentExtension.first(order.id(), later) : last.replacedBy(later),
                 true);
     }
@@ -63,7 +63,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         if (latestDeadline().isBefore(later)) {
             grant(later);
         } else {
-            askForHold(Objects.requireNonNull(batch.extensions.find(order)), true);
+            requestHoldExtension(Objects.requireNonNull(batch.extensions.find(order)), true);
         }
     }
 
@@ -76,18 +76,18 @@ public record ExtensionRules(Order order, OrderBatch batch) {
     }
 
     /// Returns whether product-service has rejected a stock hold until this deadline.
-    boolean wasRefused(Instant deadline) {
+    boolean wasRejected(Instant deadline) {
         var last = batch.extensions.find(order);
         return last != null
-                && last.status() == PaymentExtension.Status.REFUSED
+                && last.status() == PaymentExtension.Status.REJECTED
                 && !last.paymentDueAt().isBefore(deadline);
     }
 
-    private void askForHold(PaymentExtension extension, boolean despiteBackorders) {
+    private void requestHoldExtension(PaymentExtension extension, boolean despiteBackorders) {
         batch.extensions.put(extension);
         if (order.offline().isReopened()) {
             // Committed stock does not expire, so product-service has nothing to extend.
-            answered(
+            applyReply(
                     new HoldExtended(
                             extension.commandId(),
                             order.id(),
@@ -106,7 +106,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
     /// @return false, with nothing changed, if the reply is stale or the order no longer awaits
     ///   payment
-    public boolean answered(ExtensionReply reply) {
+    public boolean applyReply(ExtensionReply reply) {
         var request = batch.extensions.find(order);
         if (request == null) {
             throw new IllegalStateException("no request for more time: " + reply);
@@ -123,11 +123,11 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                         new PaymentExtended(
                                 order.id(), order.version(), request.paymentDueAt(), heldUntil));
                 if (isForOfflinePayment && !order.offline().awaitsLongerHold()) {
-                    new OfflinePaymentRules(order, batch).announce();
+                    new OfflinePaymentRules(order, batch).publishInstructions();
                 }
             }
             case HoldNotExtended _ -> {
-                batch.extensions.put(request.refuse());
+                batch.extensions.put(request.reject());
                 if (request.paymentDueAt().equals(order.grace().endsAt())) {
                     order.grace().revoke();
                 }
@@ -143,7 +143,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         record Extended(Order order) implements Outcome {}
 
         /// There are backorders for the wine, or the order belongs to a limited sale.
-        record OthersWait(Order order) implements Outcome {}
+        record OthersWaiting(Order order) implements Outcome {}
 
         record LimitReached(Order order) implements Outcome {}
 
@@ -154,6 +154,6 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         record WrongStatus(Order order) implements Outcome {}
 
         /// product-service has not replied yet. The deadline moves when it grants the request.
-        record Unanswered(Order order) implements Outcome {}
+        record ReplyPending(Order order) implements Outcome {}
     }
 }

@@ -22,52 +22,52 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     /// Sets pick-up or delivery after the order was placed. Orders of sales, and orders that waited
     /// on a waitlist, begin without a checkout. The choice is rejected while a payment is in
     /// progress, because it may change the amount.
-    public Outcome choose(Fulfilment wanted) {
+    public Outcome choose(Fulfilment requested) {
         // A free order skips the payment, which would have required the address first.
         if (order.status() == OrderStatus.PREPARING && settings().lacksAddress(order)) {
-            if (isDearer(wanted)) {
+            if (costsMore(requested)) {
                 return new Outcome.ZoneIsFixed();
             }
-            var vat = new VatRules(order, batch).rebookTo(wanted);
-            order.handover().choose(wanted, vat, order.bill().deliveryCost());
+            var vat = new VatRules(order, batch).rebookTo(requested);
+            order.handover().choose(requested, vat, order.bill().deliveryCost());
             return new Outcome.Done(order);
         }
         if (order.status() != OrderStatus.NOTPAYED) {
             return new Outcome.WrongStatus(order);
         }
-        if (order.offline().paysAtPickup() && wanted.type() == Fulfilment.Type.DELIVERY) {
+        if (order.offline().paysAtPickup() && requested.type() == Fulfilment.Type.DELIVERY) {
             return new Outcome.NotForDelivery(order);
         }
-        if (isTooCheapWith(wanted)) {
-            return new Outcome.TooCheap();
+        if (isBelowMinimumChargeWith(requested)) {
+            return new Outcome.BelowMinimumCharge();
         }
         boolean changesStore =
                 order.offline().paysAtPickup()
                         && order.handover().code() != null
-                        && !wanted.equals(order.fulfilment());
-        long deliveryCost = deliveryCostWith(wanted);
-        order.setDeliveryRate(settings().rateFor(order, wanted));
-        var vat = new VatRules(order, batch).rebookTo(wanted);
-        order.handover().choose(wanted, vat, deliveryCost);
+                        && !requested.equals(order.fulfilment());
+        long deliveryCost = deliveryCostWith(requested);
+        order.setDeliveryRate(settings().rateFor(order, requested));
+        var vat = new VatRules(order, batch).rebookTo(requested);
+        order.handover().choose(requested, vat, deliveryCost);
         order.billing()
-                .setBasis(order.billing().basis().withSent(settings().chargesDelivery(wanted)));
+                .setBasis(order.billing().basis().withSent(settings().chargesDelivery(requested)));
         if (changesStore) {
             new OfflinePaymentRules(order, batch).storeChanged();
         }
         return new Outcome.Done(order);
     }
 
-    boolean isTooCheapWith(Fulfilment wanted) {
-        return totalWith(wanted) < batch.settings.payments().chargeMin();
+    boolean isBelowMinimumChargeWith(Fulfilment requested) {
+        return totalWith(requested) < batch.settings.payments().chargeMin();
     }
 
-    long totalWith(Fulfilment wanted) {
-        return order.bill().wines() + deliveryCostWith(wanted);
+    long totalWith(Fulfilment requested) {
+        return order.bill().wines() + deliveryCostWith(requested);
     }
 
-    private long deliveryCostWith(Fulfilment wanted) {
-        return settings().chargesDelivery(wanted)
-                ? deliveryCostAlone(order, settings().rateFor(order, wanted))
+    private long deliveryCostWith(Fulfilment requested) {
+        return settings().chargesDelivery(requested)
+                ? deliveryCostAlone(order, settings().rateFor(order, requested))
                 : 0;
     }
 
@@ -79,7 +79,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     /// Changes the address and the note, which is possible until the order is packed. The amount
     /// does not change. Staff can also give an address to a paid order whose customer has chosen
     /// neither pick-up nor delivery.
-    public Outcome changeAddress(Fulfilment wanted, boolean byStaff) {
+    public Outcome changeAddress(Fulfilment requested, boolean byStaff) {
         var status = order.status();
         boolean isPaid = status == OrderStatus.PREPARING;
         if (!isPaid && status != OrderStatus.NOTPAYED && status != OrderStatus.BACKORDERED) {
@@ -94,23 +94,23 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         }
         // Staff save the same address to rebook an order that was wrongly booked as an export (ADR
         // 121).
-        if (wanted.equals(order.fulfilment()) && !(byStaff && changesTaxOfPaidOrder(wanted))) {
+        if (requested.equals(order.fulfilment()) && !(byStaff && changesTaxOfPaidOrder(requested))) {
             return new Outcome.Done(order);
         }
         if (order.handover().packedAt() != null) {
             return new Outcome.Packed();
         }
-        if (!byStaff && changesTaxOfPaidOrder(wanted)) {
+        if (!byStaff && changesTaxOfPaidOrder(requested)) {
             return new Outcome.CountryIsFixed();
         }
-        if (!settings().reaches(wanted) && !staysInPlaceGivenUp(wanted)) {
+        if (!settings().reaches(requested) && !staysInUnservedCountry(requested)) {
             return new Outcome.CountryNotServed();
         }
-        if (!keepsItsPrice(wanted, byStaff)) {
+        if (!keepsItsPrice(requested, byStaff)) {
             return new Outcome.ZoneIsFixed();
         }
-        var vat = new VatRules(order, batch).rebookTo(wanted);
-        order.handover().changeAddress(wanted, vat);
+        var vat = new VatRules(order, batch).rebookTo(requested);
+        order.handover().changeAddress(requested, vat);
         if (isPaid) {
             batch.publish(OrderEvents.addressChanged(order, byStaff, batch.settings));
         }
@@ -119,29 +119,29 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
     /// Lets staff switch a paid order to pick-up, to another store or to delivery. A delivery that
     /// is no longer needed is refunded. A new one is free, because an order has only one payment.
-    public Outcome switchTo(Fulfilment wanted) {
+    public Outcome switchTo(Fulfilment requested) {
         if (!order.status().isInShop()) {
             return new Outcome.WrongStatus(order);
         }
-        if (wanted.equals(order.fulfilment())) {
+        if (requested.equals(order.fulfilment())) {
             return new Outcome.Done(order);
         }
-        var obstacle = whyNotSwitchedTo(wanted);
-        if (obstacle != null) {
-            return obstacle;
+        var rejection = switchRejection(requested);
+        if (rejection != null) {
+            return rejection;
         }
         if (order.status() == OrderStatus.READY) {
             order.handover().withdrawReadiness();
         }
-        order.handover().changeAddress(wanted, new VatRules(order, batch).rebookTo(wanted));
+        order.handover().changeAddress(requested, new VatRules(order, batch).rebookTo(requested));
         batch.publish(OrderEvents.addressChanged(order, true, batch.settings));
-        if (wanted.type() == Fulfilment.Type.PICKUP) {
+        if (requested.type() == Fulfilment.Type.PICKUP) {
             new BillingRules(order, batch).refundDelivery();
         }
         return new Outcome.Done(order);
     }
 
-    private @Nullable Outcome whyNotSwitchedTo(Fulfilment wanted) {
+    private @Nullable Outcome switchRejection(Fulfilment requested) {
         if (order.hold() != null) {
             return new Outcome.OnHold(order.hold());
         }
@@ -149,7 +149,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.Packed();
         }
         // If its payment were corrected, the order would again await payment at pick-up.
-        if (order.offline().paysAtPickup() && wanted.type() == Fulfilment.Type.DELIVERY) {
+        if (order.offline().paysAtPickup() && requested.type() == Fulfilment.Type.DELIVERY) {
             return new Outcome.NotForDelivery(order);
         }
         boolean isAlone = batch.othersInBoxOf(order).stream().allMatch(it -> it.status().isEnded());
@@ -157,49 +157,49 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     }
 
     /// An address can be corrected within its country, even if the shop has stopped sending there.
-    private boolean staysInPlaceGivenUp(Fulfilment wanted) {
-        return order.handover().goesToCountryOf(wanted)
+    private boolean staysInUnservedCountry(Fulfilment requested) {
+        return order.handover().goesToCountryOf(requested)
                 && settings().rateTo(order.fulfilment()).isEmpty();
     }
 
     /// Returns whether the order can go to this address at the price that it has. An unpaid order
     /// changes its zone through [#choose], which prices it again. If staff move a paid box to a
     /// more expensive zone, the shop bears the difference.
-    private boolean keepsItsPrice(Fulfilment wanted, boolean byStaff) {
-        if (settings().rateTo(wanted).equals(settings().rateTo(order.fulfilment()))) {
+    private boolean keepsItsPrice(Fulfilment requested, boolean byStaff) {
+        if (settings().rateTo(requested).equals(settings().rateTo(order.fulfilment()))) {
             return true;
         }
         boolean isBoxPaid =
                 order.status() == OrderStatus.PREPARING || order.handover().isAddedToBox();
         return isBoxPaid
-                ? byStaff || !isDearer(wanted)
-                : settings().rateFor(order, wanted).equals(order.conditions().delivery());
+                ? byStaff || !costsMore(requested)
+                : settings().rateFor(order, requested).equals(order.conditions().delivery());
     }
 
     /// Returns whether the order's box would cost more there. The list prices count, too, because
     /// the customer can still cancel the bottles that make delivery free.
-    private boolean isDearer(Fulfilment wanted) {
+    private boolean costsMore(Fulfilment requested) {
         var box = Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream()).toList();
         var first =
                 box.stream().filter(it -> !it.handover().isAddedToBox()).findFirst().orElse(order);
         var bills = box.stream().filter(it -> !it.status().isEnded()).map(Order::bill).toList();
         var bottles = Bottles.sum(bills, Bill::bottles);
         long subtotal = bills.stream().mapToLong(Bill::subtotal).sum();
-        var here = first.conditions().delivery();
-        var there = settings().rateFor(first, wanted);
-        return there.costOf(bottles, subtotal) > here.costOf(bottles, subtotal)
-                || there.listPriceOf(bottles) > here.listPriceOf(bottles);
+        var currentRate = first.conditions().delivery();
+        var newRate = settings().rateFor(first, requested);
+        return newRate.costOf(bottles, subtotal) > currentRate.costOf(bottles, subtotal)
+                || newRate.listPriceOf(bottles) > currentRate.listPriceOf(bottles);
     }
 
     /// Another country means other taxes, laws and costs than those of the order that was paid.
     /// Another VAT within a country also costs two bookings and two documents, which stay for ever.
-    boolean changesTaxOfPaidOrder(Fulfilment wanted) {
+    boolean changesTaxOfPaidOrder(Fulfilment requested) {
         boolean isPaid =
                 order.status() == OrderStatus.PAYING || order.status() == OrderStatus.PREPARING;
         return isPaid
                 && order.fulfilment() != null
-                && (!order.handover().goesToCountryOf(wanted)
-                        || new VatRules(order, batch).changesAt(wanted));
+                && (!order.handover().goesToCountryOf(requested)
+                        || new VatRules(order, batch).changesAt(requested));
     }
 
     private FulfilmentSettings settings() {
@@ -218,7 +218,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         record ShippingStopped() implements Outcome {}
 
         /// Without the delivery cost, the total would be less than the provider can charge.
-        record TooCheap() implements Outcome {}
+        record BelowMinimumCharge() implements Outcome {}
 
         /// The customer has chosen delivery, or the shop does not offer pick-up.
         record NotForPickup(Order order) implements Outcome {}

@@ -16,7 +16,7 @@ record GraceRules(Order order, OrderBatch batch) {
             startIfOverdue();
             // The polling job resends the command until product-service replies.
             order.setDueAt(
-                    Collections.min(List.of(batch.askAgainAt(), order.grace().payableUntil())));
+                    Collections.min(List.of(batch.resendAt(), order.grace().payableUntil())));
             return true;
         }
         return order.grace().isAtProvider() && lookUp();
@@ -37,7 +37,7 @@ record GraceRules(Order order, OrderBatch batch) {
     /// @return false if another payment in the order's box has blocked the lookup for too long
     private boolean lookUp() {
         if (new BoxRules(order, batch).awaitsOtherPayment()) {
-            order.setDueAt(batch.askAgainAt());
+            order.setDueAt(batch.resendAt());
             return isStockHeld();
         }
         new PaymentRules(order, batch).startWithoutCard();

@@ -45,9 +45,9 @@ public record HoldRules(Order order, OrderBatch batch) {
     /// Sets or clears the stored hold. An order that was paid with a test payment always keeps that
     /// hold.
     ///
-    /// @param why the hold; null to clear it
-    void set(@Nullable FulfilmentHold why) {
-        var next = order.storedHold() == FulfilmentHold.TEST_PAYMENT ? order.storedHold() : why;
+    /// @param hold the hold; null to clear it
+    void set(@Nullable FulfilmentHold hold) {
+        var next = order.storedHold() == FulfilmentHold.TEST_PAYMENT ? order.storedHold() : hold;
         change(() -> order.setHold(next));
     }
 
@@ -56,11 +56,11 @@ public record HoldRules(Order order, OrderBatch batch) {
     }
 
     /// Returns why the bottles of a paid order must stay in the shop, or null if they can leave.
-    @Nullable Outcome whyNotGivenOut() {
-        return order.hold() == null ? obstacleBesidesHold() : new Outcome.OnHold(order.hold());
+    @Nullable Outcome dispatchRejection() {
+        return order.hold() == null ? rejectionIgnoringHold() : new Outcome.OnHold(order.hold());
     }
 
-    @Nullable Outcome obstacleBesidesHold() {
+    @Nullable Outcome rejectionIgnoringHold() {
         if (batch.isShippingStopped()) {
             return new Outcome.ShippingStopped();
         }

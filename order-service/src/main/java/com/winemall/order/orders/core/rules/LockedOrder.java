@@ -91,16 +91,16 @@ public record LockedOrder(Order order, OrderBatch batch) {
         new TimeoutRules(order, batch).handleDue();
     }
 
-    public CancellationOutcome cancel(Order.Cancellation wanted) {
-        return new OrderCancellationRules(order, batch).cancel(wanted);
+    public CancellationOutcome cancel(Order.Cancellation cancellation) {
+        return new OrderCancellationRules(order, batch).cancel(cancellation);
     }
 
-    public void cancelWines(List<ProductId> wines, Order.Cancellation why) {
-        new OrderCancellationRules(order, batch).cancelWines(wines, why);
+    public void cancelWines(List<ProductId> wines, Order.Cancellation cancellation) {
+        new OrderCancellationRules(order, batch).cancelWines(wines, cancellation);
     }
 
-    public void customerLeft() {
-        new OrderCancellationRules(order, batch).customerLeft();
+    public void customerDeleted() {
+        new OrderCancellationRules(order, batch).customerDeleted();
     }
 
     /// Records the version of the terms that the customer was shown, unless a version is already

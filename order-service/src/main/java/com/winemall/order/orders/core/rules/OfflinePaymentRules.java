@@ -12,7 +12,7 @@ import com.winemall.order.orders.core.order.OfflinePayment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;
-import com.winemall.order.orders.core.payments.PayOrder.Outcome.Refusal;
+import com.winemall.order.orders.core.payments.PayOrder.Outcome.Rejection;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import java.time.Duration;
@@ -46,11 +46,11 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// first choice moves the deadline.
     ///
     /// @return why the method cannot be chosen, in which case the order has not changed
-    public Optional<Refusal> choose(Choice choice) {
+    public Optional<Rejection> choose(Choice choice) {
         var payment = new PaymentRules(order, batch);
-        var refusal = payment.checkoutRefusal(choice.wanted()).or(() -> whyNot(choice));
-        if (refusal.isPresent()) {
-            return refusal;
+        var rejection = payment.checkoutRejection(choice.fulfilment()).or(() -> choiceRejection(choice));
+        if (rejection.isPresent()) {
+            return rejection;
         }
         if (order.isOverdue(batch.now)) {
             // Otherwise a late polling job would end the order before product-service has replied.
@@ -71,34 +71,34 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                                             List.of())
                                     : before.changedTo(choice.method()));
         }
-        payment.completeCheckout(choice.wanted(), choice.termsVersion(), choice.confirmedAge());
+        payment.completeCheckout(choice.fulfilment(), choice.termsVersion(), choice.confirmedAge());
         if (isNew) {
             order.offline()
                     .setOfflinePayment(
-                            account()
+                            ledger()
                                     .withPendingPickup(
                                             order.offline().paysAtPickup()
                                                     ? new Pickup(
                                                             Objects.requireNonNull(
                                                                     order.handover().storeId()),
                                                             choice.code(),
-                                                            account().keptUntil())
+                                                            ledger().keptUntil())
                                                     : null));
         }
         if (order.offline().awaitsLongerHold()) {
-            new ExtensionRules(order, batch).grantAtLeast(account().keptUntil());
+            new ExtensionRules(order, batch).grantAtLeast(ledger().keptUntil());
         } else if (isNew) {
-            announce();
+            publishInstructions();
         }
         return Optional.empty();
     }
 
-    private Optional<Refusal> whyNot(Choice choice) {
-        var wanted = choice.wanted();
-        var fulfilment = wanted == null ? order.fulfilment() : wanted;
+    private Optional<Rejection> choiceRejection(Choice choice) {
+        var requested = choice.fulfilment();
+        var fulfilment = requested == null ? order.fulfilment() : requested;
         if (choice.method() == PaymentMethod.AT_PICKUP
                 && (fulfilment == null || fulfilment.type() != Fulfilment.Type.PICKUP)) {
-            return Optional.of(new PayOrder.Outcome.PickupNeeded(order));
+            return Optional.of(new PayOrder.Outcome.PickupRequired(order));
         }
         var before = order.offlinePayment();
         if (before != null
@@ -107,11 +107,11 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             return Optional.of(new PayOrder.Outcome.MethodIsFixed(order));
         }
         long total =
-                wanted == null
+                requested == null
                         ? order.total()
-                        : new FulfilmentRules(order, batch).totalWith(wanted);
+                        : new FulfilmentRules(order, batch).totalWith(requested);
         return choice.shownTotal() != null && total > choice.shownTotal()
-                ? Optional.of(new PayOrder.Outcome.TotalRose(order))
+                ? Optional.of(new PayOrder.Outcome.TotalIncreased(order))
                 : Optional.empty();
     }
 
@@ -127,14 +127,14 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
 
     /// Called when an order that has a pick-up code moves to another store.
     void storeChanged() {
-        if (!order.offline().awaitsLongerHold() && account().choices() < CHOICES_MAX) {
-            order.offline().setOfflinePayment(account().changedTo(PaymentMethod.AT_PICKUP));
-            announce();
+        if (!order.offline().awaitsLongerHold() && ledger().choices() < CHOICES_MAX) {
+            order.offline().setOfflinePayment(ledger().changedTo(PaymentMethod.AT_PICKUP));
+            publishInstructions();
         }
     }
 
     /// Sends the payment instructions, once the stock is held until the deadline.
-    void announce() {
+    void publishInstructions() {
         var store =
                 order.offline().paysAtPickup()
                         ? batch.settings
@@ -148,7 +148,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                         order.id(),
                         order.version(),
                         order.customerId(),
-                        account().method(),
+                        ledger().method(),
                         order.offline().amountToCover(),
                         Objects.requireNonNull(order.paymentDueAt()),
                         order.handover().code(),
@@ -156,7 +156,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                         store == null ? null : store.address(),
                         store == null ? null : store.hours(),
                         batch.now,
-                        order.linesLeft().stream().map(LineItem::priced).toList()));
+                        order.remainingLines().stream().map(LineItem::priced).toList()));
     }
 
     /// Records an entry in any order status, because the money has already moved. Idempotent by
@@ -168,12 +168,12 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (order.offlinePayment() == null) {
             return new Outcome.NoOfflinePayment();
         }
-        if (account().entry(entry.id()).isPresent()) {
+        if (ledger().entry(entry.id()).isPresent()) {
             return new Outcome.Done(order);
         }
         boolean isReceived = entry.kind() == MoneyEntry.Kind.RECEIVED;
         long missing = order.offline().moneyMissing();
-        if (!hasRoomFor(account(), isReceived ? entry.amount() : 0, missing)) {
+        if (!hasRoomFor(ledger(), isReceived ? entry.amount() : 0, missing)) {
             return new Outcome.TooManyEntries();
         }
         if (isReceived && !acceptDifference && entry.amount() != missing) {
@@ -194,9 +194,9 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
 
     /// @param received the money that the new entry brings, in minor units
     /// @param missing the money that the order lacks, in minor units
-    static boolean hasRoomFor(OfflinePayment account, long received, long missing) {
+    static boolean hasRoomFor(OfflinePayment ledger, long received, long missing) {
         boolean pays = missing > 0 && received >= missing;
-        return account.entries().size() < (pays ? PAYING_ENTRIES_MAX : ENTRIES_MAX);
+        return ledger.entries().size() < (pays ? PAYING_ENTRIES_MAX : ENTRIES_MAX);
     }
 
     /// Records a customer's payment at pick-up, unless something would prevent the hand-over.
@@ -205,17 +205,17 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (order.offlinePayment() == null) {
             return new Outcome.NoOfflinePayment();
         }
-        if (account().entry(entry.id()).isPresent()) {
+        if (ledger().entry(entry.id()).isPresent()) {
             return new Outcome.Done(order);
         }
-        var obstacle = new PickupRules(order, batch).checkAtPickup(code);
-        return obstacle == null ? record(entry, false) : obstacle;
+        var rejection = new PickupRules(order, batch).checkAtPickup(code);
+        return rejection == null ? record(entry, false) : rejection;
     }
 
     /// Withdraws an entry that was a mistake. [CorrectionRules] reverses a payment that is then
     /// incomplete.
     public Outcome withdraw(UUID id, String by) {
-        var entry = order.offlinePayment() == null ? null : account().entry(id).orElse(null);
+        var entry = order.offlinePayment() == null ? null : ledger().entry(id).orElse(null);
         if (entry == null) {
             return new Outcome.UnknownEntry();
         }
@@ -231,9 +231,9 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// @param day the reversal's booking date
     /// @return false if the order has no such entry, or it was withdrawn
     public boolean holdForReversal(UUID entryId, LocalDate day) {
-        var entry = account().entry(entryId).filter(it -> it.withdrawnAt() == null);
+        var entry = ledger().entry(entryId).filter(it -> it.withdrawnAt() == null);
         entry.ifPresent(it -> {
-            change(account().with(it.reversed(day)));
+            change(ledger().with(it.reversed(day)));
             new DisputeRules(order, batch).updateHold();
         });
         return entry.isPresent();
@@ -244,7 +244,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (order.offlinePayment() == null) {
             return new Outcome.NoOfflinePayment();
         }
-        account().reversedEntries().forEach(it -> change(account().with(it.reversed(null))));
+        ledger().reversedEntries().forEach(it -> change(ledger().with(it.reversed(null))));
         endHoldIfDecided();
         return new Outcome.Done(order);
     }
@@ -256,24 +256,24 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     private void store(MoneyEntry entry, MoneyRecorded.Kind kind, String by) {
-        change(account().with(entry));
-        boolean isReopened = new CorrectionRules(order, batch).followMoney();
+        change(ledger().with(entry));
+        boolean isReopened = new CorrectionRules(order, batch).reconcileBalance();
         if (kind == MoneyRecorded.Kind.WITHDRAWN) {
             // Any earlier, the customer of a ready order would be invited to collect it.
             endHoldIfDecided();
         }
         publishAndPay(kind, entry.amount(), by);
         if (isReopened && order.status() == OrderStatus.NOTPAYED) {
-            announce();
+            publishInstructions();
         }
     }
 
     /// Called when the saga accepts an order that carries a lapsed order's payment.
     void reinstated() {
         var by = Objects.requireNonNull(order.checkout().placedBy()).name();
-        publishAndPay(MoneyRecorded.Kind.RECEIVED, account().received(), by);
+        publishAndPay(MoneyRecorded.Kind.RECEIVED, ledger().received(), by);
         if (order.status() == OrderStatus.NOTPAYED && !order.offline().isCovered()) {
-            announce();
+            publishInstructions();
         }
     }
 
@@ -311,7 +311,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         var deadline = Objects.requireNonNull(order.paymentDueAt());
         order.setDueAt(
                 order.offline().isCovered()
-                        ? Collections.min(List.of(deadline, batch.askAgainAt()))
+                        ? Collections.min(List.of(deadline, batch.resendAt()))
                         : deadline);
         return true;
     }
@@ -324,34 +324,34 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                 || new BoxRules(order, batch).awaitsOtherPayment()) {
             return false;
         }
-        new PaymentRules(order, batch).startOffline(account().method());
-        order.offline().setOfflinePayment(account().withUsed(order.total()));
+        new PaymentRules(order, batch).startOffline(ledger().method());
+        order.offline().setOfflinePayment(ledger().withUsed(order.total()));
         return true;
     }
 
     /// Lowers what the customer owes by a refund that is not paid out.
     void credit(long amount) {
-        change(account().withUsed(account().used() - amount));
+        change(ledger().withUsed(ledger().used() - amount));
     }
 
     private void change(OfflinePayment next) {
         new DeadlineRules(order, batch).changeHold(() -> order.offline().setOfflinePayment(next));
     }
 
-    private OfflinePayment account() {
+    private OfflinePayment ledger() {
         return Objects.requireNonNull(order.offlinePayment());
     }
 
     /// @param within the merchant's time to pay with this method
     /// @param code the pick-up code that the customer shows in the store
-    /// @param wanted the chosen pick-up or delivery; null keeps the current one
+    /// @param fulfilment the chosen pick-up or delivery; null keeps the current one
     /// @param shownTotal the most that the customer agrees to, in minor units; null accepts any
     ///   total
     public record Choice(
             PaymentMethod method,
             Duration within,
             String code,
-            @Nullable Fulfilment wanted,
+            @Nullable Fulfilment fulfilment,
             @Nullable String termsVersion,
             @Nullable Integer confirmedAge,
             @Nullable Long shownTotal) {}

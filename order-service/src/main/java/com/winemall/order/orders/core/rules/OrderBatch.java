@@ -58,14 +58,14 @@ public final class OrderBatch {
     private final List<OrderEvent> events = new ArrayList<>();
     final List<ExtendHold> commands = new ArrayList<>();
     final Map<OrderId, Payment> requestedPaymentSteps = new LinkedHashMap<>();
-    final List<Refund> refundCalls = new ArrayList<>();
+    final List<Refund> requestedRefunds = new ArrayList<>();
     final List<Order> paid = new ArrayList<>();
-    final List<Order> undone = new ArrayList<>();
+    final List<Order> compensated = new ArrayList<>();
     final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
     final List<DestinationChange> destinationChanges = new ArrayList<>();
     final Map<OrderId, SecondPayment> secondPayments = new LinkedHashMap<>();
     private final List<ReturnedMoney> returnedMoney = new ArrayList<>();
-    private final List<Order> partlyReturned = new ArrayList<>();
+    private final List<Order> partlyRestocked = new ArrayList<>();
     private final Supplier<ClosedDays> closedDays;
     final PublicHolidays publicHolidays;
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
@@ -125,7 +125,7 @@ public final class OrderBatch {
     /// The order gets today's conditions, unless it reinstates one that had others.
     public void place(Order order) {
         if (order.offline().reinstates() == null) {
-            order.agree(settings.conditions(order.fulfilment(), now));
+            order.setConditions(settings.conditions(order.fulfilment(), now));
         }
         add(order);
         placed.add(order);
@@ -195,7 +195,7 @@ public final class OrderBatch {
     }
 
     /// Returns the retry time for an event published now, should the saga not reply.
-    Instant askAgainAt() {
+    Instant resendAt() {
         return now.plus(settings.times().outcomeTimeout());
     }
 
@@ -227,7 +227,7 @@ public final class OrderBatch {
     /// Returns the changed orders about which waiting requests and connected clients must be
     /// notified.
     public List<Order> visiblyChangedOrders() {
-        return orders.values().stream().filter(it -> it.revision().isAnnounced()).toList();
+        return orders.values().stream().filter(it -> it.revision().needsNotification()).toList();
     }
 
     public List<Payment> changedPayments() {
@@ -316,8 +316,8 @@ public final class OrderBatch {
 
     /// Returns the refunds for which `RefundSteps.next` has to be called after the commit. They are
     /// already leased for that call.
-    public List<Refund> refundCalls() {
-        return refundCalls;
+    public List<Refund> requestedRefunds() {
+        return requestedRefunds;
     }
 
     /// Orders whose money was captured.
@@ -326,19 +326,19 @@ public final class OrderBatch {
     }
 
     /// Orders whose stock and coupon the saga has released.
-    public List<Order> undone() {
-        return undone;
+    public List<Order> compensated() {
+        return compensated;
     }
 
     /// Records that all units this order does not keep have been restocked.
-    void partIsBack(Order order) {
+    void recordPartialRestock(Order order) {
         order.billing().countUnitsKept();
-        partlyReturned.add(order);
+        partlyRestocked.add(order);
     }
 
     /// Returns the orders whose kept units were recounted.
-    public List<Order> partlyReturned() {
-        return partlyReturned;
+    public List<Order> partlyRestocked() {
+        return partlyRestocked;
     }
 
     /// Reads the rows that belong to locked orders.

@@ -16,45 +16,45 @@ record OrderCancellationRules(Order order, OrderBatch batch) {
 
     /// Cancels an unshipped order. If the saga is still processing it, this requests the
     /// cancellation asynchronously. Idempotent.
-    CancellationOutcome cancel(Order.Cancellation wanted) {
-        if (order.needsStaffFor(wanted)) {
+    CancellationOutcome cancel(Order.Cancellation cancellation) {
+        if (order.needsStaffFor(cancellation)) {
             return new CancellationOutcome.NotPossible(order, PACKED);
         }
-        if (new BoxRules(order, batch).prevents(wanted)) {
+        if (new BoxRules(order, batch).prevents(cancellation)) {
             return new CancellationOutcome.NotPossible(order, BoxRules.HAS_ADDED_ORDERS);
         }
-        if (order.status().isCancellableAtOnce()) {
-            end(wanted);
+        if (order.status().isImmediatelyCancellable()) {
+            end(cancellation);
             return new CancellationOutcome.Done(order);
         }
         if (order.status().isUndecided() && order.cancellation() == null) {
-            order.requestCancellation(wanted, batch.askAgainAt());
-            batch.publish(OrderEvents.cancelRequested(order, wanted));
+            order.requestCancellation(cancellation, batch.resendAt());
+            batch.publish(OrderEvents.cancelRequested(order, cancellation));
             return new CancellationOutcome.Done(order);
         }
         return order.status().isUndecided() || order.status() == OrderStatus.CANCELLED
-                ? new CancellationOutcome.Already(order)
+                ? new CancellationOutcome.AlreadyCancelled(order)
                 : new CancellationOutcome.NotPossible(order, "The order is " + order.status());
     }
 
     /// Removes wines that the merchant has cancelled, and cancels the order if nothing payable
     /// remains. An order with other wines is left unchanged while it is undecided, being paid, or
     /// paid and in doubt, so the caller must retry.
-    void cancelWines(List<ProductId> wines, Order.Cancellation why) {
-        var held = order.linesLeft();
+    void cancelWines(List<ProductId> wines, Order.Cancellation cancellation) {
+        var remaining = order.remainingLines();
         var lines =
-                held.stream()
+                remaining.stream()
                         .filter(it -> wines.contains(it.productId()))
                         .map(LineItem::toOrderLine)
                         .toList();
-        if (lines.size() == held.size()) {
-            cancel(why);
+        if (lines.size() == remaining.size()) {
+            cancel(cancellation);
             return;
         }
-        var outcome = new AdjustmentRules(order, batch).cancel(lines, why);
+        var outcome = new AdjustmentRules(order, batch).cancel(lines, cancellation);
         if (outcome instanceof AdjustOrder.Outcome.NotPossible
                 && order.status() == OrderStatus.NOTPAYED) {
-            cancel(why);
+            cancel(cancellation);
         }
     }
 
@@ -62,11 +62,11 @@ record OrderCancellationRules(Order order, OrderBatch batch) {
     /// pick-up is cancelled and refunded, because the account has no name left that staff could
     /// compare with an identity document. So is a paid order without an address, because its
     /// customer can no longer give one.
-    void customerLeft() {
-        var wanted = order.fulfilment();
+    void customerDeleted() {
+        var fulfilment = order.fulfilment();
         boolean canBeSent =
-                wanted != null
-                        && wanted.type() == Fulfilment.Type.DELIVERY
+                fulfilment != null
+                        && fulfilment.type() == Fulfilment.Type.DELIVERY
                         && batch.settings.fulfilment().delivery();
         if (order.status() != OrderStatus.PREPARING || !canBeSent) {
             cancel(new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null));
@@ -75,16 +75,16 @@ record OrderCancellationRules(Order order, OrderBatch batch) {
 
     /// Ends the order and immediately starts to void or refund its payment. The saga then releases
     /// the stock and the coupon, and replies with [OrderCanceled].
-    void end(Order.Cancellation why) {
-        end(why, why.reason() == CancelReason.CUSTOMER_REQUEST);
+    void end(Order.Cancellation cancellation) {
+        end(cancellation, cancellation.reason() == CancelReason.CUSTOMER_REQUEST);
     }
 
-    void end(Order.Cancellation why, boolean isCustomersChoice) {
+    void end(Order.Cancellation cancellation, boolean isCustomersChoice) {
         new BillingRules(order, batch).orderEnds(isCustomersChoice);
-        order.end(why, batch.askAgainAt());
-        new PaymentRules(order, batch).giveBack(null);
-        new BoxRules(order, batch).ended();
+        order.end(cancellation, batch.resendAt());
+        new PaymentRules(order, batch).voidOrRefund(null);
+        new BoxRules(order, batch).orderEnded();
         new WithdrawalRules(order, batch).orderEnded();
-        batch.publish(OrderEvents.ended(order, why.note()));
+        batch.publish(OrderEvents.ended(order, cancellation.note()));
     }
 }

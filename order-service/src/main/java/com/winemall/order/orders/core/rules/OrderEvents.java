@@ -121,16 +121,16 @@ final class OrderEvents {
     }
 
     static OrderPaid paid(Order order, OrderSettings settings) {
-        var wanted = order.fulfilment();
+        var fulfilment = order.fulfilment();
         var store = chosenStore(order, settings);
         var purchase =
                 new Purchase(
-                        priced(order.linesLeft()),
+                        priced(order.remainingLines()),
                         order.bill().discount(),
                         ifPositive(order.bill().deliveryCost()),
                         store == null ? null : store.name(),
                         store == null ? null : store.address(),
-                        wanted != null && wanted.type() == Fulfilment.Type.DELIVERY,
+                        fulfilment != null && fulfilment.type() == Fulfilment.Type.DELIVERY,
                         order.checkout().termsVersion(),
                         deliveryAddress(order, settings),
                         order.replaces(),
@@ -149,7 +149,7 @@ final class OrderEvents {
 
     /// @param order the order, which may be newer than the adjustment
     static OrderEvent adjusted(Order order, Adjustment adjustment) {
-        var left =
+        var remainingLines =
                 order.lines().stream()
                         .map(it ->
                                 new AdjustedLine(
@@ -163,7 +163,7 @@ final class OrderEvents {
                 adjustment.orderVersion(),
                 order.customerId(),
                 priced(adjustment.removed()),
-                left,
+                remainingLines,
                 order.total(),
                 order.updatedAt(),
                 ifPositive(adjustment.repriced()),
@@ -178,7 +178,7 @@ final class OrderEvents {
             @Nullable Adjustment adjustment,
             boolean inFull) {
         boolean isEnded = order.status().isEnded();
-        var ofOrder = isEnded ? order.linesLeft() : List.<LineItem>of();
+        var ofOrder = isEnded ? order.remainingLines() : List.<LineItem>of();
         return new OrderRefunded(
                 order.id(),
                 version,
@@ -189,7 +189,7 @@ final class OrderEvents {
                 adjustment == null ? null : adjustment.message(),
                 inFull,
                 priced(adjustment == null ? ofOrder : adjustment.removed()),
-                isEnded ? List.of() : priced(order.linesLeft()),
+                isEnded ? List.of() : priced(order.remainingLines()),
                 ifPositive(
                         adjustment == null
                                 ? order.billing().keptForBox() - order.bill().deliveryCost()
@@ -269,7 +269,7 @@ final class OrderEvents {
                 order.updatedAt(),
                 corrected,
                 shipment.parcels(),
-                priced(order.linesLeft()));
+                priced(order.remainingLines()));
     }
 
     /// @param extended whether the order was ready before, with an earlier deadline

@@ -28,16 +28,16 @@ public record OrderSettings(
         Vat vat) {
 
     /// Returns the conditions of an order that is placed now.
-    public Conditions conditions(@Nullable Fulfilment wanted, Instant now) {
+    public Conditions conditions(@Nullable Fulfilment requested, Instant now) {
         return new Conditions(
-                fulfilment.rateTo(wanted).orElseGet(this::homeRate),
-                vatRateAt(wanted, dayOf(now)),
+                fulfilment.rateTo(requested).orElseGet(this::domesticRate),
+                vatRateAt(requested, dayOf(now)),
                 law.withdrawalDays());
     }
 
     /// Returns the VAT of an order with this choice that is paid on this day.
-    public VatRate vatRateAt(@Nullable Fulfilment wanted, LocalDate paidOn) {
-        var address = wanted == null ? null : wanted.address();
+    public VatRate vatRateAt(@Nullable Fulfilment requested, LocalDate paidOn) {
+        var address = requested == null ? null : requested.address();
         return address == null
                 ? VatRate.ofShop(vat, paidOn)
                 : vatRateAt(address.country(), address.postalCode(), paidOn);
@@ -60,7 +60,7 @@ public record OrderSettings(
     }
 
     /// Returns the delivery rate that is assumed until a customer has given an address.
-    public DeliveryRate homeRate() {
-        return fulfilment.tariff().homeRate(law.country());
+    public DeliveryRate domesticRate() {
+        return fulfilment.tariff().domesticRate(law.country());
     }
 }

@@ -33,44 +33,44 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
         if (request == null || order.statusBefore().isUndecided()) {
             return;
         }
-        var told = afterChoice(before);
+        var lastSent = afterChoice(before);
         // An order that has just been covered gets its contract instead.
         boolean isCovered = request.amount() == 0 && !order.statusBefore().isPaid();
-        if (!request.equals(told)
+        if (!request.equals(lastSent)
                 && !isCovered
-                && !isSeenOnPage(told, request)
-                && !waitsOnlyForStaff(told, request)) {
+                && !isSeenOnPage(lastSent, request)
+                && !waitsOnlyForStaff(lastSent, request)) {
             publish(request, null);
         }
     }
 
     /// A choice of the payment method is a request of its own.
     private @Nullable PaymentRequest afterChoice(@Nullable PaymentRequest before) {
-        var told = before;
+        var lastSent = before;
         for (var event : batch.events()) {
             if (event instanceof PaymentMethodChosen it && it.orderId().equals(order.id())) {
-                told = new PaymentRequest(it.method(), it.amount(), it.paymentDueAt());
+                lastSent = new PaymentRequest(it.method(), it.amount(), it.paymentDueAt());
             }
         }
-        return told;
+        return lastSent;
     }
 
     /// A customer with less than an hour to pay online is looking at the page. An extension of
     /// under an hour was either requested there, or is explained in the ballot winner's email.
-    private boolean isSeenOnPage(@Nullable PaymentRequest told, PaymentRequest request) {
-        if (request.method() != PaymentMethod.PROVIDER || told == null || told.deadline() == null) {
+    private boolean isSeenOnPage(@Nullable PaymentRequest lastSent, PaymentRequest request) {
+        if (request.method() != PaymentMethod.PROVIDER || lastSent == null || lastSent.deadline() == null) {
             return false;
         }
         var deadline = Objects.requireNonNull(request.deadline());
-        var from = told.amount() == request.amount() ? told.deadline() : order.placedAt();
+        var from = lastSent.amount() == request.amount() ? lastSent.deadline() : order.placedAt();
         return !QuietHours.isLong(Duration.between(from, deadline));
     }
 
     /// A customer whose transfer has arrived might pay again if a later deadline were emailed.
-    private boolean waitsOnlyForStaff(@Nullable PaymentRequest told, PaymentRequest request) {
-        return told != null
-                && told.method() == request.method()
-                && told.amount() == request.amount()
+    private boolean waitsOnlyForStaff(@Nullable PaymentRequest lastSent, PaymentRequest request) {
+        return lastSent != null
+                && lastSent.method() == request.method()
+                && lastSent.amount() == request.amount()
                 && batch.hasUndecidedTransfer(order);
     }
 

@@ -8,24 +8,24 @@ import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome;
-import com.winemall.order.orders.core.payments.PayOrder.Outcome.Refusal;
+import com.winemall.order.orders.core.payments.PayOrder.Outcome.Rejection;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.payments.SecondPayment;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
-import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaidTwice;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Released;
 import com.winemall.order.orders.core.provider.PaymentProvider.StockPending;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public record PaymentRules(Order order, OrderBatch batch) {
 
     /// Returns why an order cannot be paid now, or empty if it can.
-    public static Optional<Refusal> refusal(
+    public static Optional<Rejection> rejection(
             Order order, FulfilmentSettings fulfilment, Instant now) {
         if (order.status() != OrderStatus.NOTPAYED) {
             return Optional.of(
@@ -62,24 +62,24 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Completes checkout before the redirect to the provider's hosted payment page. The order
     /// stays NOTPAYED.
     ///
-    /// @param wanted the chosen pick-up or delivery; null keeps the current one
+    /// @param requested the chosen pick-up or delivery; null keeps the current one
     /// @param termsVersion the version of the terms shown to the customer
     /// @param confirmedAge the confirmed age in years, recorded only the first time
     /// @return why the order cannot be paid, in which case it has not changed
-    public Optional<Refusal> checkOut(
-            @Nullable Fulfilment wanted,
+    public Optional<Rejection> checkOut(
+            @Nullable Fulfilment requested,
             @Nullable String termsVersion,
             @Nullable Integer confirmedAge) {
-        var refusal = checkoutRefusal(wanted);
-        if (refusal.isPresent()) {
-            return refusal;
+        var rejection = checkoutRejection(requested);
+        if (rejection.isPresent()) {
+            return rejection;
         }
-        if (wanted != null
-                && wanted.type() == Fulfilment.Type.DELIVERY
+        if (requested != null
+                && requested.type() == Fulfilment.Type.DELIVERY
                 && order.offline().paysAtPickup()) {
-            return Optional.of(new Outcome.PickupNeeded(order));
+            return Optional.of(new Outcome.PickupRequired(order));
         }
-        completeCheckout(wanted, termsVersion, confirmedAge);
+        completeCheckout(requested, termsVersion, confirmedAge);
         batch.publish(
                 new PaymentPageOpened(
                         order.id(),
@@ -92,27 +92,27 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Records that the customer is opening the provider's payment window. The payment is in
     /// progress from now on, although this service only receives its result.
     public void windowOpened() {
-        if (refusal(order, batch.settings.fulfilment(), batch.now).isEmpty()) {
+        if (rejection(order, batch.settings.fulfilment(), batch.now).isEmpty()) {
             order.grace().setAtProvider(true);
         }
     }
 
-    Optional<Refusal> checkoutRefusal(@Nullable Fulfilment wanted) {
-        return refusal(order, batch.settings.fulfilment(), batch.now)
-                .filter(it -> wanted == null || !(it instanceof Outcome.AddressMissing))
+    Optional<Rejection> checkoutRejection(@Nullable Fulfilment requested) {
+        return rejection(order, batch.settings.fulfilment(), batch.now)
+                .filter(it -> requested == null || !(it instanceof Outcome.AddressMissing))
                 .or(() ->
-                        wanted != null && new FulfilmentRules(order, batch).isTooCheapWith(wanted)
-                                ? Optional.of(new Outcome.TooCheap(order))
+                        requested != null && new FulfilmentRules(order, batch).isBelowMinimumChargeWith(requested)
+                                ? Optional.of(new Outcome.BelowMinimumCharge(order))
                                 : Optional.empty());
     }
 
-    /// Call it only if there is no [#checkoutRefusal].
+    /// Call it only if there is no [#checkoutRejection].
     void completeCheckout(
-            @Nullable Fulfilment wanted,
+            @Nullable Fulfilment requested,
             @Nullable String termsVersion,
             @Nullable Integer confirmedAge) {
-        if (wanted != null) {
-            new FulfilmentRules(order, batch).choose(wanted);
+        if (requested != null) {
+            new FulfilmentRules(order, batch).choose(requested);
         }
         order.confirm(termsVersion, confirmedAge);
     }
@@ -120,25 +120,25 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race
     /// with the deadline, a cancellation or a second payment.
     ///
-    /// @return the payment, leased for `PaymentSteps.pay`; empty if there is a [#refusal], or while
+    /// @return the payment, leased for `PaymentSteps.pay`; empty if there is a [#rejection], or while
     ///   another order of its box is being paid
     public Optional<Payment> start(PaymentToken token) {
-        return refusal(order, batch.settings.fulfilment(), batch.now).isPresent()
+        return rejection(order, batch.settings.fulfilment(), batch.now).isPresent()
                         || new BoxRules(order, batch).awaitsOtherPayment()
                 ? Optional.empty()
                 : Optional.of(attempt(token));
     }
 
-    /// Like [#start(PaymentToken)], but changes nothing if [#totalRose] rejects it.
+    /// Like [#start(PaymentToken)], but changes nothing if [#totalIncreaseRejection] rejects it.
     public Optional<Payment> start(PaymentToken token, @Nullable Long shownTotal) {
-        return totalRose(order, shownTotal).isPresent() ? Optional.empty() : start(token);
+        return totalIncreaseRejection(order, shownTotal).isPresent() ? Optional.empty() : start(token);
     }
 
     /// Rejects a charge above what the customer was shown. An added order's total can rise without
     /// any action by the customer (ADR 60).
-    public static Optional<Refusal> totalRose(Order order, @Nullable Long shownTotal) {
+    public static Optional<Rejection> totalIncreaseRejection(Order order, @Nullable Long shownTotal) {
         return shownTotal != null && order.total() > shownTotal
-                ? Optional.of(new Outcome.TotalRose(order))
+                ? Optional.of(new Outcome.TotalIncreased(order))
                 : Optional.empty();
     }
 
@@ -176,28 +176,28 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     /// Applies the payment provider's response, with an optimistic concurrency check.
     ///
-    /// @param asked the payment as it was when the provider was called
+    /// @param submitted the payment as it was when the provider was called
     /// @return false if the response is stale and was ignored, because the payment's status or
     ///   attempt has changed
-    public boolean applyAnswer(Payment asked, Answer answer) {
+    public boolean applyResponse(Payment submitted, ProviderResponse response) {
         var payment = Objects.requireNonNull(batch.payments.find(order));
-        if (!payment.isSameAttemptAs(asked)) {
+        if (!payment.isSameAttemptAs(submitted)) {
             return false;
         }
         var now = batch.now;
-        switch (answer) {
+        switch (response) {
             case Authorized(var reference) -> confirmed(payment.amount(), reference, false);
             case Charged(var reference) -> confirmed(payment.amount(), reference, true);
             case Declined(var reason) -> declined(payment, reason);
             case Rejected(var reason) -> declined(payment, reason);
-            case NotDone(var reason) -> failed(payment, reason);
+            case NotProcessed(var reason) -> failed(payment, reason);
             case ActionRequired _ -> {
                 order.grace().setAtProvider(true);
                 failed(payment, "the customer has to act at the provider's page");
             }
             case StockPending _ -> scheduleResend(payment);
             case Captured _ -> captured(payment);
-            case CaptureRefused(var reason) -> end(CancelReason.OVERDUE, reason);
+            case CaptureRejected(var reason) -> end(CancelReason.OVERDUE, reason);
             case Released _ when payment.isOffline() ->
                     batch.payments.put(payment.earlierAttemptClosed(now));
             case Released _ -> {
@@ -205,21 +205,21 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 order.revision().touch();
             }
             case PaidTwice(var amount, var isLeft) -> {
-                noteSecondPayment(amount, isLeft);
+                recordSecondPayment(amount, isLeft);
                 batch.payments.put(payment.earlierAttemptClosed(now));
             }
             case RefundDue(var amount) -> {
-                batch.payments.put(payment.leftToRefund(now));
+                batch.payments.put(payment.handedToRefund(now));
                 order.revision().touch();
                 // An order ends only once, so its id can serve as the id of its final refund.
                 new RefundRules(order, batch)
                         .request(order.id().value(), lastRefund(payment, amount));
             }
-            case RefundRefused(var reason) -> {
+            case RefundRejected(var reason) -> {
                 var delay = batch.settings.payments().refundRetryDelay();
-                batch.payments.put(payment.refundRefused(delay, reason, now));
+                batch.payments.put(payment.refundRejected(delay, reason, now));
             }
-            case Unknown(var reason) -> unanswered(payment, reason);
+            case Unknown(var reason) -> scheduleRetry(payment, reason);
         }
         return true;
     }
@@ -228,7 +228,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     private long lastRefund(Payment payment, long due) {
         return order.handover().boxId() == null || payment.capturedAt() == null
                 ? due
-                : payment.rest() - order.billing().keptForBox();
+                : payment.refundableAmount() - order.billing().keptForBox();
     }
 
     /// Applies the provider's record of the payment, which was looked up after a webhook.
@@ -237,7 +237,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     public boolean reported(Intent intent) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.isOffline() && order.status() != OrderStatus.NOTPAYED) {
-            return returnSecondPayment(payment, intent);
+            return reverseSecondPayment(payment, intent);
         }
         boolean hasEnded =
                 order.status() == OrderStatus.TIMEOUT || order.status() == OrderStatus.CANCELLED;
@@ -250,9 +250,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// transfer.
     ///
     /// @return false if a provider request is in flight, which may have missed this payment
-    private boolean returnSecondPayment(Payment offline, Intent intent) {
+    private boolean reverseSecondPayment(Payment offline, Intent intent) {
         if (intent.money() == Money.CAPTURED || intent.refunded() > 0) {
-            noteSecondPayment(intent.amount(), intent.atProvider() > 0);
+            recordSecondPayment(intent.amount(), intent.atProvider() > 0);
         }
         if (intent.atProvider() == 0) {
             return true;
@@ -260,12 +260,12 @@ public record PaymentRules(Order order, OrderBatch batch) {
         if (offline.dueAt() != null) {
             return false;
         }
-        var leased = offline.knownAs(intent.reference()).closingEarlierAttempt(batch.now);
+        var leased = offline.withReferenceIfAbsent(intent.reference()).closingEarlierAttempt(batch.now);
         batch.requestedPaymentSteps.put(order.id(), batch.payments.put(leased));
         return true;
     }
 
-    private void noteSecondPayment(long amount, boolean isLeft) {
+    private void recordSecondPayment(long amount, boolean isLeft) {
         batch.secondPayments.put(
                 order.id(), new SecondPayment(order.id(), amount, isLeft, batch.now));
     }
@@ -275,7 +275,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     ///
     /// @return false if the confirmation cannot be applied yet, so the provider must retry its
     ///   webhook
-    private boolean confirmed(long amount, @Nullable String reference, boolean isTaken) {
+    private boolean confirmed(long amount, @Nullable String reference, boolean isCaptured) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZING) {
             // The payment began in time, so it counts however late its confirmation is. If the hold
@@ -283,16 +283,16 @@ public record PaymentRules(Order order, OrderBatch batch) {
             // returned.
             new VatRules(order, batch).applyCurrentRate();
             batch.payments.put(
-                    payment.authorized(reference, isTaken ? batch.now : null, batch.now));
+                    payment.authorized(reference, isCaptured ? batch.now : null, batch.now));
             order.grace().setAtProvider(false);
             // An offline payment has no lease whose expiry would start the timer.
-            order.authorize(payment.isOffline() ? batch.askAgainAt() : null);
+            order.authorize(payment.isOffline() ? batch.resendAt() : null);
             batch.publish(OrderEvents.authorized(order));
             return true;
         }
         // From here on the order has already ended. It stays ended, and the money is returned.
         if (payment == null) {
-            requestStep(Payment.unasked(order.id(), amount, batch.settings.mode(), batch.now));
+            requestStep(Payment.unsolicited(order.id(), amount, batch.settings.mode(), batch.now));
             return true;
         }
         if (payment.capturedAt() != null) {
@@ -314,7 +314,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Schedules a retry. An authorisation without a response is a payment in progress.
-    private void unanswered(Payment payment, String reason) {
+    private void scheduleRetry(Payment payment, String reason) {
         var grace = new GraceRules(order, batch);
         if (payment.isLookup() && !grace.isStockHeld()) {
             failed(payment, reason);
@@ -370,28 +370,28 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.publish(OrderEvents.paid(order, batch.settings));
         new BillingRules(order, batch).repriceBox();
         // Staff may have withdrawn an entry while the saga was committing the stock.
-        if (payment.isOffline() && new CorrectionRules(order, batch).followMoney()) {
-            new OfflinePaymentRules(order, batch).announce();
+        if (payment.isOffline() && new CorrectionRules(order, batch).reconcileBalance()) {
+            new OfflinePaymentRules(order, batch).publishInstructions();
         }
     }
 
     /// @param error the provider's error message
-    private void end(CancelReason why, String error) {
-        order.end(new Order.Cancellation(why, null), batch.askAgainAt());
-        giveBack(error);
+    private void end(CancelReason reason, String error) {
+        order.end(new Order.Cancellation(reason, null), batch.resendAt());
+        voidOrRefund(error);
         batch.publish(OrderEvents.ended(order, null));
     }
 
     /// Starts to void or refund an ended order's payment. Even a failed payment is voided: that
     /// closes the intent, so the provider rejects a late authorisation.
-    void giveBack(@Nullable String error) {
+    void voidOrRefund(@Nullable String error) {
         // An order that never had a payment deadline has no payment, so the query is skipped.
         var payment = order.paymentDueAt() == null ? null : batch.payments.find(order);
         if (payment == null) {
             if (order.grace().isAtProvider()) {
                 // The provider's window may have charged the customer, and its webhook may be lost.
                 requestStep(
-                        Payment.unasked(
+                        Payment.unsolicited(
                                 order.id(), order.total(), batch.settings.mode(), batch.now));
             }
             return;
@@ -404,25 +404,25 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Marks the order as paid when the database transaction that recorded its capture was lost.
-    void capturedUnnoticed(Intent intent) {
+    void recordMissedCapture(Intent intent) {
         var payment =
                 order.status() == OrderStatus.NOTPAYED
                         ? attempt(PaymentToken.NONE)
                         : Objects.requireNonNull(batch.payments.find(order));
-        captured(payment.knownAs(intent.reference()));
+        captured(payment.withReferenceIfAbsent(intent.reference()));
     }
 
     /// Starts to void or refund an ended order's payment that only the provider has recorded.
-    void giveBackUnnoticed(Intent intent) {
+    void voidOrRefundUnrecorded(Intent intent) {
         var payment = batch.payments.find(order);
         if (payment == null) {
             requestStep(
-                    Payment.unasked(order.id(), intent.amount(), batch.settings.mode(), batch.now)
-                            .knownAs(intent.reference()));
+                    Payment.unsolicited(order.id(), intent.amount(), batch.settings.mode(), batch.now)
+                            .withReferenceIfAbsent(intent.reference()));
         } else if (payment.isOffline()) {
-            returnSecondPayment(payment, intent);
+            reverseSecondPayment(payment, intent);
         } else if (payment.capturedAt() == null) {
-            requestStep(payment.knownAs(intent.reference()).returning(null, batch.now));
+            requestStep(payment.withReferenceIfAbsent(intent.reference()).returning(null, batch.now));
         }
     }
 
@@ -432,11 +432,11 @@ public record PaymentRules(Order order, OrderBatch batch) {
     private void requestStep(Payment leased) {
         batch.payments.put(leased);
         if (leased.isOffline()) {
-            applyAnswer(
+            applyResponse(
                     leased,
                     leased.status() == PaymentStatus.CAPTURING
                             ? new Captured()
-                            : new RefundDue(leased.rest()));
+                            : new RefundDue(leased.refundableAmount()));
         } else {
             batch.requestedPaymentSteps.put(order.id(), leased);
         }

@@ -31,13 +31,13 @@ public record PickupRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.PREPARING) {
             return new Outcome.WrongStatus(order);
         }
-        var obstacle = holds().whyNotGivenOut();
-        if (obstacle != null) {
-            return obstacle;
+        var rejection = holds().dispatchRejection();
+        if (rejection != null) {
+            return rejection;
         }
-        var wanted = order.fulfilment();
+        var fulfilment = order.fulfilment();
         var store =
-                settings().store(at == null && wanted != null ? wanted.storeId() : at).orElse(null);
+                settings().store(at == null && fulfilment != null ? fulfilment.storeId() : at).orElse(null);
         if (store == null) {
             return new Outcome.UnknownStore();
         }
@@ -54,7 +54,7 @@ public record PickupRules(Order order, OrderBatch batch) {
     /// store. A PENDING order may have no saga yet, and its contract will name the new address.
     public void storeMoved(PickupStore store) {
         var status = order.status();
-        boolean isWaiting = status != OrderStatus.PENDING && !status.isEnded() && !status.hasLeft();
+        boolean isWaiting = status != OrderStatus.PENDING && !status.isEnded() && !status.isDispatched();
         if (isWaiting && new StoreId(store.id()).equals(order.handover().storeId())) {
             order.revision().touch();
             batch.publish(
@@ -85,10 +85,10 @@ public record PickupRules(Order order, OrderBatch batch) {
         if (!order.status().isInShop() || pickup == null) {
             return new Outcome.WrongStatus(order);
         }
-        var obstacle =
+        var rejection =
                 order.hold() == null ? checkAtPickup(code) : new Outcome.OnHold(order.hold());
-        if (obstacle != null) {
-            return obstacle;
+        if (rejection != null) {
+            return rejection;
         }
         order.handover()
                 .collect(pickup.collected(new Pickup.Collection(staffId, staffName, batch.now)));
@@ -102,12 +102,12 @@ public record PickupRules(Order order, OrderBatch batch) {
         if (pickup == null || order.isOverdue(batch.now)) {
             return new Outcome.WrongStatus(order);
         }
-        var obstacle =
+        var rejection =
                 order.hold() == FulfilmentHold.UNPAID
-                        ? holds().obstacleBesidesHold()
-                        : holds().whyNotGivenOut();
-        if (obstacle != null) {
-            return obstacle;
+                        ? holds().rejectionIgnoringHold()
+                        : holds().dispatchRejection();
+        if (rejection != null) {
+            return rejection;
         }
         if (order.isInDoubt()) {
             return new Outcome.OnHold(FulfilmentHold.IN_DOUBT);

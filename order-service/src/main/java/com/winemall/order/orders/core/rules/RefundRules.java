@@ -3,7 +3,7 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PaymentStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.refunds.ReturnedMoney.Kind;
@@ -28,10 +28,10 @@ public record RefundRules(Order order, OrderBatch batch) {
                     Refund.requested(
                             id, order.id(), amount, batch.now, batch.now.plus(Refund.LEASE));
             if (Objects.requireNonNull(batch.payments.find(order)).isOffline()) {
-                batch.refunds.put(refund.leftToStaff(batch.now));
-                new CorrectionRules(order, batch).followMoney();
+                batch.refunds.put(refund.dueFromStaff(batch.now));
+                new CorrectionRules(order, batch).reconcileBalance();
             } else {
-                batch.refundCalls.add(batch.refunds.put(refund));
+                batch.requestedRefunds.add(batch.refunds.put(refund));
             }
         }
     }
@@ -49,13 +49,13 @@ public record RefundRules(Order order, OrderBatch batch) {
 
     /// Applies the provider's response, with an optimistic concurrency check.
     ///
-    /// @param asked the refund as it was when the provider was called
+    /// @param submitted the refund as it was when the provider was called
     /// @return the updated refund; empty if the response is stale, because the state or attempt has
     ///   changed
-    public Optional<Refund> answered(Refund asked, RefundAnswer answer) {
-        return find(asked.id())
-                .filter(it -> it.state() == asked.state() && it.attempt() == asked.attempt())
-                .map(it -> change(it, it.after(answer, batch.settings.payments(), batch.now)));
+    public Optional<Refund> applyResponse(Refund submitted, RefundResponse response) {
+        return find(submitted.id())
+                .filter(it -> it.state() == submitted.state() && it.attempt() == submitted.attempt())
+                .map(it -> change(it, it.after(response, batch.settings.payments(), batch.now)));
     }
 
     /// @return empty if the refund is not in the state FAILED
@@ -67,14 +67,14 @@ public record RefundRules(Order order, OrderBatch batch) {
     /// settled, because the provider may still pay any other. No refund can be settled while a
     /// dispute is open.
     ///
-    /// @param words the note for the customer about how it was paid
+    /// @param note the note for the customer about how it was paid
     /// @param by the name of the member of staff
     /// @return empty if it cannot be settled
-    public Optional<Refund> settle(UUID id, String words, String by) {
+    public Optional<Refund> settle(UUID id, String note, String by) {
         return find(id).filter(
                         it -> it.state() == RefundState.FAILED || it.state() == RefundState.DUE)
                 .filter(_ -> !new DisputeRules(order, batch).isOpen())
-                .map(it -> change(it, it.settled(words, by, batch.now)));
+                .map(it -> change(it, it.settled(note, by, batch.now)));
     }
 
     /// Erases the settlement notes, which often contain bank details.
@@ -104,7 +104,7 @@ public record RefundRules(Order order, OrderBatch batch) {
                                         order.version(),
                                         after,
                                         adjustmentOf(after),
-                                        isNothingKept()));
+                                        isFullyRefunded()));
                 case FAILED ->
                         batch.publish(
                                 OrderEvents.refundFailed(
@@ -138,10 +138,10 @@ public record RefundRules(Order order, OrderBatch batch) {
 
     /// Returns whether the order's refunds return all of its money, including those that are still
     /// in progress.
-    boolean isNothingKept() {
+    boolean isFullyRefunded() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         return (payment.status() == PaymentStatus.RETURNED && order.billing().keptForBox() == 0)
-                || (payment.rest() == 0 && !order.billing().basis().keepsUnitsWithoutGoodwill());
+                || (payment.refundableAmount() == 0 && !order.billing().basis().keepsUnitsWithoutGoodwill());
     }
 
     @Nullable Adjustment adjustmentOf(Refund refund) {

@@ -32,35 +32,35 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
     /// Places the new order. Idempotent: a retry finds the same order, and a rejection changes
     /// nothing.
     ///
-    /// @param late money to record first; null if all of it is recorded
+    /// @param latePayment money to record first; null if all of it is recorded
     /// @param within the time in which the customer has to pay any rest
     /// @param available the units of each wine that a customer could order now, as far as they are
     ///   known. The saga would also take a wine that is off sale, because its price is agreed.
     public Outcome place(
-            @Nullable NewEntry late,
+            @Nullable NewEntry latePayment,
             Order.Staff by,
             Duration within,
             Map<ProductId, Integer> available) {
         var successorId = order.offline().reinstatedAs();
         if (successorId != null) {
-            return repeated(successorId, late);
+            return handleRetry(successorId, latePayment);
         }
-        var obstacle = whyNot();
-        if (obstacle != null) {
-            return new Outcome.NotPossible(order, obstacle);
+        var rejection = rejectionReason();
+        if (rejection != null) {
+            return new Outcome.NotPossible(order, rejection);
         }
-        var account = Objects.requireNonNull(order.offlinePayment());
-        if (late != null && account.entry(late.id()).isEmpty()) {
+        var ledger = Objects.requireNonNull(order.offlinePayment());
+        if (latePayment != null && ledger.entry(latePayment.id()).isEmpty()) {
             if (!OfflinePaymentRules.hasRoomFor(
-                    account, late.amount(), order.total() - account.received())) {
+                    ledger, latePayment.amount(), order.total() - ledger.received())) {
                 return new Outcome.NotPossible(order, "No further money can be recorded for it");
             }
-            account = account.with(late.at(batch.now));
+            ledger = ledger.with(latePayment.at(batch.now));
         }
-        if (account.received() <= 0 || account.received() < order.total()) {
+        if (ledger.received() <= 0 || ledger.received() < order.total()) {
             return new Outcome.NotPossible(order, "The money does not cover the order");
         }
-        for (var line : order.linesLeft()) {
+        for (var line : order.remainingLines()) {
             var units = available.get(line.productId());
             if (units == null) {
                 return new Outcome.NotPossible(
@@ -71,8 +71,8 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
             }
         }
 
-        var successor = successor(account, by, within);
-        order.offline().setOfflinePayment(account.withoutEntries());
+        var successor = successor(ledger, by, within);
+        order.offline().setOfflinePayment(ledger.withoutEntries());
         order.offline().reinstateAs(successor.id());
         batch.publish(
                 new MoneyRecorded(
@@ -80,7 +80,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         order.version(),
                         order.customerId(),
                         MoneyRecorded.Kind.RECEIVED,
-                        account.received(),
+                        ledger.received(),
                         0,
                         0,
                         by.name(),
@@ -91,7 +91,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
     }
 
     /// Creates an order that has the wines, the prices, the terms and the money of this one.
-    private Order successor(OfflinePayment account, Order.Staff by, Duration within) {
+    private Order successor(OfflinePayment ledger, Order.Staff by, Duration within) {
 
         var agreed = order.checkout();
         var checkout =
@@ -104,26 +104,26 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         WhenOutOfStock.CANCEL,
                         null,
                         within,
-                        order.billing().bottlesToKeep());
+                        order.billing().minimumBottlesRemaining());
         var id = new OrderId(batch.ids.get());
         var placement = Placement.of(id, order.customerId(), terms, times, batch.now);
-        return order.successor(placement, checkout, account, times);
+        return order.successor(placement, checkout, ledger, times);
     }
 
-    private Outcome repeated(OrderId successorId, @Nullable NewEntry late) {
+    private Outcome handleRetry(OrderId successorId, @Nullable NewEntry latePayment) {
         var successor = batch.otherOrders.of(Set.of(successorId)).iterator().next();
-        return late == null
+        return latePayment == null
                         || Objects.requireNonNull(successor.offlinePayment())
-                                .entry(late.id())
+                                .entry(latePayment.id())
                                 .isPresent()
                 ? new Outcome.Placed(successor)
                 : new Outcome.NotPossible(order, "The order was reinstated before");
     }
 
     /// Staff can try again with a new order that the saga has rejected.
-    private @Nullable String whyNot() {
+    private @Nullable String rejectionReason() {
         if (order.offlinePayment() == null
-                || !(order.status() == OrderStatus.TIMEOUT || order.wasRefused())) {
+                || !(order.status() == OrderStatus.TIMEOUT || order.wasRejected())) {
             return "Only an order that has lapsed while it waited for a transfer or a pick-up can be reinstated";
         }
         var endedAt = Objects.requireNonNullElse(order.paymentDueAt(), order.placedAt());
@@ -141,7 +141,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
     /// Returns null if the coupon gave no discount, or has just been rejected.
     private @Nullable PromoCode coupon() {
         boolean counts =
-                order.wasRefused()
+                order.wasRejected()
                         ? order.reason() != CancelReason.PROMO_CODE_REJECTED
                         : order.bill().discount() > 0;
         return counts ? order.checkout().promoCode() : null;

@@ -54,7 +54,7 @@ public record RepairRules(Order order, OrderBatch batch) {
             return Keeping.NOT_POSSIBLE;
         }
         boolean isRefundedAfterLeaving =
-                order.status().hasLeft() && intent.refunded() == intent.amount();
+                order.status().isDispatched() && intent.refunded() == intent.amount();
         if (intent.money() != Money.CAPTURED && !isRefundedAfterLeaving) {
             return Keeping.NOT_POSSIBLE;
         }
@@ -78,7 +78,7 @@ public record RepairRules(Order order, OrderBatch batch) {
             case AS_IT_IS -> true;
             case ACCEPT_PAYMENT -> {
                 order.revision().skipLostVersions();
-                new PaymentRules(order, batch).capturedUnnoticed(Objects.requireNonNull(intent));
+                new PaymentRules(order, batch).recordMissedCapture(Objects.requireNonNull(intent));
                 yield true;
             }
             case RECORD_REFUND -> {
@@ -95,10 +95,10 @@ public record RepairRules(Order order, OrderBatch batch) {
         long delivery = 0;
         if (batch.othersInBoxOf(order).stream().anyMatch(Order::awaitsPayment)
                 && LineSplit.of(order.lines(), units).isPresent()) {
-            var worth =
+            var change =
                     BillChange.without(
                             new BillingRules(order, batch).box(), order.id(), units, List.of());
-            delivery = Math.clamp(amount - worth.refund(), 0, worth.billAfter().deliveryCost());
+            delivery = Math.clamp(amount - change.refund(), 0, change.billAfter().deliveryCost());
         }
         if ((delivery < amount || !units.isEmpty())
                 && !recordRefund(
@@ -118,21 +118,21 @@ public record RepairRules(Order order, OrderBatch batch) {
                                 null));
     }
 
-    private boolean recordRefund(AdjustOrder made) {
+    private boolean recordRefund(AdjustOrder refund) {
         // Such a refund would end the order, and return all the rest of its money.
         boolean takesEverything =
-                !made.lines().isEmpty()
+                !refund.lines().isEmpty()
                         && order.status().isInShop()
-                        && LineSplit.of(order.lines(), made.lines())
+                        && LineSplit.of(order.lines(), refund.lines())
                                 .filter(LineSplit::isEverything)
                                 .isPresent();
         if (takesEverything
-                || !(new AdjustmentRules(order, batch).refundDespiteHold(made)
+                || !(new AdjustmentRules(order, batch).refundDespiteHold(refund)
                         instanceof AdjustOrder.Outcome.Adjusted)) {
             return false;
         }
         order.revision().skipLostVersions();
-        new RefundRules(order, batch).answered(batch.refundCalls.removeLast(), new Refunded());
+        new RefundRules(order, batch).applyResponse(batch.requestedRefunds.removeLast(), new Refunded());
         return true;
     }
 
@@ -142,7 +142,7 @@ public record RepairRules(Order order, OrderBatch batch) {
     /// @param message the message for the customer
     /// @return false if the order has left the shop; nothing has changed then
     public boolean end(@Nullable Intent intent, String message) {
-        if (order.status().hasLeft()) {
+        if (order.status().isDispatched()) {
             return false;
         }
         order.revision().skipLostVersions();
@@ -151,7 +151,7 @@ public record RepairRules(Order order, OrderBatch batch) {
                     .end(new Order.Cancellation(CancelReason.OPERATOR, NOTE, message));
         }
         if (intent != null && intent.atProvider() > 0) {
-            new PaymentRules(order, batch).giveBackUnnoticed(intent);
+            new PaymentRules(order, batch).voidOrRefundUnrecorded(intent);
         }
         return true;
     }

@@ -30,7 +30,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
                     order,
                     "This order is a replacement. Replace the bottles of the first order again");
         }
-        if (!order.status().hasLeft()) {
+        if (!order.status().isDispatched()) {
             return new Outcome.NotPossible(
                     order, "The order is " + order.status() + ", and has not left the shop");
         }
@@ -38,11 +38,11 @@ public record ReplacementRules(Order order, OrderBatch batch) {
             return new Outcome.NotPossible(
                     order, "The shop does not have the money of this order, or may lose it");
         }
-        var spokenFor =
-                Stream.concat(unsent(), new WithdrawalRules(order, batch).announced().stream())
+        var claimed =
+                Stream.concat(unsent(), new WithdrawalRules(order, batch).requestedUnits().stream())
                         .toList();
         var split =
-                LineSplit.of(order.lines(), lines).filter(it -> it.keeps(spokenFor)).orElse(null);
+                LineSplit.of(order.lines(), lines).filter(it -> it.keeps(claimed)).orElse(null);
         if (split == null) {
             return new Outcome.NotPossible(
                     order,
@@ -89,7 +89,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
             return false;
         }
         var first = batch.otherOrders.of(Set.of(id)).iterator().next();
-        return !first.status().hasLeft()
+        return !first.status().isDispatched()
                 || first.hold() != null
                 || first.isRefunded()
                 || LineSplit.of(first.lines(), unitsOf(order).toList()).isEmpty();
@@ -98,12 +98,12 @@ public record ReplacementRules(Order order, OrderBatch batch) {
     /// Returns the units of this order's replacements that have neither left the shop nor ended.
     private Stream<OrderLine> unsent() {
         return batch.replacements.of(Set.of(order.id())).stream()
-                .filter(it -> !it.status().isEnded() && !it.status().hasLeft())
+                .filter(it -> !it.status().isEnded() && !it.status().isDispatched())
                 .flatMap(ReplacementRules::unitsOf);
     }
 
     private static Stream<OrderLine> unitsOf(Order order) {
-        return order.linesLeft().stream().map(LineItem::toOrderLine);
+        return order.remainingLines().stream().map(LineItem::toOrderLine);
     }
 
     public sealed interface Outcome {

@@ -56,7 +56,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                         .filter(it -> it.quantity() > 0)
                         .map(LineItem::priced)
                         .toList();
-        var present = OrderEvents.paid(order, batch.settings).purchase();
+        var current = OrderEvents.paid(order, batch.settings).purchase();
         return new OrderPaid(
                 order.id(),
                 order.version(),
@@ -68,13 +68,13 @@ public record RepublishRules(Order order, OrderBatch batch) {
                         lines,
                         bill.discount(),
                         OrderEvents.ifPositive(bill.deliveryCost()),
-                        present.storeName(),
-                        present.storeAddress(),
-                        present.toAddress(),
-                        present.termsVersion(),
-                        present.deliveryAddress(),
-                        present.replaces(),
-                        present.withdrawalDays(),
+                        current.storeName(),
+                        current.storeAddress(),
+                        current.toAddress(),
+                        current.termsVersion(),
+                        current.deliveryAddress(),
+                        current.replaces(),
+                        current.withdrawalDays(),
                         order.conditions().vatIn(payment.amount())));
     }
 
@@ -137,7 +137,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                                         version,
                                         refund,
                                         adjustment,
-                                        rules.isNothingKept())));
+                                        rules.isFullyRefunded())));
             }
         }
     }

@@ -49,8 +49,8 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
     private void backordered(OrderBackordered awaiting) {
         order.outcomeApplied(awaiting.version());
         if (order.cancellation() == null) {
-            var askAgainAt = batch.now.plus(batch.settings.times().backorderTimeout());
-            order.backorder(awaiting.position(), askAgainAt);
+            var resendAt = batch.now.plus(batch.settings.times().backorderTimeout());
+            order.backorder(awaiting.position(), resendAt);
         }
     }
 
@@ -115,12 +115,12 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
                     .orderEnds(canceled.reason() == CancelReason.CUSTOMER_REQUEST);
             order.endWithSaga(
                     new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
-            new PaymentRules(order, batch).giveBack(null);
-            new BoxRules(order, batch).ended();
+            new PaymentRules(order, batch).voidOrRefund(null);
+            new BoxRules(order, batch).orderEnded();
         }
-        batch.undone.add(order);
+        batch.compensated.add(order);
         if (order.billing().hasWrittenOff()) {
-            batch.partIsBack(order);
+            batch.recordPartialRestock(order);
         }
     }
 }

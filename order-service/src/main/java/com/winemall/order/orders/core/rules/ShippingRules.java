@@ -66,9 +66,9 @@ public record ShippingRules(Order order, OrderBatch batch) {
         if (!isOnItsWay && order.status() != OrderStatus.PREPARING) {
             return new Outcome.WrongStatus(order);
         }
-        var obstacle = isOnItsWay ? null : new HoldRules(order, batch).whyNotGivenOut();
-        if (obstacle != null) {
-            return obstacle;
+        var rejection = isOnItsWay ? null : new HoldRules(order, batch).dispatchRejection();
+        if (rejection != null) {
+            return rejection;
         }
         // The label may have been printed before the address was changed.
         if (!isOnItsWay

@@ -15,7 +15,7 @@ record TimeoutRules(Order order, OrderBatch batch) {
     void handleDue() {
         switch (order.status()) {
             case NOTPAYED -> {
-                if (order.offline().hasLostItsBottles()) {
+                if (order.offline().hasLostStock()) {
                     end(CancelReason.SOLD_AT_POS);
                     return;
                 }
@@ -28,10 +28,10 @@ record TimeoutRules(Order order, OrderBatch batch) {
                             order.id() + " has not missed its payment deadline");
                 }
                 if (deadlines().skipClosedDays()
-                        || deadlines().followEmail()
+                        || deadlines().extendForWinnerEmail()
                         || deadlines().awaitTransferDecision()) {
                     // The order ends then, unless product-service has extended its hold.
-                    order.setDueAt(batch.askAgainAt());
+                    order.setDueAt(batch.resendAt());
                 } else if (!new GraceRules(order, batch).defersExpiry()) {
                     end(CancelReason.PAYMENT_TIMEOUT);
                 }
@@ -43,28 +43,28 @@ record TimeoutRules(Order order, OrderBatch batch) {
                     end(CancelReason.OVERDUE);
                 }
             }
-            case PENDING, BACKORDERED -> repeatPlacement();
-            case PAYING -> repeat(OrderEvents.authorized(order));
-            case TIMEOUT, CANCELLED -> repeat(OrderEvents.ended(order, null));
+            case PENDING, BACKORDERED -> resendPlacement();
+            case PAYING -> resend(OrderEvents.authorized(order));
+            case TIMEOUT, CANCELLED -> resend(OrderEvents.ended(order, null));
             case PREPARING, SHIPPING, DELIVERED, COLLECTED, STOCK_OUT ->
                     throw new IllegalStateException(
                             order.id() + " awaits no reply in status " + order.status());
         }
     }
 
-    private void repeatPlacement() {
-        repeat(OrderEvents.placed(order, batch.settings));
+    private void resendPlacement() {
+        resend(OrderEvents.placed(order, batch.settings));
         var cancellation = order.cancellation();
         if (cancellation != null) {
-            repeat(OrderEvents.cancelRequested(order, cancellation));
+            resend(OrderEvents.cancelRequested(order, cancellation));
         } else if (order.status() == OrderStatus.BACKORDERED) {
             order.setDueAt(batch.now.plus(batch.settings.times().backorderTimeout()));
         }
     }
 
-    private void repeat(OrderEvent event) {
+    private void resend(OrderEvent event) {
         batch.publish(event);
-        order.setDueAt(batch.askAgainAt());
+        order.setDueAt(batch.resendAt());
     }
 
     private void end(CancelReason reason) {

@@ -23,12 +23,12 @@ record VatRules(Order order, OrderBatch batch) {
     /// zone.
     void applyCurrentRate() {
         var former = order.conditions().vat();
-        var place = order.fulfilment();
+        var destination = order.fulfilment();
         boolean isZoneGone =
                 former.comesFromZone()
-                        && (place == null || !batch.settings.fulfilment().reaches(place));
-        var current = batch.settings.vatRateAt(place, dayOfPayment(batch.now));
-        var rate = isZoneGone ? keptRate(place, current) : current;
+                        && (destination == null || !batch.settings.fulfilment().reaches(destination));
+        var current = batch.settings.vatRateAt(destination, dayOfPayment(batch.now));
+        var rate = isZoneGone ? retainedRate(destination, current) : current;
         if (!rate.equals(former)) {
             order.handover().setVat(rate);
         }
@@ -36,20 +36,20 @@ record VatRules(Order order, OrderBatch batch) {
 
     /// Records the change of destination for the bookings, and returns the rate that applies there.
     /// Call it while the order still has its former destination.
-    VatRate rebookTo(Fulfilment wanted) {
+    VatRate rebookTo(Fulfilment requested) {
         var former = order.conditions().vat();
-        var rate = rateAt(wanted);
+        var rate = rateAt(requested);
 
-        var country = wanted.address() == null ? null : wanted.address().country();
+        var country = requested.address() == null ? null : requested.address().country();
         if (!isBookedAlike(rate, former) || !Objects.equals(country, order.handover().country())) {
-            keepForBookings(former, rate, country);
+            recordDestinationChange(former, rate, country);
         }
         return rate;
     }
 
     /// Returns whether the order would have another VAT at this place.
-    boolean changesAt(Fulfilment wanted) {
-        return !isBookedAlike(rateAt(wanted), order.conditions().vat());
+    boolean changesAt(Fulfilment requested) {
+        return !isBookedAlike(rateAt(requested), order.conditions().vat());
     }
 
     private static boolean isBookedAlike(VatRate one, VatRate other) {
@@ -59,25 +59,25 @@ record VatRules(Order order, OrderBatch batch) {
     /// As with the cost of delivery, an order keeps the rate that it has while its zone stays. All
     /// places with the shop's own rate count as one zone. A paid order gets the rate that its new
     /// zone had on the day of the payment.
-    private VatRate rateAt(Fulfilment wanted) {
+    private VatRate rateAt(Fulfilment requested) {
         var agreed = order.conditions().vat();
         var payment = bookedPayment();
         var paidAt = payment == null ? null : payment.capturedAt();
-        var there =
+        var destinationRate =
                 batch.settings.vatRateAt(
-                        wanted, dayOfPayment(requireNonNullElse(paidAt, batch.now)));
-        boolean stays = Objects.equals(there.zone(), agreed.zone()) || staysInPlace(wanted);
-        return stays ? keptRate(wanted, there) : there;
+                        requested, dayOfPayment(requireNonNullElse(paidAt, batch.now)));
+        boolean stays = Objects.equals(destinationRate.zone(), agreed.zone()) || staysInPlace(requested);
+        return stays ? retainedRate(requested, destinationRate) : destinationRate;
     }
 
     /// VAT is due when a payment on account is received, at the rate of that day (Directive
     /// 2006/112/EC, articles 65 and 93). For a transfer that is the bank's date, as on its invoice.
     private LocalDate dayOfPayment(Instant bookedAt) {
-        var account = order.offlinePayment();
-        if (account != null) {
+        var ledger = order.offlinePayment();
+        if (ledger != null) {
             var payment = batch.payments.find(order);
             if (payment != null && payment.isOffline()) {
-                return account.paidOn(bookedAt, batch.settings.law().zone());
+                return ledger.paidOn(bookedAt, batch.settings.law().zone());
             }
         }
         return batch.settings.dayOf(bookedAt);
@@ -86,9 +86,9 @@ record VatRules(Order order, OrderBatch batch) {
     /// Returns the rate of an order that keeps its own, unless it is an export whose address is now
     /// inside the VAT area. The merchant can change the shop's country, and an address in a removed
     /// zone can get another postal code.
-    private VatRate keptRate(@Nullable Fulfilment place, VatRate correct) {
+    private VatRate retainedRate(@Nullable Fulfilment destination, VatRate correct) {
         var agreed = order.conditions().vat();
-        var address = place == null ? null : place.address();
+        var address = destination == null ? null : destination.address();
         boolean isFalseExport =
                 agreed.isExport()
                         && address != null
@@ -99,14 +99,14 @@ record VatRules(Order order, OrderBatch batch) {
     }
 
     /// Correcting a street or a note changes no rate, whatever has become of the zone since.
-    private boolean staysInPlace(Fulfilment wanted) {
+    private boolean staysInPlace(Fulfilment requested) {
         var from = order.fulfilment() == null ? null : order.fulfilment().address();
-        var to = wanted.address();
+        var to = requested.address();
         return from != null
                 && to != null
                 && from.country().equals(to.country())
                 && (from.postalCode().equals(to.postalCode())
-                        || !batch.settings.fulfilment().reaches(wanted));
+                        || !batch.settings.fulfilment().reaches(requested));
     }
 
     /// A payment is booked when its money is taken, which can be while the order is still PAYING.
@@ -116,18 +116,18 @@ record VatRules(Order order, OrderBatch batch) {
         return payment == null || payment.capturedAt() == null ? null : payment;
     }
 
-    private void keepForBookings(VatRate former, VatRate rate, @Nullable String country) {
+    private void recordDestinationChange(VatRate former, VatRate rate, @Nullable String country) {
         var payment = bookedPayment();
         if (payment == null) {
             return;
         }
         var formerCountry = order.handover().country();
-        var home = batch.settings.law().country();
-        var to = requireNonNullElse(country, home);
+        var shopCountry = batch.settings.law().country();
+        var to = requireNonNullElse(country, shopCountry);
         // Abroad, the same rate is another country's VAT if it comes from a zone.
         boolean isTaxedAlike =
-                to.equals(requireNonNullElse(formerCountry, home))
-                        && (to.equals(home) ? rate.taxesLike(former) : isBookedAlike(rate, former));
+                to.equals(requireNonNullElse(formerCountry, shopCountry))
+                        && (to.equals(shopCountry) ? rate.taxesLike(former) : isBookedAlike(rate, former));
         batch.destinationChanges.add(
                 new DestinationChange(
                         order.id(),

@@ -44,7 +44,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                 order.lines().stream()
                         .filter(it ->
                                 it.productId().equals(product)
-                                        && it.quantity() >= announcedOf(product) + quantity)
+                                        && it.quantity() >= requestedQuantityOf(product) + quantity)
                         .findFirst();
         if (line.isEmpty()) {
             return new Outcome.NotPossible("The order does not have that many bottles");
@@ -75,19 +75,19 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         int quantity = Objects.requireNonNullElse(receipt.quantity(), withdrawal.quantity());
         var reason = Objects.requireNonNullElse(receipt.reason(), withdrawal.reason());
         if (!withdrawal.awaitsBottles()) {
-            boolean isRepeated =
+            boolean isRetry =
                     withdrawal.status() == Status.REFUNDED
                             && quantity == withdrawal.quantity()
                             && reason == withdrawal.reason()
                             && receipt.deduction() == withdrawal.deduction();
-            return isRepeated ? new Outcome.Done(withdrawal) : alreadySettled(withdrawal);
+            return isRetry ? new Outcome.Done(withdrawal) : alreadySettled(withdrawal);
         }
         if (quantity > withdrawal.quantity()) {
             return new Outcome.NotPossible(
                     "Only " + withdrawal.quantity() + " are in this return request");
         }
         // Staff have withdrawn the order's shipment since the customer requested the return.
-        if (!order.status().hasLeft()) {
+        if (!order.status().isDispatched()) {
             return new Outcome.NotPossible("The order has not left the shop");
         }
         if (withdrawal.refundedInAdvance()
@@ -96,12 +96,12 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                     "These bottles were refunded in advance, so whose fault it was cannot be changed");
         }
         var units = new OrderLine(withdrawal.productId(), quantity);
-        var obstacle =
+        var rejection =
                 withdrawal.refundedInAdvance()
                         ? restock(units, receipt)
                         : refund(units, reason, receipt);
-        return obstacle.isPresent()
-                ? new Outcome.NotPossible(obstacle.get())
+        return rejection.isPresent()
+                ? new Outcome.NotPossible(rejection.get())
                 : done(
                         splitOff(withdrawal, quantity)
                                 .corrected(reason)
@@ -131,19 +131,19 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
 
     /// Ends a request without a refund, because its customer keeps the bottles.
     public Outcome end(UUID id) {
-        return endAndTell(get(id), false, null);
+        return endAndNotify(get(id), false, null);
     }
 
     /// Ends a request without a refund, because staff do not accept the return.
     ///
     /// @param message the reason, for the customer
-    public Outcome refuse(UUID id, @Nullable String message) {
-        return endAndTell(get(id), true, message);
+    public Outcome reject(UUID id, @Nullable String message) {
+        return endAndNotify(get(id), true, message);
     }
 
-    private Outcome endAndTell(Withdrawal withdrawal, boolean isRefused, @Nullable String message) {
+    private Outcome endAndNotify(Withdrawal withdrawal, boolean isRejected, @Nullable String message) {
         // Only staff can waive the return of bottles refunded in advance. The refund stands.
-        if (isRefused && withdrawal.refundedInAdvance()) {
+        if (isRejected && withdrawal.refundedInAdvance()) {
             return done(withdrawal.ended(batch.now));
         }
         if (withdrawal.status() != Status.REQUESTED) {
@@ -158,7 +158,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                         order.version(),
                         order.customerId(),
                         lineOf(withdrawal.productId(), withdrawal.quantity()),
-                        isRefused,
+                        isRejected,
                         message,
                         batch.now));
         return done(withdrawal.ended(batch.now));
@@ -169,7 +169,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     }
 
     /// Returns the unrefunded units in open return requests.
-    List<OrderLine> announced() {
+    List<OrderLine> requestedUnits() {
         return requested().stream().map(Withdrawal::units).toList();
     }
 
@@ -177,24 +177,24 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     /// requests are settled first.
     ///
     /// @param units one line for each wine
-    List<Withdrawal> announcedAmong(List<OrderLine> units) {
+    List<Withdrawal> requestedAmong(List<OrderLine> units) {
         List<Withdrawal> parts = new ArrayList<>();
         for (var line : units) {
-            int left = line.quantity();
+            int remaining = line.quantity();
             for (var withdrawal : requested()) {
-                if (left > 0 && withdrawal.productId().equals(line.productId())) {
+                if (remaining > 0 && withdrawal.productId().equals(line.productId())) {
                     parts.add(
                             withdrawal.part(
-                                    withdrawal.id(), Math.min(left, withdrawal.quantity())));
-                    left -= parts.getLast().quantity();
+                                    withdrawal.id(), Math.min(remaining, withdrawal.quantity())));
+                    remaining -= parts.getLast().quantity();
                 }
             }
         }
         return parts;
     }
 
-    private int announcedOf(ProductId product) {
-        return announced().stream()
+    private int requestedQuantityOf(ProductId product) {
+        return requestedUnits().stream()
                 .filter(it -> it.productId().equals(product))
                 .mapToInt(OrderLine::quantity)
                 .sum();
@@ -202,7 +202,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
 
     /// Records that requested units were refunded in another way than by their receipt.
     ///
-    /// @param parts the result of [#announcedAmong]
+    /// @param parts the result of [#requestedAmong]
     /// @param found the reason that staff have found; null keeps the customer's
     /// @param inAdvance whether staff still expect the bottles
     void refunded(List<Withdrawal> parts, @Nullable WithdrawalReason found, boolean inAdvance) {
@@ -236,7 +236,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
 
     /// An order that was never shipped or collected has no withdrawals, so the query is skipped.
     private List<Withdrawal> all() {
-        return order.status().hasLeft() || !order.handover().withdrawnNumbers().isEmpty()
+        return order.status().isDispatched() || !order.handover().withdrawnNumbers().isEmpty()
                 ? batch.withdrawals.of(order)
                 : List.of();
     }

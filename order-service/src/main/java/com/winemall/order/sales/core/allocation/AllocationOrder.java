@@ -27,7 +27,7 @@ public record AllocationOrder(
     }
 
     /// Returns whether the order has ended, or has released units.
-    public boolean hasGivenUp() {
+    public boolean hasReleasedUnits() {
         return !isLive() || quantity < ordered;
     }
 

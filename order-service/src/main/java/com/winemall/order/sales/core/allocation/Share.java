@@ -11,7 +11,7 @@ import com.winemall.contracts.CustomerId;
 /// @param requested the units that the customer requests beyond the share
 /// @param declined whether the customer has declined the part of the share that is not taken yet
 /// @param removed whether the customer was taken off the list, and only keeps what was ordered
-/// @param hasLeft whether the customer has deleted the account
+/// @param isFormerCustomer whether the customer has deleted the account
 public record Share(
         CustomerId customerId,
         int position,
@@ -19,7 +19,7 @@ public record Share(
         int requested,
         boolean declined,
         boolean removed,
-        boolean hasLeft) {
+        boolean isFormerCustomer) {
 
     public static Share of(CustomerId customer, int position, int quantity) {
         return new Share(customer, position, quantity, 0, false, false, false);
@@ -29,12 +29,12 @@ public record Share(
     /// earlier decline no longer counts, so the customer can decide again.
     public Share listed(int at, int units) {
         return new Share(
-                customerId, at, units, requested, declined && units == quantity, false, hasLeft);
+                customerId, at, units, requested, declined && units == quantity, false, isFormerCustomer);
     }
 
     /// @param taken the units in the customer's orders
     public Share unlisted(int at, int taken) {
-        return new Share(customerId, at, taken, 0, false, true, hasLeft);
+        return new Share(customerId, at, taken, 0, false, true, isFormerCustomer);
     }
 
     public Share ofFormerCustomer() {
@@ -43,14 +43,14 @@ public record Share(
 
     public Share without(int units) {
         return new Share(
-                customerId, position, quantity - units, requested, declined, removed, hasLeft);
+                customerId, position, quantity - units, requested, declined, removed, isFormerCustomer);
     }
 
     public Share requesting(int units) {
-        return new Share(customerId, position, quantity, units, declined, removed, hasLeft);
+        return new Share(customerId, position, quantity, units, declined, removed, isFormerCustomer);
     }
 
     public Share declining(boolean declines) {
-        return new Share(customerId, position, quantity, requested, declines, removed, hasLeft);
+        return new Share(customerId, position, quantity, requested, declines, removed, isFormerCustomer);
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.ballot;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.Offer;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,62 +14,62 @@ import java.util.function.ToIntFunction;
 public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
 
     /// Returns why no entry can be made, changed or withdrawn.
-    public Optional<SaleRefusal> whyClosed() {
+    public Optional<SaleRejection> checkOpen() {
         var until = BallotTerms.of(offer).entriesUntil();
         return progress.step() == Ballot.Step.ENTERING && now.isBefore(until)
                 ? Optional.empty()
-                : Optional.of(new SaleRefusal.Ended(until));
+                : Optional.of(new SaleRejection.Ended(until));
     }
 
     /// @param units the units requested per item
     /// @param packSizes the bottles in one unit of each wine
-    public Optional<SaleRefusal> whyNot(List<Integer> units, ToIntFunction<ProductId> packSizes) {
-        return whyClosed().or(() -> whyNotOffered(units, packSizes));
+    public Optional<SaleRejection> checkEntry(List<Integer> units, ToIntFunction<ProductId> packSizes) {
+        return checkOpen().or(() -> checkOffered(units, packSizes));
     }
 
     /// The minimum yields to what one customer can win of the wines that are open.
-    private Optional<SaleRefusal> whyNotOffered(
+    private Optional<SaleRejection> checkOffered(
             List<Integer> units, ToIntFunction<ProductId> packSizes) {
         int bottles = 0;
         int possible = 0;
         for (int i = 0; i < units.size(); i++) {
             var item = offer.items().get(i);
             var plan = item.plan();
-            int asked = units.get(i);
-            if (asked > plan.perCustomer()) {
+            int requested = units.get(i);
+            if (requested > plan.perCustomer()) {
                 return Optional.of(
-                        new SaleRefusal.MoreThanTheShare(plan.productId(), plan.perCustomer()));
+                        new SaleRejection.MoreThanTheShare(plan.productId(), plan.perCustomer()));
             }
             if (item.isOpen(now)) {
                 int size = packSizes.applyAsInt(plan.productId());
-                bottles += size * Math.min(asked, plan.quantity());
+                bottles += size * Math.min(requested, plan.quantity());
                 possible += size * Math.min(plan.perCustomer(), plan.quantity());
-            } else if (asked > 0) {
+            } else if (requested > 0) {
                 return Optional.of(
                         item.status().isOver()
-                                ? new SaleRefusal.Ended(now)
-                                : new SaleRefusal.NotOpen(item.opensAt()));
+                                ? new SaleRejection.Ended(now)
+                                : new SaleRejection.NotOpen(item.opensAt()));
             }
         }
         int minimum = Math.min(offer.first().plan().minimumBottles(), possible);
         return bottles < minimum
-                ? Optional.of(new SaleRefusal.FewerThanTheMinimum(minimum))
+                ? Optional.of(new SaleRejection.FewerThanTheMinimum(minimum))
                 : Optional.empty();
     }
 
-    public Optional<SaleRefusal> whyNoExclusions() {
-        return whyNoReadmissions()
+    public Optional<SaleRejection> checkExclusion() {
+        return checkReadmission()
                 .or(() ->
                         now.isBefore(BallotTerms.of(offer).exclusionsUntil())
                                 ? Optional.empty()
-                                : SaleRefusal.wrongStatus(
+                                : SaleRejection.wrongStatus(
                                         "The list closes too soon for the customer to object to an exclusion"));
     }
 
-    public Optional<SaleRefusal> whyNoReadmissions() {
+    public Optional<SaleRejection> checkReadmission() {
         return progress.step() == Ballot.Step.ENTERING
                         && now.isBefore(BallotTerms.of(offer).listClosesAt())
                 ? Optional.empty()
-                : SaleRefusal.wrongStatus("The list of lots has closed, and cannot change");
+                : SaleRejection.wrongStatus("The list of lots has closed, and cannot change");
     }
 }

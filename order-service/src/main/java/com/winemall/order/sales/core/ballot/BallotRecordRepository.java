@@ -20,7 +20,7 @@ public interface BallotRecordRepository {
     Lottery lottery();
 
     /// Returns whether an order that was won after this time still waits for its email.
-    boolean hasUntoldWinners(Instant since);
+    boolean hasUnnotifiedWinners(Instant since);
 
     Ballot progress();
 
@@ -35,7 +35,7 @@ public interface BallotRecordRepository {
     List<BallotEntry> entries(String afterPerson, int max);
 
     /// Returns those of the customers who have deleted their accounts.
-    Set<CustomerId> whoLeft(Collection<CustomerId> among);
+    Set<CustomerId> findDeleted(Collection<CustomerId> among);
 
     /// Returns whether the customer's account has been blocked at any moment since this time.
     boolean wasBlockedSince(CustomerId customer, Instant time);
@@ -77,15 +77,15 @@ public interface BallotRecordRepository {
     Claims claimsOn(SaleId item);
 
     /// Returns the lots that have or had units, or were passed over, in the order of their places.
-    List<FollowedLot> followedLots();
+    List<TrackedLot> trackedLots();
 
     /// Stores only the outcomes of these lots.
-    void storeOutcomes(List<FollowedLot> lots);
+    void storeOutcomes(List<TrackedLot> lots);
 
     /// Ends the state in which changed orders make the ballot due.
-    void forgetOrderChanges();
+    void deleteOrderChanges();
 
-    record FollowedLot(BallotLot lot, LotOutcome outcome, @Nullable WonOrder order) {}
+    record TrackedLot(BallotLot lot, LotOutcome outcome, @Nullable WonOrder order) {}
 
     /// @param ordered the units that orders may still hold or have written off
     /// @param awaitingOrders the units granted but not yet ordered

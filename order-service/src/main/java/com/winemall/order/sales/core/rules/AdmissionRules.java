@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core.rules;
 
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
 
     /// Stops promising these units, unless customers have them or were offered them. The plan still
     /// has the old quantity.
-    Optional<SaleRefusal> shrink(int fewerUnits);
+    Optional<SaleRejection> shrink(int fewerUnits);
 
     /// Stops promising units that were sold at the POS. The plan still has the old quantity.
     ///
@@ -34,7 +34,7 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
     default void skipClosedDays() {}
 
     /// Does what is due while the sale is open, and returns when to be called next.
-    Instant keepTimes();
+    Instant runDueSteps();
 
     /// Returns whether customers have entered and rely on the terms, which can then change only in
     /// their favour.
@@ -43,17 +43,17 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
     }
 
     /// Checks a new plan against the terms that customers have seen.
-    Optional<SaleRefusal> whyNotChangedTo(SalePlan next);
+    Optional<SaleRejection> checkChangeTo(SalePlan next);
 
     /// Takes over a checked plan after the units were requested. The quantity stays as it is until
     /// product-service has replied.
-    Optional<SaleRefusal> adjustTo(SalePlan next);
+    Optional<SaleRejection> adjustTo(SalePlan next);
 
     /// An operator opens the sale before its start.
-    Optional<SaleRefusal> openNow();
+    Optional<SaleRejection> openNow();
 
     /// Returns why an operator cannot close the sale without cancelling it.
-    default Optional<SaleRefusal> whyNotClosed() {
+    default Optional<SaleRejection> checkClose() {
         return Optional.empty();
     }
 
@@ -79,5 +79,5 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
     default void returned(int units) {}
 
     /// Withdraws the offers to customers, because the sale is deleted.
-    Optional<SaleRefusal> withdraw(String staff);
+    Optional<SaleRejection> withdraw(String staff);
 }

@@ -59,7 +59,7 @@ final class AllocationEmailCollector {
     private void writeWithdrawal(CustomerId customer) {
         var first = offer.first();
         var wine = offer.items().size() == 1 ? first.wine : null;
-        tell(ticket ->
+        addNotice(ticket ->
                 new SaleNotice.AllocationWithdrawn(
                         first.id, customer, ticket, first.plan.name(), first.now, wine));
     }
@@ -70,7 +70,7 @@ final class AllocationEmailCollector {
             return;
         }
         var plan = items.getFirst().plan;
-        tell(ticket ->
+        addNotice(ticket ->
                 new SaleNotice.AllocationOffered(
                         offer.first().id,
                         customer,
@@ -87,12 +87,12 @@ final class AllocationEmailCollector {
     private void writeReminder(CustomerId customer) {
         var items = offeredTo(customer).stream().filter(it -> quantity(it, customer) > 0).toList();
         if (items.stream()
-                .anyMatch(it -> it.list().holdings().left(customer) < quantity(it, customer))) {
+                .anyMatch(it -> it.list().balances().left(customer) < quantity(it, customer))) {
             return;
         }
         items.forEach(it -> it.list().reminded(customer, quantity(it, customer)));
         var plan = items.getFirst().plan;
-        tell(ticket ->
+        addNotice(ticket ->
                 new SaleNotice.AllocationEnding(
                         offer.first().id,
                         customer,
@@ -106,7 +106,7 @@ final class AllocationEmailCollector {
 
     private List<LockedSale> offeredTo(CustomerId customer) {
         return offer.items().stream()
-                .filter(it -> it.list().areOffersOut() && it.list().holdings().isListed(customer))
+                .filter(it -> it.list().areOffersSent() && it.list().balances().isListed(customer))
                 .toList();
     }
 
@@ -130,7 +130,7 @@ final class AllocationEmailCollector {
     }
 
     private static int quantity(LockedSale item, CustomerId customer) {
-        return Objects.requireNonNull(item.list().holdings().shareOf(customer)).quantity();
+        return Objects.requireNonNull(item.list().balances().shareOf(customer)).quantity();
     }
 
     private static int packSize(LockedSale item) {
@@ -142,7 +142,7 @@ final class AllocationEmailCollector {
     }
 
     /// @param notice the notice factory, which receives a ticket number unique within the offer
-    void tell(LongFunction<SaleNotice> notice) {
+    void addNotice(LongFunction<SaleNotice> notice) {
         var first = offer.first();
         first.offers = first.offers.withNextTicket();
         first.effects.notices().add(notice.apply(first.offers.ticket()));

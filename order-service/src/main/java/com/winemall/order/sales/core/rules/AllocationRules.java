@@ -5,7 +5,7 @@ import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.SaleTimes;
 import com.winemall.order.sales.core.shares.AllocationBalances;
@@ -34,40 +34,40 @@ public final class AllocationRules implements AdmissionRules {
 
     private final LockedSale sale;
     private final AllocationChanges list;
-    private @Nullable AllocationBalances holdings;
+    private @Nullable AllocationBalances balances;
 
     AllocationRules(LockedSale sale) {
         this.sale = sale;
-        this.list = new AllocationChanges(sale.effects, sale.context, this::holdings);
+        this.list = new AllocationChanges(sale.effects, sale.context, this::balances);
     }
 
     /// Returns the list and its orders, which are read when a rule first needs them.
-    public AllocationBalances holdings() {
-        if (holdings == null) {
-            holdings = sale.records.holdings();
+    public AllocationBalances balances() {
+        if (balances == null) {
+            balances = sale.records.balances();
         }
-        return holdings;
+        return balances;
     }
 
     // The merchant's commands.
 
-    Optional<SaleRefusal> whyNotReplacedBy(SequencedMap<CustomerId, Integer> quantities) {
+    Optional<SaleRejection> checkReplacement(SequencedMap<CustomerId, Integer> quantities) {
         if (sale.isOver()) {
-            return SaleRefusal.wrongStatus("The list cannot change after the end");
+            return SaleRejection.wrongStatus("The list cannot change after the end");
         }
         int index = 0;
-        int wanted = holdings().units(it -> it.action() == Action.TAKEN && it.hasUnits());
+        int required = balances().units(it -> it.action() == Action.TAKEN && it.hasUnits());
         for (var row : quantities.entrySet()) {
-            int taken = holdings().drawn(row.getKey(), Action.TAKEN);
+            int taken = balances().drawn(row.getKey(), Action.TAKEN);
             if (row.getValue() < taken) {
-                return Optional.of(new SaleRefusal.LessThanTaken(index, taken));
+                return Optional.of(new SaleRejection.LessThanTaken(index, taken));
             }
-            wanted += row.getValue() - taken;
+            required += row.getValue() - taken;
             index++;
         }
-        int most = sale.plan.quantity() - holdings().given();
-        return wanted > most
-                ? Optional.of(new SaleRefusal.TooFewUnits(wanted, most))
+        int most = sale.plan.quantity() - balances().given();
+        return required > most
+                ? Optional.of(new SaleRejection.TooFewUnits(required, most))
                 : Optional.empty();
     }
 
@@ -75,24 +75,24 @@ public final class AllocationRules implements AdmissionRules {
     /// A customer who is left out keeps what was ordered, and can neither take nor request any
     /// more.
     ///
-    /// @param quantities a column of a [NewAllocationList] that [#whyNotReplacedBy] has accepted
+    /// @param quantities a column of a [NewAllocationList] that [#checkReplacement] has accepted
     void replace(SequencedMap<CustomerId, Integer> quantities, String staff) {
         List<Share> next = new ArrayList<>();
         for (var row : quantities.entrySet()) {
-            var before = holdings().shareOf(row.getKey());
+            var before = balances().shareOf(row.getKey());
             next.add(
                     before == null
                             ? Share.of(row.getKey(), next.size(), row.getValue())
                             : before.listed(next.size(), row.getValue()));
         }
         List<Share> dropped = new ArrayList<>();
-        for (var share : holdings().shares()) {
+        for (var share : balances().shares()) {
             var customer = share.customerId();
             if (quantities.containsKey(customer)) {
                 continue;
             }
-            if (holdings().last(customer, AllocationOrder::hasUnits).isPresent()) {
-                next.add(share.unlisted(next.size(), holdings().drawn(customer, Action.TAKEN)));
+            if (balances().last(customer, AllocationOrder::hasUnits).isPresent()) {
+                next.add(share.unlisted(next.size(), balances().drawn(customer, Action.TAKEN)));
             } else {
                 dropped.add(share);
             }
@@ -102,47 +102,47 @@ public final class AllocationRules implements AdmissionRules {
     }
 
     private void list(Share share, @Nullable String staff) {
-        var before = holdings().shareOf(share.customerId());
+        var before = balances().shareOf(share.customerId());
         list.put(share);
         if (share.removed()) {
             // This customer has an order. The email about a withdrawn offer would say that nothing
             // is owed.
             if (before != null && !before.removed()) {
-                list.note(Action.UNLISTED, share.customerId(), 0, staff);
+                list.log(Action.UNLISTED, share.customerId(), 0, staff);
             }
         } else if (before == null || before.removed() || before.quantity() != share.quantity()) {
-            list.note(Action.LISTED, share.customerId(), share.quantity(), staff);
+            list.log(Action.LISTED, share.customerId(), share.quantity(), staff);
             offer(share);
         }
     }
 
     private void unlist(CustomerId customer, String staff) {
         list.remove(customer);
-        list.note(Action.UNLISTED, customer, 0, staff);
+        list.log(Action.UNLISTED, customer, 0, staff);
         withdrawOffer(customer);
     }
 
     private void withdrawOffer(CustomerId customer) {
-        if (areOffersOut()) {
+        if (areOffersSent()) {
             emails().withdraw(customer);
         }
     }
 
     /// Places an order for a customer, of units that no share and no order has.
-    public AllocationOrderResult give(CustomerId customer, int quantity, String staff) {
+    public AllocationOrderResult grantManually(CustomerId customer, int quantity, String staff) {
         if (sale.current().cancellation() != null) {
-            return new AllocationOrderResult.Refused(
-                    new SaleRefusal.WrongStatus("The allocation was cancelled"));
+            return new AllocationOrderResult.Rejected(
+                    new SaleRejection.WrongStatus("The allocation was cancelled"));
         }
         if (!sale.status.hasUnits()) {
-            return new AllocationOrderResult.Refused(
-                    new SaleRefusal.WrongStatus("The allocation has no units"));
+            return new AllocationOrderResult.Rejected(
+                    new SaleRejection.WrongStatus("The allocation has no units"));
         }
         if (quantity > free()) {
-            return new AllocationOrderResult.Refused(new SaleRefusal.TooFewUnits(quantity, free()));
+            return new AllocationOrderResult.Rejected(new SaleRejection.TooFewUnits(quantity, free()));
         }
-        if (holdings().shareOf(customer) == null) {
-            list.put(Share.of(customer, holdings().shares().size(), 0));
+        if (balances().shareOf(customer) == null) {
+            list.put(Share.of(customer, balances().shares().size(), 0));
         }
         var draw = list.draw(sale.current(), Action.GIVEN, customer, quantity, staff);
         sale.closing().reconsiderKeptUnits();
@@ -159,7 +159,7 @@ public final class AllocationRules implements AdmissionRules {
 
     @Override
     public void allotted() {
-        list.note(Action.ALLOTTED, null, sale.plan.quantity(), null);
+        list.log(Action.ALLOTTED, null, sale.plan.quantity(), null);
     }
 
     @Override
@@ -169,11 +169,11 @@ public final class AllocationRules implements AdmissionRules {
 
     /// Staff lower the shares first if the list has promised these units.
     @Override
-    public Optional<SaleRefusal> shrink(int fewerUnits) {
+    public Optional<SaleRejection> shrink(int fewerUnits) {
         if (fewerUnits > free()) {
-            return Optional.of(new SaleRefusal.LessThanPromised(sale.plan.quantity() - free()));
+            return Optional.of(new SaleRejection.LessThanPromised(sale.plan.quantity() - free()));
         }
-        list.note(Action.ALLOTTED, null, sale.plan.quantity() - fewerUnits, null);
+        list.log(Action.ALLOTTED, null, sale.plan.quantity() - fewerUnits, null);
         return Optional.empty();
     }
 
@@ -185,7 +185,7 @@ public final class AllocationRules implements AdmissionRules {
         }
         int lost = Math.clamp(free(), 0, units);
         if (lost > 0) {
-            list.note(Action.ALLOTTED, null, sale.plan.quantity() - lost, null);
+            list.log(Action.ALLOTTED, null, sale.plan.quantity() - lost, null);
         }
         return lost;
     }
@@ -193,13 +193,13 @@ public final class AllocationRules implements AdmissionRules {
     /// Takes units that are not ordered from declined shares, and then from the end of the list.
     private void lowerShares(int units) {
         int needed = units;
-        var shares = new ArrayList<>(holdings().shares().reversed());
-        shares.sort(Comparator.comparing(it -> !it.declined() && !it.hasLeft()));
+        var shares = new ArrayList<>(balances().shares().reversed());
+        shares.sort(Comparator.comparing(it -> !it.declined() && !it.isFormerCustomer()));
         for (var share : shares) {
             int fewer =
                     Math.min(
                             needed,
-                            share.quantity() - holdings().drawn(share.customerId(), Action.TAKEN));
+                            share.quantity() - balances().drawn(share.customerId(), Action.TAKEN));
             if (fewer > 0) {
                 list(share.without(fewer), null);
                 needed -= fewer;
@@ -221,7 +221,7 @@ public final class AllocationRules implements AdmissionRules {
             item.offers = item.offers.countingFrom(closed.lastEnd());
             if (end.isAfter(item.plan.endsAt())) {
                 item.list().setPlan(item.plan.between(item.plan.startsAt(), end));
-                item.list().tellLaterEnd();
+                item.list().notifyOfLaterEnd();
             }
         }
     }
@@ -235,7 +235,7 @@ public final class AllocationRules implements AdmissionRules {
     }
 
     @Override
-    public Instant keepTimes() {
+    public Instant runDueSteps() {
         if (sale.offers.sentAt() == null) {
             if (sale.now.isBefore(sale.plan.startsAt())) {
                 return sale.plan.startsAt();
@@ -264,22 +264,22 @@ public final class AllocationRules implements AdmissionRules {
     void sendFirstOffers() {
         if (sale.status == SaleStatus.OPEN && sale.offers.sentAt() == null) {
             sale.offers = sale.offers.sent(sale.now);
-            list.note(Action.OPENED, null, holdings().listed(), null);
-            holdings().shares().forEach(this::offer);
+            list.log(Action.OPENED, null, balances().listed(), null);
+            balances().shares().forEach(this::offer);
         }
     }
 
     /// Sends these customers their offers again, because the first ones were lost.
-    public void offerAgain(Set<CustomerId> customers) {
+    public void resendOffers(Set<CustomerId> customers) {
         if (!sale.isOver()) {
-            holdings().shares().stream()
+            balances().shares().stream()
                     .filter(it -> customers.contains(it.customerId()))
                     .forEach(this::offer);
         }
     }
 
     private void offer(Share share) {
-        if (areOffersOut() && !share.removed()) {
+        if (areOffersSent() && !share.removed()) {
             emails().offer(share.customerId());
         }
     }
@@ -292,56 +292,56 @@ public final class AllocationRules implements AdmissionRules {
 
     /// Returns the customers who can still take units of this wine, and have not declined them.
     Stream<CustomerId> undecided() {
-        return areOffersOut() ? openShares().stream().map(Share::customerId) : Stream.empty();
+        return areOffersSent() ? openShares().stream().map(Share::customerId) : Stream.empty();
     }
 
     void reminded(CustomerId customer, int quantity) {
-        list.note(Action.REMINDED, customer, quantity, null);
+        list.log(Action.REMINDED, customer, quantity, null);
     }
 
     @Override
-    public Optional<SaleRefusal> whyNotChangedTo(SalePlan next) {
+    public Optional<SaleRejection> checkChangeTo(SalePlan next) {
         var plan = sale.plan;
         boolean keepsOffers =
                 next.name().equals(plan.name())
                         && next.startsAt().equals(plan.startsAt())
                         && !next.endsAt().isBefore(plan.endsAt());
-        if (areOffersOut() && !keepsOffers) {
-            return SaleRefusal.wrongStatus(
+        if (areOffersSent() && !keepsOffers) {
+            return SaleRejection.wrongStatus(
                     "The offers were sent: name and start stay, and the end can only be later");
         }
-        int listed = holdings().listed();
+        int listed = balances().listed();
         return sale.status == SaleStatus.SCHEDULED && next.quantity() < listed
-                ? Optional.of(new SaleRefusal.TooFewUnits(listed, next.quantity()))
+                ? Optional.of(new SaleRejection.TooFewUnits(listed, next.quantity()))
                 : Optional.empty();
     }
 
     @Override
-    public Optional<SaleRefusal> adjustTo(SalePlan next) {
+    public Optional<SaleRejection> adjustTo(SalePlan next) {
         boolean isMoved = !next.endsAt().equals(sale.plan.endsAt());
         setPlan(next.withQuantity(sale.plan.quantity()));
         if (isMoved) {
-            tellLaterEnd();
+            notifyOfLaterEnd();
         }
         return Optional.empty();
     }
 
     /// Sends the offers again with the new end, before which customers are also reminded again.
-    private void tellLaterEnd() {
+    private void notifyOfLaterEnd() {
         setReminded(false);
         openShares().forEach(this::offer);
     }
 
     /// Returns the shares to which the end matters, because they have units left to take.
     private List<Share> openShares() {
-        return holdings().shares().stream()
-                .filter(it -> !it.declined() && !it.removed() && !it.hasLeft())
-                .filter(it -> holdings().left(it.customerId()) > 0)
+        return balances().shares().stream()
+                .filter(it -> !it.declined() && !it.removed() && !it.isFormerCustomer())
+                .filter(it -> balances().left(it.customerId()) > 0)
                 .toList();
     }
 
     @Override
-    public Optional<SaleRefusal> openNow() {
+    public Optional<SaleRejection> openNow() {
         setPlan(
                 sale.plan.between(
                         SaleTimes.earlier(sale.plan.startsAt(), sale.now), sale.plan.endsAt()));
@@ -368,28 +368,28 @@ public final class AllocationRules implements AdmissionRules {
 
     @Override
     public void settled() {
-        list.note(Action.ENDED, null, free(), null);
+        list.log(Action.ENDED, null, free(), null);
     }
 
     /// The units of an unpaid order come back, and may then go to an allocation request.
     @Override
     public boolean awaitsOrders() {
-        return !holdings().isSettled();
+        return !balances().isSettled();
     }
 
     @Override
     public int free() {
-        return holdings().free(sale.current());
+        return balances().free(sale.current());
     }
 
     @Override
     public void returned(int units) {
-        list.note(Action.RETURNED, null, units, null);
+        list.log(Action.RETURNED, null, units, null);
     }
 
     @Override
-    public Optional<SaleRefusal> withdraw(String staff) {
-        holdings().shares().forEach(share -> unlist(share.customerId(), staff));
+    public Optional<SaleRejection> withdraw(String staff) {
+        balances().shares().forEach(share -> unlist(share.customerId(), staff));
         return Optional.empty();
     }
 
@@ -401,7 +401,7 @@ public final class AllocationRules implements AdmissionRules {
         return sale.offer.listEmails;
     }
 
-    boolean areOffersOut() {
+    boolean areOffersSent() {
         return sale.status == SaleStatus.OPEN && sale.offers.sentAt() != null;
     }
 

@@ -32,7 +32,7 @@ public record AllotmentRules(LockedSale sale) {
         if (sale.isOver()) {
             sale.closing().end();
         } else if (sale.status == SaleStatus.ALLOTTING) {
-            ask(allotStock());
+            send(allotStock());
         } else if (sale.now.isBefore(allotsAt())) {
             earmark();
         } else {
@@ -41,7 +41,7 @@ public record AllotmentRules(LockedSale sale) {
     }
 
     /// Requests the sale's units again, because product-service has lost the first request.
-    public void repeatRequest() {
+    public void resendRequest() {
         switch (sale.status) {
             case SCHEDULED -> {
                 newRequest();
@@ -50,7 +50,7 @@ public record AllotmentRules(LockedSale sale) {
             case OPEN, CLOSING, SETTLED, KEPT -> {
                 sale.requests++;
                 sale.effects.commands().add(allotStock());
-                if (sale.shrinkage.givenUp() > 0) {
+                if (sale.shrinkage.reduction() > 0) {
                     sale.effects.commands().add(reduceAllotment());
                 }
             }
@@ -99,23 +99,23 @@ public record AllotmentRules(LockedSale sale) {
 
     private boolean awaits(AllotmentReply reply) {
         if (reply instanceof AllotmentReduced reduced) {
-            return !sale.shrinkage.confirmed() && reduced.quantity() >= sale.shrinkage.givenUp();
+            return !sale.shrinkage.confirmed() && reduced.quantity() >= sale.shrinkage.reduction();
         }
         if (reply instanceof AllotmentTaken taken) {
             return taken.quantity() > sale.shrinkage.taken() + sale.shrinkage.lacking();
         }
         return switch (sale.status) {
-            case SCHEDULED -> answers(reply, earmarkStock());
-            case ALLOTTING -> answers(reply, allotStock());
+            case SCHEDULED -> isReplyTo(reply, earmarkStock());
+            case ALLOTTING -> isReplyTo(reply, allotStock());
             case OPEN, CLOSING ->
                     reply instanceof StockAllotted
                             ? hasMoreUnits(reply)
                                     && (sale.status == SaleStatus.OPEN || sale.growsTo != null)
-                            : sale.growsTo != null && answers(reply, allotStock());
+                            : sale.growsTo != null && isReplyTo(reply, allotStock());
             // Only an allocation keeps unsold units for long. Other sales return these with their
             // unsold units.
             case SETTLED, KEPT -> sale.stored().isAllocation() && hasMoreUnits(reply);
-            case RETURNING -> answers(reply, returnAllotment());
+            case RETURNING -> isReplyTo(reply, returnAllotment());
             case CLOSED -> false;
         };
     }
@@ -126,7 +126,7 @@ public record AllotmentRules(LockedSale sale) {
                 && allotted.quantity() > sale.plan.quantity() + sale.shrinkage.units();
     }
 
-    private static boolean answers(AllotmentReply reply, AllotmentCommand command) {
+    private static boolean isReplyTo(AllotmentReply reply, AllotmentCommand command) {
         return reply.commandId().equals(command.commandId());
     }
 
@@ -151,7 +151,7 @@ public record AllotmentRules(LockedSale sale) {
         sale.offer.items().forEach(it -> it.opensAt = sale.opensAt);
         sale.available = null;
         sale.admission.allotted();
-        sale.keepOpen();
+        sale.advanceWhileOpen();
     }
 
     private void grown(int quantity) {
@@ -159,7 +159,7 @@ public record AllotmentRules(LockedSale sale) {
         sale.plan = sale.plan.withQuantity(quantity);
         sale.growsTo = sale.growsTo != null && sale.growsTo > quantity ? sale.growsTo : null;
         sale.admission.grown(more);
-        goOnWithUnits();
+        continueWithUnits();
     }
 
     /// A sale that could not grow goes on with the units that it has. One that has none returns to
@@ -174,15 +174,15 @@ public record AllotmentRules(LockedSale sale) {
             dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
         } else {
             sale.growsTo = null;
-            goOnWithUnits();
+            continueWithUnits();
         }
     }
 
-    private void goOnWithUnits() {
+    private void continueWithUnits() {
         if (sale.status == SaleStatus.OPEN) {
-            sale.keepOpen();
+            sale.advanceWhileOpen();
         } else {
-            sale.closing().keepClosing();
+            sale.closing().continueClosing();
         }
     }
 
@@ -203,13 +203,13 @@ public record AllotmentRules(LockedSale sale) {
 
     void earmark() {
         sale.effects.commands().add(earmarkStock());
-        dueBeforeNextStage(SaleTimes.ANSWER_TIMEOUT);
+        dueBeforeNextStage(SaleTimes.REPLY_TIMEOUT);
     }
 
     void allot() {
         sale.status = SaleStatus.ALLOTTING;
         sale.requests++;
-        ask(allotStock());
+        send(allotStock());
     }
 
     void newRequest() {
@@ -217,9 +217,9 @@ public record AllotmentRules(LockedSale sale) {
         sale.available = null;
     }
 
-    void ask(AllotmentCommand command) {
+    void send(AllotmentCommand command) {
         sale.effects.commands().add(command);
-        sale.dueAt = sale.now.plus(SaleTimes.ANSWER_TIMEOUT);
+        sale.dueAt = sale.now.plus(SaleTimes.REPLY_TIMEOUT);
     }
 
     /// Makes a planned sale due after a delay, but no later than its allotment or its end.
@@ -262,9 +262,9 @@ public record AllotmentRules(LockedSale sale) {
 
     AllotmentCommand reduceAllotment() {
         return new ReduceAllotment(
-                new CommandId(sale.id + "/reduction/" + sale.shrinkage.givenUp()),
+                new CommandId(sale.id + "/reduction/" + sale.shrinkage.reduction()),
                 sale.id,
-                sale.shrinkage.givenBack(),
+                sale.shrinkage.returned(),
                 sale.shrinkage.writtenOff(),
                 sale.shrinkage.reason());
     }

@@ -55,13 +55,13 @@ final class BallotOrderAllocator {
     /// for all of them.
     ///
     /// @return false if there was nothing to do
-    boolean handOut() {
+    boolean allocate() {
         boolean hasChanged = false;
         for (int i = 0; i < offer.items().size(); i++) {
             var item = offer.items().get(i);
             int free = freeUnits(item);
             if (free < 0) {
-                takeBack(item, -free);
+                revoke(item, -free);
                 unwanted.set(i, 0);
                 hasChanged = true;
             } else if (free > unwanted.get(i) && !item.isOver()) {
@@ -90,14 +90,14 @@ final class BallotOrderAllocator {
     }
 
     /// The last places lose the units that the shop has lost since the list closed.
-    private void takeBack(LockedSale item, int units) {
+    private void revoke(LockedSale item, int units) {
         int lacking = units;
         List<BallotLot> lowered = new ArrayList<>();
         for (var lot : records.lastWithoutOrder(item.id, pageSize)) {
             if (lacking > 0) {
-                int kept = lot.takesOf(lot.granted() - lacking);
-                lacking -= lot.granted() - kept;
-                lowered.add(lot.granting(kept));
+                int remaining = lot.takesOf(lot.granted() - lacking);
+                lacking -= lot.granted() - remaining;
+                lowered.add(lot.granting(remaining));
             }
         }
         store(lowered);
@@ -105,7 +105,7 @@ final class BallotOrderAllocator {
 
     private boolean grant(LockedSale item, int units) {
         var lots = records.waitingLots(item.id, units, pageSize);
-        var atLimit = whoWonEnough(lots);
+        var atLimit = customersAtWinLimit(lots);
         int free = units;
         List<BallotLot> decided = new ArrayList<>();
         for (var lot : lots) {
@@ -122,7 +122,7 @@ final class BallotOrderAllocator {
     }
 
     /// A win counts whether or not it is paid for.
-    Set<CustomerId> whoWonEnough(List<BallotLot> lots) {
+    Set<CustomerId> customersAtWinLimit(List<BallotLot> lots) {
         var winsMax = BallotTerms.of(offer.current()).winsMax();
         if (winsMax == null) {
             return Set.of();
@@ -134,7 +134,7 @@ final class BallotOrderAllocator {
 
     private boolean placeOrders() {
         var winners = records.winnersWithoutOrder(pageSize);
-        var former = records.whoLeft(winners);
+        var former = records.findDeleted(winners);
         List<BallotLot> decided = new ArrayList<>();
         winsOf(winners)
                 .forEach((customer, wins) -> {

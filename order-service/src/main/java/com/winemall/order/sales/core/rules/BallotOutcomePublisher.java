@@ -4,7 +4,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.order.sales.core.ballot.BallotFileKind;
 import com.winemall.order.sales.core.ballot.BallotLot;
 import com.winemall.order.sales.core.ballot.BallotRecordRepository;
-import com.winemall.order.sales.core.ballot.BallotRecordRepository.FollowedLot;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository.TrackedLot;
 import com.winemall.order.sales.core.ballot.LotOutcome;
 import com.winemall.order.sales.core.ballot.LotOutcome.Stage;
 import com.winemall.order.sales.core.ballot.OutcomeFile;
@@ -34,7 +34,7 @@ final class BallotOutcomePublisher {
 
     // Both maps have the scores of the lots as their keys.
     private final Map<String, LotOutcome> published = new HashMap<>();
-    private final Map<String, FollowedLot> changed = new HashMap<>();
+    private final Map<String, TrackedLot> changed = new HashMap<>();
 
     private BallotOutcomePublisher(LockedOffer offer, OutcomeFile stored, String resultHash) {
         this.offer = offer;
@@ -68,24 +68,24 @@ final class BallotOutcomePublisher {
             LockedOffer offer, @Nullable String resultHash) {
         var records = offer.first().records.ballot();
         // This comes first, so that a change which is committed later makes the ballot due again.
-        records.forgetOrderChanges();
+        records.deleteOrderChanges();
         if (resultHash == null) {
             return Optional.empty();
         }
         var publisher =
                 new BallotOutcomePublisher(offer, records.outcomes().orElseThrow(), resultHash);
-        publisher.catchUp(records.followedLots());
+        publisher.catchUp(records.trackedLots());
         return Optional.of(publisher);
     }
 
-    private void catchUp(List<FollowedLot> all) {
+    private void catchUp(List<TrackedLot> all) {
         for (var it : all) {
             published.put(it.lot().score(), it.outcome());
             free[positionOf(it.lot())] -= it.outcome().held() + it.outcome().writtenOff();
         }
         for (var item : offer.items()) {
-            all.stream().filter(it -> it.lot().itemId().equals(item.id)).forEach(this::followOrder);
-            followWine(item);
+            all.stream().filter(it -> it.lot().itemId().equals(item.id)).forEach(this::publishOrderChanges);
+            publishWineChanges(item);
             shelve(item);
         }
     }
@@ -98,10 +98,10 @@ final class BallotOutcomePublisher {
 
     /// Writes the lines for lots that the ballot has just decided about, in this order.
     void decided(List<BallotLot> lots) {
-        lots.forEach(this::followDecision);
+        lots.forEach(this::publishDecision);
     }
 
-    private void followDecision(BallotLot lot) {
+    private void publishDecision(BallotLot lot) {
         var before = outcomeOf(lot);
         if (before.stage() != Stage.DRAWN) {
             return;
@@ -119,15 +119,15 @@ final class BallotOutcomePublisher {
             stage = Stage.ORDERED;
             write(now, lot, Event.ORDERED.of(lot.granted()));
         }
-        remember(lot, LotOutcome.withoutOrder(stage, lot.granted()));
+        recordOutcome(lot, LotOutcome.withoutOrder(stage, lot.granted()));
     }
 
     /// Units that leave an order are published only when they are back, so that the free units of
     /// the file are exactly those that the next lot can get.
-    private void followOrder(FollowedLot followed) {
-        var lot = followed.lot();
-        var order = followed.order();
-        var before = followed.outcome();
+    private void publishOrderChanges(TrackedLot tracked) {
+        var lot = tracked.lot();
+        var order = tracked.order();
+        var before = tracked.outcome();
         if (order == null || !order.isSettled() || before.stage() == Stage.DRAWN) {
             return;
         }
@@ -155,7 +155,7 @@ final class BallotOutcomePublisher {
         var item = offer.item(lot.itemId());
         write(item, Event.WRITTEN_OFF.of(order.writtenOff() - before.writtenOff()));
         write(item, Event.ADDED.of(before.writtenOff() - order.writtenOff()));
-        remember(
+        recordOutcome(
                 lot,
                 new LotOutcome(
                         stage, held, order.writtenOff(), order.shopsFault(), order.givenUp()));
@@ -169,7 +169,7 @@ final class BallotOutcomePublisher {
             case PAYMENT_TIMEOUT -> expiryOf(lot, order, units);
             case OPERATOR -> By.STAFF.cancelled(units, null);
             case CUSTOMER_REQUEST ->
-                    records.whoLeft(List.of(lot.customerId())).isEmpty()
+                    records.findDeleted(List.of(lot.customerId())).isEmpty()
                             ? By.CUSTOMER.cancelled(units, null)
                             : By.SHOP.cancelled(units, BallotOutcome.ACCOUNT_DELETED);
             case STOCK_OUT,
@@ -196,7 +196,7 @@ final class BallotOutcomePublisher {
     }
 
     /// What happens to the units of a closed wine outside its orders concerns only the stock.
-    private void followWine(LockedSale item) {
+    private void publishWineChanges(LockedSale item) {
         int position = item.item.position();
         var before = wines.get(position);
         if (before.closed()) {
@@ -243,13 +243,13 @@ final class BallotOutcomePublisher {
         return published.getOrDefault(lot.score(), LotOutcome.asDrawn(lot));
     }
 
-    private void remember(BallotLot lot, LotOutcome after) {
+    private void recordOutcome(BallotLot lot, LotOutcome after) {
         var before = outcomeOf(lot);
         if (!after.equals(before)) {
             free[positionOf(lot)] +=
                     before.held() + before.writtenOff() - after.held() - after.writtenOff();
             published.put(lot.score(), after);
-            changed.put(lot.score(), new FollowedLot(lot, after, null));
+            changed.put(lot.score(), new TrackedLot(lot, after, null));
         }
     }
 

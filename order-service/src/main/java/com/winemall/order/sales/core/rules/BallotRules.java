@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.rules;
 import com.winemall.order.sales.core.ballot.BallotRecordRepository;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.SaleTimes;
 import java.time.Duration;
@@ -37,10 +37,10 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
     public void grown(int moreUnits) {}
 
     @Override
-    public Optional<SaleRefusal> shrink(int fewerUnits) {
+    public Optional<SaleRejection> shrink(int fewerUnits) {
         int ordered = records().claimsOn(sale.id).ordered();
         return ordered > sale.plan.quantity() - fewerUnits
-                ? Optional.of(new SaleRefusal.LessThanPromised(ordered))
+                ? Optional.of(new SaleRejection.LessThanPromised(ordered))
                 : Optional.empty();
     }
 
@@ -81,7 +81,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
     }
 
     @Override
-    public Instant keepTimes() {
+    public Instant runDueSteps() {
         return sale.plan.endsAt();
     }
 
@@ -91,17 +91,17 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
     }
 
     @Override
-    public Optional<SaleRefusal> whyNotChangedTo(SalePlan next) {
+    public Optional<SaleRejection> checkChangeTo(SalePlan next) {
         return sale.offer.items().stream().allMatch(it -> it.status == SaleStatus.SCHEDULED)
                         || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
                 ? Optional.empty()
-                : SaleRefusal.wrongStatus(
+                : SaleRejection.wrongStatus(
                         "The ballot has opened: only the end, the payment window, the payment methods and the quantity can change");
     }
 
     /// A change that also requests more units is applied again when they have arrived.
     @Override
-    public Optional<SaleRefusal> adjustTo(SalePlan next) {
+    public Optional<SaleRejection> adjustTo(SalePlan next) {
         if (next.quantity() <= sale.plan.quantity()) {
             sale.plan = next;
         }
@@ -109,25 +109,25 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
     }
 
     @Override
-    public Optional<SaleRefusal> openNow() {
+    public Optional<SaleRejection> openNow() {
         sale.opensAt = SaleTimes.earlier(sale.opensAt, sale.now);
         return Optional.empty();
     }
 
     /// Any order can still be cancelled, and its units would then skip the lots that wait.
     @Override
-    public Optional<SaleRefusal> whyNotClosed() {
+    public Optional<SaleRejection> checkClose() {
         if (sale.status.isOver() || !hasEntrants()) {
             return Optional.empty();
         }
         if (!records().progress().hasBeenDrawn()) {
-            return SaleRefusal.wrongStatus(
+            return SaleRejection.wrongStatus(
                     "Entrants are waiting for the draw; cancel the ballot instead, which notifies them");
         }
         return records().waitingLots(sale.id, SalePlan.PER_CUSTOMER_MAX, 1).isEmpty()
                         && records().claimsOn(sale.id).awaitingOrders() == 0
                 ? Optional.empty()
-                : SaleRefusal.againstEntrants(
+                : SaleRejection.againstEntrants(
                         "endsAt",
                         "Lots are waiting for bottles that come back; let the ballot end by itself, or cancel it");
     }
@@ -147,7 +147,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
     }
 
     @Override
-    public Optional<SaleRefusal> withdraw(String staff) {
+    public Optional<SaleRejection> withdraw(String staff) {
         return Optional.empty();
     }
 

@@ -8,7 +8,7 @@ import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleCancellation;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.SaleTimes;
 import java.time.Duration;
@@ -51,8 +51,8 @@ public record CancellationRules(LockedSale sale) {
         var items = isWhole ? last.stream().map(sale.offer::item).toList() : List.of(sale);
         // Admissions may still become orders, for as long as Redis is down.
         boolean isClosing = items.stream().anyMatch(it -> it.status == SaleStatus.CLOSING);
-        boolean tells = !isClosing && items.getFirst().id.equals(sale.id);
-        var customers = tells ? participants(items, running) : List.<CustomerId>of();
+        boolean notifies = !isClosing && items.getFirst().id.equals(sale.id);
+        var customers = notifies ? participants(items, running) : List.<CustomerId>of();
         for (var customer : customers) {
             sale.effects
                     .notices()
@@ -105,25 +105,25 @@ public record CancellationRules(LockedSale sale) {
     /// Hides a sale that was planned by mistake, and returns its units to the stock.
     ///
     /// @param staff the name of the operator
-    public Optional<SaleRefusal> delete(String staff) {
+    public Optional<SaleRejection> delete(String staff) {
         if (sale.records.hasCustomers()) {
-            return Optional.of(new SaleRefusal.HasCustomers());
+            return Optional.of(new SaleRejection.HasCustomers());
         }
         if (sale.records.isTargetRelease()) {
-            return Optional.of(new SaleRefusal.IsTargetRelease());
+            return Optional.of(new SaleRejection.IsTargetRelease());
         }
         if (sale.cancellation != null && !sale.cancellation.isFinished()) {
             // Its customers have yet to be notified.
-            return Optional.of(new SaleRefusal.StillOpen());
+            return Optional.of(new SaleRejection.StillOpen());
         }
-        var refusal = sale.admission.withdraw(staff);
-        if (refusal.isEmpty()) {
+        var rejection = sale.admission.withdraw(staff);
+        if (rejection.isEmpty()) {
             sale.deletedAt = sale.now;
             if (!sale.hasReturnedUnits()) {
                 sale.leftover = Leftover.FOR_SALE;
                 sale.closing().returnUnits();
             }
         }
-        return refusal;
+        return rejection;
     }
 }

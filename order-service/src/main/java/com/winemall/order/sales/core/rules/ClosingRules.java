@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core.rules;
 
 import com.winemall.order.sales.core.sale.Leftover;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.SaleTimes;
 import java.util.Optional;
@@ -11,12 +11,12 @@ import java.util.Optional;
 public record ClosingRules(LockedSale sale) {
 
     /// Chooses where the units go that neither admissions nor allocation requests have taken.
-    public Optional<SaleRefusal> choose(Leftover next) {
+    public Optional<SaleRejection> choose(Leftover next) {
         if (sale.hasReturnedUnits()) {
-            return SaleRefusal.wrongStatus("The leftover units have left the sale");
+            return SaleRejection.wrongStatus("The leftover units have left the sale");
         }
         if (sale.cancellation != null) {
-            return SaleRefusal.wrongStatus(
+            return SaleRejection.wrongStatus(
                     "The sale was cancelled, so its leftover units return to stock");
         }
         sale.leftover = next;
@@ -27,7 +27,7 @@ public record ClosingRules(LockedSale sale) {
     void end() {
         if (sale.status == SaleStatus.OPEN) {
             sale.status = SaleStatus.CLOSING;
-            keepClosing();
+            continueClosing();
         } else {
             returnUnits();
         }
@@ -35,15 +35,15 @@ public record ClosingRules(LockedSale sale) {
 
     /// Units that an allocation has requested are also meant for its requests, so it waits for
     /// them. A closed pool cannot grow; such units are returned with the leftover units.
-    void keepClosing() {
+    void continueClosing() {
         if (sale.admission.storesAdmissionsLater()) {
             sale.growsTo = null;
             sale.dueAt = null;
         } else if (sale.growsTo == null) {
             admissionsStored();
-            handOutRest();
+            distributeLeftover();
         } else {
-            sale.allotment().ask(sale.allotment().allotStock());
+            sale.allotment().send(sale.allotment().allotStock());
         }
     }
 
@@ -60,8 +60,8 @@ public record ClosingRules(LockedSale sale) {
 
     /// A release cannot take the leftover units of an allocation while it is getting its own units,
     /// or after its end.
-    void handOutRest() {
-        new PosSaleRules(sale).follow();
+    void distributeLeftover() {
+        new PosSaleRules(sale).reducePlan();
         boolean isGranting = sale.cancellation == null && sale.grantPolicy.grant();
         var targetRelease = sale.leftover.itemId();
         var target =
@@ -84,7 +84,7 @@ public record ClosingRules(LockedSale sale) {
 
     void reconsiderKeptUnits() {
         if (sale.status == SaleStatus.KEPT) {
-            handOutRest();
+            distributeLeftover();
         }
     }
 
@@ -94,6 +94,6 @@ public record ClosingRules(LockedSale sale) {
         }
         sale.status = SaleStatus.RETURNING;
         sale.growsTo = null;
-        sale.allotment().ask(sale.allotment().returnAllotment());
+        sale.allotment().send(sale.allotment().returnAllotment());
     }
 }

@@ -134,7 +134,7 @@ public final class LockedBallot {
             records.store(BallotOutcomePublisher.emptyFile(offer));
             begin(Step.LISTED);
         } else {
-            var former = records.whoLeft(customersOf(entries));
+            var former = records.findDeleted(customersOf(entries));
             records.withdraw(former);
             entries.stream()
                     .filter(it -> !former.contains(it.customerId()))
@@ -144,7 +144,7 @@ public final class LockedBallot {
         records.append(BallotFileKind.LIST, file.added());
     }
 
-    /// Sends the signed hash to the entrants, at the rate of [#tell].
+    /// Sends the signed hash to the entrants, at the rate of [#notifyEntrants].
     private void announceList() {
         var entries = records.entries(cursor.after(), sizes.notices());
         if (entries.isEmpty()) {
@@ -214,7 +214,7 @@ public final class LockedBallot {
 
     private void rank(LockedSale item, int quantity, BallotFile file) {
         var lots = records.lots(item.id, cursor.after(), sizes.lots());
-        var atLimit = orders.whoWonEnough(lots);
+        var atLimit = orders.customersAtWinLimit(lots);
         int won = cursor.won();
         List<BallotLot> winners = new ArrayList<>();
         for (var lot : lots) {
@@ -240,13 +240,13 @@ public final class LockedBallot {
 
     /// Orders go before the notices to the other entrants.
     private void serve() {
-        if (orders.handOut()) {
+        if (orders.allocate()) {
             return;
         }
         if (step == Step.ORDERING) {
             begin(Step.TELLING);
         } else if (step == Step.TELLING) {
-            tell();
+            notifyEntrants();
         } else if (hasEnded()) {
             begin(Step.DONE);
         } else {
@@ -255,20 +255,20 @@ public final class LockedBallot {
     }
 
     /// Only one page is sent in each interval, so that no message of an order waits behind many.
-    private void tell() {
+    private void notifyEntrants() {
         dueAt = first.now.plus(SaleTimes.RETURN_INTERVAL);
         if (offer.items().stream().anyMatch(it -> it.records.hasUndecidedOrders())
-                || records.hasUntoldWinners(first.now.minus(WINNERS_LEAD_MAX))) {
+                || records.hasUnnotifiedWinners(first.now.minus(WINNERS_LEAD_MAX))) {
             return;
         }
         var entries = records.entries(cursor.after(), sizes.notices());
-        var skipped = new HashSet<>(records.whoLeft(customersOf(entries)));
+        var skipped = new HashSet<>(records.findDeleted(customersOf(entries)));
         var reduced =
                 records.wonBy(customersOf(entries)).stream()
                         .filter(it -> it.lost(offer.item(it.itemId()).current()) > 0)
                         .filter(it -> !skipped.contains(it.customerId()))
                         .toList();
-        reduced.forEach(this::tellOfLoss);
+        reduced.forEach(this::notifyOfLoss);
         reduced.forEach(lot -> skipped.add(lot.customerId()));
         records.grantedTo(customersOf(entries)).forEach(lot -> skipped.add(lot.customerId()));
         var wine = offer.items().size() == 1 ? first.wine : null;
@@ -296,7 +296,7 @@ public final class LockedBallot {
     }
 
     /// Notifies a winner in the published result that the shop has lost bottles of the win.
-    private void tellOfLoss(BallotLot lot) {
+    private void notifyOfLoss(BallotLot lot) {
         var item = offer.item(lot.itemId());
         first.effects
                 .notices()

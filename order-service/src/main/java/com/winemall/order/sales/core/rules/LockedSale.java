@@ -10,7 +10,7 @@ import com.winemall.order.sales.core.sale.SaleCancellation;
 import com.winemall.order.sales.core.sale.SaleContext;
 import com.winemall.order.sales.core.sale.SaleEffects;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.SaleTimes;
 import com.winemall.order.sales.core.sale.Shrinkage;
@@ -125,15 +125,15 @@ public final class LockedSale {
     }
 
     /// Opens the sale now, or as soon as it has its units.
-    public Optional<SaleRefusal> open() {
-        var refusal =
-                isOver() ? SaleRefusal.wrongStatus("The sale has ended") : admission.openNow();
-        if (refusal.isEmpty() && status == SaleStatus.SCHEDULED) {
+    public Optional<SaleRejection> open() {
+        var rejection =
+                isOver() ? SaleRejection.wrongStatus("The sale has ended") : admission.openNow();
+        if (rejection.isEmpty() && status == SaleStatus.SCHEDULED) {
             allotment().allot();
-        } else if (refusal.isEmpty() && status == SaleStatus.OPEN) {
-            keepOpen();
+        } else if (rejection.isEmpty() && status == SaleStatus.OPEN) {
+            advanceWhileOpen();
         }
-        return refusal;
+        return rejection;
     }
 
     /// Admits no more customers. Those who were admitted keep their orders. Closing a closed sale
@@ -166,10 +166,10 @@ public final class LockedSale {
         }
         switch (status) {
             case SCHEDULED, ALLOTTING -> allotment().requestUnits();
-            case OPEN -> keepOpen();
-            case CLOSING -> closing().keepClosing();
-            case SETTLED -> closing().handOutRest();
-            case RETURNING -> allotment().ask(allotment().returnAllotment());
+            case OPEN -> advanceWhileOpen();
+            case CLOSING -> closing().continueClosing();
+            case SETTLED -> closing().distributeLeftover();
+            case RETURNING -> allotment().send(allotment().returnAllotment());
             case KEPT, CLOSED ->
                     throw new IllegalStateException(id + " has nothing to do in " + status);
         }
@@ -178,18 +178,18 @@ public final class LockedSale {
     /// Moves the end of an open allocation or ballot by closed days that it was not moved for yet.
     public void skipClosedDays() {
         if (status == SaleStatus.OPEN) {
-            keepOpen();
+            advanceWhileOpen();
         }
     }
 
-    void keepOpen() {
+    void advanceWhileOpen() {
         admission.skipClosedDays();
         if (isOver()) {
             closing().end();
             return;
         }
-        new PosSaleRules(this).follow();
-        var next = admission.keepTimes();
+        new PosSaleRules(this).reducePlan();
+        var next = admission.runDueSteps();
         if (shrinkage.lacking() > 0) {
             next = earlier(next, now.plus(SaleTimes.RETURN_INTERVAL));
         }
@@ -199,7 +199,7 @@ public final class LockedSale {
         if (growsTo != null) {
             effects.commands().add(allotment().allotStock());
         }
-        dueAt = current().awaitsUnits() ? earlier(next, now.plus(SaleTimes.ANSWER_TIMEOUT)) : next;
+        dueAt = current().awaitsUnits() ? earlier(next, now.plus(SaleTimes.REPLY_TIMEOUT)) : next;
     }
 
     /// Returns whether the sale was closed or its end has passed, even if the polling job is late.

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core.rules;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public record NewAllocationList(SequencedMap<CustomerId, List<Integer>> rows) {
 
     /// Replaces the lists of all items, or of none. The column of a wine that was cancelled is
     /// ignored, so that staff can go on using their file.
-    public Optional<RefusedColumn> applyTo(LockedOffer offer, String staff) {
+    public Optional<RejectedColumn> applyTo(LockedOffer offer, String staff) {
         var items = offer.items();
         boolean isOver = items.stream().allMatch(LockedSale::isOver);
         var columns =
@@ -24,9 +24,9 @@ public record NewAllocationList(SequencedMap<CustomerId, List<Integer>> rows) {
                         .filter(i -> isOver || !items.get(i).isOver())
                         .toArray();
         for (int i : columns) {
-            var refusal = items.get(i).list().whyNotReplacedBy(column(i));
-            if (refusal.isPresent()) {
-                return Optional.of(new RefusedColumn(i, refusal.get()));
+            var rejection = items.get(i).list().checkReplacement(column(i));
+            if (rejection.isPresent()) {
+                return Optional.of(new RejectedColumn(i, rejection.get()));
             }
         }
         for (int i : columns) {
@@ -42,5 +42,5 @@ public record NewAllocationList(SequencedMap<CustomerId, List<Integer>> rows) {
     }
 
     /// @param index the 0-based item index
-    public record RefusedColumn(int index, SaleRefusal why) {}
+    public record RejectedColumn(int index, SaleRejection rejection) {}
 }

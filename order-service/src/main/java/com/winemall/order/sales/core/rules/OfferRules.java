@@ -5,7 +5,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +20,12 @@ public record OfferRules(LockedOffer offer) {
     /// @param plans the plans for all items of the updated offer, in order
     /// @param leftover the function that supplies the leftover destination for an item whose wine
     ///   changes
-    public Optional<SaleRefusal> replan(
+    public Optional<SaleRejection> replan(
             List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         if (!offer.current().wines().equals(plans.stream().map(SalePlan::productId).toList())) {
-            var refusal = arrange(plans, leftover, staff);
-            if (refusal.isPresent()) {
-                return refusal;
+            var rejection = arrange(plans, leftover, staff);
+            if (rejection.isPresent()) {
+                return rejection;
             }
         }
         Function<LockedSale, SalePlan> next = it -> plans.get(it.item.position());
@@ -33,7 +33,7 @@ public record OfferRules(LockedOffer offer) {
         for (var it : offer.items()) {
             if (!changing.contains(it)
                     && !next.apply(it).equals(next.apply(it).withWineOf(it.plan))) {
-                return SaleRefusal.wrongStatus("A wine that was cancelled cannot change");
+                return SaleRejection.wrongStatus("A wine that was cancelled cannot change");
             }
         }
         // A change that requests more units is applied again when they have arrived. Until then,
@@ -44,26 +44,26 @@ public record OfferRules(LockedOffer offer) {
                         .filter(it -> next.apply(it).quantity() > it.plan.quantity())
                         .toList();
         var replanned = growing.isEmpty() ? changing : growing;
-        return each(changing, it -> it.planning().whyNotChangedTo(next.apply(it)))
+        return each(changing, it -> it.planning().checkChangeTo(next.apply(it)))
                 .or(() -> each(replanned, it -> it.planning().replan(next.apply(it))));
     }
 
     /// Gives each plan an item. The first item stays, because the offer has its id; each other one
     /// stays with its wine, so that it keeps its earmarked units.
-    private Optional<SaleRefusal> arrange(
+    private Optional<SaleRejection> arrange(
             List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         if (offer.items().stream().anyMatch(it -> it.status != SaleStatus.SCHEDULED)) {
-            return SaleRefusal.wrongStatus(
+            return SaleRejection.wrongStatus(
                     "The units are set aside, so the wine and the price stay");
         }
         var first = offer.first();
         if (!sells(first, plans.getFirst().productId())) {
             // The HTTP API lets a release of one wine change it in any case.
             if (offer.items().size() > 1 && first.records.isTargetRelease()) {
-                return Optional.of(new SaleRefusal.IsTargetRelease());
+                return Optional.of(new SaleRejection.IsTargetRelease());
             }
             if (hasList() && offer.current().item(plans.getFirst().productId()).isPresent()) {
-                return SaleRefusal.wrongStatus(
+                return SaleRejection.wrongStatus(
                         "Empty the list before another of its wines becomes the first one");
             }
             first.leftover = leftover.apply(plans.getFirst());
@@ -84,9 +84,9 @@ public record OfferRules(LockedOffer offer) {
             // It becomes a deleted offer of its own, whose polling job returns its units. Its
             // position shows that it was never an offer to the outside.
             removed.item = new Sale.Item(removed.id, removed.item.position());
-            var refusal = removed.cancelling().delete(staff);
-            if (refusal.isPresent()) {
-                return refusal;
+            var rejection = removed.cancelling().delete(staff);
+            if (rejection.isPresent()) {
+                return rejection;
             }
         }
         return Optional.empty();
@@ -95,7 +95,7 @@ public record OfferRules(LockedOffer offer) {
     /// Shares belong to an item, so they do not follow a wine that moves to the first item.
     private boolean hasList() {
         return offer.first().stored().isAllocation()
-                && offer.items().stream().anyMatch(it -> it.list().holdings().listed() > 0);
+                && offer.items().stream().anyMatch(it -> it.list().balances().listed() > 0);
     }
 
     private static boolean sells(LockedSale sale, ProductId wine) {
@@ -112,21 +112,21 @@ public record OfferRules(LockedOffer offer) {
         return added;
     }
 
-    public Optional<SaleRefusal> open() {
+    public Optional<SaleRejection> open() {
         return each(running(), LockedSale::open);
     }
 
-    public Optional<SaleRefusal> close() {
-        var refusal =
+    public Optional<SaleRejection> close() {
+        var rejection =
                 offer.items().stream()
-                        .flatMap(it -> it.admission.whyNotClosed().stream())
+                        .flatMap(it -> it.admission.checkClose().stream())
                         .findFirst();
-        if (refusal.isEmpty()) {
+        if (rejection.isEmpty()) {
             var leading = running().getFirst();
             offer.items().forEach(LockedSale::close);
             shareTermsOf(leading);
         }
-        return refusal;
+        return rejection;
     }
 
     public void cancel(String message) {
@@ -148,7 +148,7 @@ public record OfferRules(LockedOffer offer) {
     }
 
     /// @param staff the name of the operator
-    public Optional<SaleRefusal> delete(String staff) {
+    public Optional<SaleRejection> delete(String staff) {
         return each(offer.items(), it -> it.cancelling().delete(staff));
     }
 
@@ -159,12 +159,12 @@ public record OfferRules(LockedOffer offer) {
     }
 
     /// Stops at the first rejection.
-    private Optional<SaleRefusal> each(
-            List<LockedSale> items, Function<LockedSale, Optional<SaleRefusal>> rule) {
+    private Optional<SaleRejection> each(
+            List<LockedSale> items, Function<LockedSale, Optional<SaleRejection>> rule) {
         for (var item : items) {
-            var refusal = rule.apply(item);
-            if (refusal.isPresent()) {
-                return refusal;
+            var rejection = rule.apply(item);
+            if (rejection.isPresent()) {
+                return rejection;
             }
         }
         shareTermsOf(items.getFirst());

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core.rules;
 
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.Shrinkage;
 import java.util.Optional;
@@ -12,10 +12,10 @@ public record PlanRules(LockedSale sale) {
     /// Changes the plan. Once the allotment is requested, the wine and the price stay. A larger
     /// quantity then counts when product-service has set the units aside. A smaller one counts at
     /// once, and the other units go back to the stock.
-    public Optional<SaleRefusal> replan(SalePlan next) {
-        var refusal = whyNotChangedTo(next);
-        if (refusal.isPresent()) {
-            return refusal;
+    public Optional<SaleRejection> replan(SalePlan next) {
+        var rejection = checkChangeTo(next);
+        if (rejection.isPresent()) {
+            return rejection;
         }
         if (sale.status == SaleStatus.SCHEDULED) {
             sale.plan = next;
@@ -25,93 +25,93 @@ public record PlanRules(LockedSale sale) {
             return Optional.empty();
         }
         int fewer = sale.plan.quantity() - next.quantity();
-        refusal = fewer > 0 ? shrinkTo(sale.shrinkage.givingBack(fewer)) : Optional.empty();
-        refusal = refusal.or(() -> sale.admission.adjustTo(next));
-        if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {
+        rejection = fewer > 0 ? shrinkTo(sale.shrinkage.returning(fewer)) : Optional.empty();
+        rejection = rejection.or(() -> sale.admission.adjustTo(next));
+        if (rejection.isEmpty() && sale.status == SaleStatus.OPEN) {
             if (fewer < 0) {
                 sale.growsTo = next.quantity();
                 sale.allotment().newRequest();
             }
-            sale.keepOpen();
+            sale.advanceWhileOpen();
         }
-        return refusal;
+        return rejection;
     }
 
-    Optional<SaleRefusal> whyNotChangedTo(SalePlan next) {
+    Optional<SaleRejection> checkChangeTo(SalePlan next) {
         if (sale.isOver()) {
-            return SaleRefusal.wrongStatus("The plan cannot change after the end");
+            return SaleRejection.wrongStatus("The plan cannot change after the end");
         }
         boolean grows = next.quantity() > sale.plan.quantity();
         if (sale.status == SaleStatus.ALLOTTING && grows) {
-            return unitsAreOnTheirWay();
+            return allotmentInProgress();
         }
         if (sale.status != SaleStatus.SCHEDULED && !next.hasWineAndPriceOf(sale.plan)) {
-            return SaleRefusal.wrongStatus(
+            return SaleRejection.wrongStatus(
                     "The units are set aside, so the wine and the price stay");
         }
         return sale.admission
-                .whyNotChangedTo(next)
+                .checkChangeTo(next)
                 .or(() -> worseningBy(next).filter(_ -> sale.admission.hasEntrants()));
     }
 
     /// Returns the first term that the new plan makes worse for entrants. Staff could otherwise let
     /// the first places fail until the turn of a friend has come.
-    private Optional<SaleRefusal> worseningBy(SalePlan next) {
+    private Optional<SaleRejection> worseningBy(SalePlan next) {
         var ofShop = sale.context.timeToPay();
         if (next.timeToPay(ofShop).compareTo(sale.plan.timeToPay(ofShop)) < 0) {
-            return SaleRefusal.againstEntrants(
+            return SaleRejection.againstEntrants(
                     "paymentWindow", "The time to pay can only become longer");
         }
         if (next.endsAt().isBefore(sale.plan.endsAt())) {
-            return SaleRefusal.againstEntrants("endsAt", "The end can only become later");
+            return SaleRejection.againstEntrants("endsAt", "The end can only become later");
         }
         if (!next.hasAllMethodsOf(sale.plan)) {
-            return SaleRefusal.againstEntrants(
+            return SaleRejection.againstEntrants(
                     "paymentMethods", "Payment methods can only be added");
         }
         // A wine that still lacks its units has taken no entries.
         return sale.status == SaleStatus.OPEN && next.quantity() < sale.plan.quantity()
-                ? SaleRefusal.againstEntrants(
+                ? SaleRejection.againstEntrants(
                         "quantity", "The quantity can only grow; write broken bottles off")
                 : Optional.empty();
     }
 
     /// Writes off units of the sale that have broken or are missing. They leave the stock without
     /// being for sale in between.
-    public Optional<SaleRefusal> writeOff(int units, String reason) {
+    public Optional<SaleRejection> writeOff(int units, String reason) {
         if (sale.status == SaleStatus.SCHEDULED) {
-            return SaleRefusal.wrongStatus(
+            return SaleRejection.wrongStatus(
                     "The sale is only planned: lower its quantity, then correct the stock");
         }
         if (sale.hasReturnedUnits()) {
-            return SaleRefusal.wrongStatus("The leftover units have left the sale; correct the stock instead");
+            return SaleRejection.wrongStatus("The leftover units have left the sale; correct the stock instead");
         }
-        var refusal = shrinkTo(sale.shrinkage.writingOff(units, reason, sale.now));
-        if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {
-            sale.keepOpen();
-        } else if (refusal.isEmpty()) {
+        var rejection = shrinkTo(sale.shrinkage.writingOff(units, reason, sale.now));
+        if (rejection.isEmpty() && sale.status == SaleStatus.OPEN) {
+            sale.advanceWhileOpen();
+        } else if (rejection.isEmpty()) {
             sale.effects.commands().add(sale.allotment().reduceAllotment());
             sale.closing().reconsiderKeptUnits();
         }
-        return refusal;
+        return rejection;
     }
 
     /// The sale stops promising the units before product-service takes them, so every order finds
     /// its units whenever that happens.
-    private Optional<SaleRefusal> shrinkTo(Shrinkage next) {
+    private Optional<SaleRejection> shrinkTo(Shrinkage next) {
         if (sale.status == SaleStatus.ALLOTTING || sale.growsTo != null) {
-            return unitsAreOnTheirWay();
+            return allotmentInProgress();
         }
         int fewer = next.units() - sale.shrinkage.units();
-        var refusal = sale.admission.shrink(fewer);
-        if (refusal.isEmpty()) {
+        var rejection = sale.admission.shrink(fewer);
+        if (rejection.isEmpty()) {
             sale.plan = sale.plan.withQuantity(sale.plan.quantity() - fewer);
             sale.shrinkage = next;
         }
-        return refusal;
+        return rejection;
     }
 
-    private static Optional<SaleRefusal> unitsAreOnTheirWay() {
-        return SaleRefusal.wrongStatus("Units are being set aside; try again in a moment");
+    private static Optional<SaleRejection> allotmentInProgress() {
+        return SaleRejection.wrongStatus("Units are being set aside; try again in a moment");
     }
 }

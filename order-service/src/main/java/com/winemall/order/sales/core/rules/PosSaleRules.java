@@ -7,14 +7,14 @@ import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
 record PosSaleRules(LockedSale sale) {
 
     /// A planned sale becomes smaller. If its list does not allow that, it waits for new units.
-    void apply(EarmarkTaken news) {
-        var next = sale.plan.withQuantity(Math.min(sale.plan.quantity(), news.wanted()));
-        if (sale.admission.whyNotChangedTo(next).isEmpty()) {
+    void apply(EarmarkTaken reply) {
+        var next = sale.plan.withQuantity(Math.min(sale.plan.quantity(), reply.requested()));
+        if (sale.admission.checkChangeTo(next).isEmpty()) {
             sale.plan = next;
             sale.available =
                     sale.available == null
                             ? null
-                            : Integer.valueOf(Math.min(sale.available, news.quantity()));
+                            : Integer.valueOf(Math.min(sale.available, reply.quantity()));
         } else {
             sale.allotment().newRequest();
         }
@@ -22,18 +22,18 @@ record PosSaleRules(LockedSale sale) {
     }
 
     /// A sale that does not know of its allotment yet follows when it opens.
-    void apply(AllotmentTaken news) {
-        sale.shrinkage = sale.shrinkage.soldAtPos(news.quantity());
+    void apply(AllotmentTaken reply) {
+        sale.shrinkage = sale.shrinkage.soldAtPos(reply.quantity());
         switch (sale.status) {
-            case OPEN -> sale.keepOpen();
-            case SETTLED -> follow();
-            case KEPT -> sale.closing().handOutRest();
+            case OPEN -> sale.advanceWhileOpen();
+            case SETTLED -> reducePlan();
+            case KEPT -> sale.closing().distributeLeftover();
             case SCHEDULED, ALLOTTING, CLOSING, RETURNING, CLOSED -> {}
         }
     }
 
     /// Takes as many of the lacking units out of the plan as is possible now.
-    void follow() {
+    void reducePlan() {
         int lacking = Math.min(sale.shrinkage.lacking(), sale.plan.quantity());
         int units = lacking == 0 ? 0 : sale.admission.lose(lacking);
         if (units > 0) {

@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.rules;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.sales.core.sale.ReleasePoolService;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.SaleTimes;
 import java.time.Instant;
@@ -45,14 +45,14 @@ final class ReleaseRules implements AdmissionRules {
 
     /// The pool decides, because entries do not take the sale's lock.
     @Override
-    public Optional<SaleRefusal> shrink(int fewerUnits) {
+    public Optional<SaleRejection> shrink(int fewerUnits) {
         if (pools().shrink(sale.id, fewerUnits)) {
             return Optional.empty();
         }
         int taken = pools().taken(sale.id);
         return taken > sale.plan.quantity() - fewerUnits
-                ? Optional.of(new SaleRefusal.LessThanPromised(taken))
-                : SaleRefusal.wrongStatus(
+                ? Optional.of(new SaleRejection.LessThanPromised(taken))
+                : SaleRejection.wrongStatus(
                         "The release has ended; correct the stock once its leftover units are returned");
     }
 
@@ -63,7 +63,7 @@ final class ReleaseRules implements AdmissionRules {
     }
 
     @Override
-    public Instant keepTimes() {
+    public Instant runDueSteps() {
         return sale.plan.endsAt();
     }
 
@@ -73,23 +73,23 @@ final class ReleaseRules implements AdmissionRules {
     }
 
     @Override
-    public Optional<SaleRefusal> whyNotChangedTo(SalePlan next) {
+    public Optional<SaleRejection> checkChangeTo(SalePlan next) {
         return sale.status == SaleStatus.SCHEDULED
                         || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
                 ? Optional.empty()
-                : SaleRefusal.wrongStatus(
+                : SaleRejection.wrongStatus(
                         "Customers have seen the plan: only the end, the payment window, the payment methods and the quantity can change");
     }
 
     /// A change that also requests more units is applied again when they have arrived, so that it
     /// has no effect if they are rejected.
     @Override
-    public Optional<SaleRefusal> adjustTo(SalePlan next) {
+    public Optional<SaleRejection> adjustTo(SalePlan next) {
         if (next.quantity() > sale.plan.quantity()) {
             return Optional.empty();
         }
         if (sale.status == SaleStatus.OPEN && !pools().closeAt(sale.id, next.endsAt())) {
-            return SaleRefusal.wrongStatus("The release has just ended");
+            return SaleRejection.wrongStatus("The release has just ended");
         }
         sale.plan = next;
         return Optional.empty();
@@ -97,26 +97,26 @@ final class ReleaseRules implements AdmissionRules {
 
     /// A pool keeps its opening time, which is at most seconds away unless its lottery is wider.
     @Override
-    public Optional<SaleRefusal> openNow() {
+    public Optional<SaleRejection> openNow() {
         if (sale.status != SaleStatus.OPEN) {
             sale.opensAt = SaleTimes.earlier(sale.opensAt, sale.now);
             return Optional.empty();
         }
         if (sale.opensAt.isAfter(sale.now.plus(SaleTimes.ALLOTMENT_LEAD))) {
-            return SaleRefusal.wrongStatus(
+            return SaleRejection.wrongStatus(
                     "The lottery's entry deadline has been announced");
         }
         return pools().isPaused(sale.id)
-                ? SaleRefusal.wrongStatus("The release is paused; resume it instead")
+                ? SaleRejection.wrongStatus("The release is paused; resume it instead")
                 : Optional.empty();
     }
 
     /// The lots of a wider lottery were promised a draw, and then the units that come back until
     /// the end.
     @Override
-    public Optional<SaleRefusal> whyNotClosed() {
+    public Optional<SaleRejection> checkClose() {
         return sale.plan.safeguards().lottery().compareTo(Lottery.WINDOW_MIN) > 0 && hasEntrants()
-                ? SaleRefusal.againstEntrants(
+                ? SaleRejection.againstEntrants(
                         "endsAt",
                         "Lots are waiting for the draw or on the waitlist; let the release end by itself, or cancel it")
                 : Optional.empty();
@@ -142,9 +142,9 @@ final class ReleaseRules implements AdmissionRules {
 
     /// Redis may have admissions that the database does not know yet.
     @Override
-    public Optional<SaleRefusal> withdraw(String staff) {
+    public Optional<SaleRejection> withdraw(String staff) {
         return sale.status == SaleStatus.OPEN || sale.status == SaleStatus.CLOSING
-                ? Optional.of(new SaleRefusal.StillOpen())
+                ? Optional.of(new SaleRejection.StillOpen())
                 : Optional.empty();
     }
 

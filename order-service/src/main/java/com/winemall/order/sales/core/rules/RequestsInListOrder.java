@@ -10,20 +10,20 @@ record RequestsInListOrder(LockedSale sale, AllocationRules list) implements Gra
 
     @Override
     public boolean grant() {
-        var dealt = list.holdings().deal(list.free());
+        var dealt = list.balances().deal(list.free());
         dealt.forEach(list::grant);
         return list.awaitsOrders();
     }
 
     @Override
     public void end() {
-        var holdings = list.holdings();
-        for (var share : holdings.shares()) {
+        var balances = list.balances();
+        for (var share : balances.shares()) {
             var customer = share.customerId();
             if (share.requested() > 0
-                    && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
+                    && balances.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
                 list.emails()
-                        .tell(ticket ->
+                        .addNotice(ticket ->
                                 new SaleNotice.AllocationRequestNotGranted(
                                         sale.offer.first().id,
                                         customer,

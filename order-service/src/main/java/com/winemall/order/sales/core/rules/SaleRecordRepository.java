@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public interface SaleRecordRepository {
 
     /// Returns the whole list of an allocation, with its orders.
-    AllocationBalances holdings();
+    AllocationBalances balances();
 
     /// Returns one customer's part of the list of an allocation.
-    AllocationBalances holdingsOf(CustomerId customer);
+    AllocationBalances balancesOf(CustomerId customer);
 
     /// Returns the tables of a ballot. They belong to its first item.
     BallotRecordRepository ballot();

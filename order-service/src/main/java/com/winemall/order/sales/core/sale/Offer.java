@@ -34,12 +34,12 @@ public record Offer(List<Sale> items) {
 
     /// Returns the rejection for a customer who is not on the list of an allocation. Before the
     /// offers are sent, all customers get the same one, so it does not reveal who is on the list.
-    public SaleRefusal refusalWithoutShare(Instant now) {
+    public SaleRejection rejectionWithoutShare(Instant now) {
         var plan = first().plan();
         return items.stream().allMatch(it -> it.offers().sentAt() == null)
                         && now.isBefore(plan.endsAt())
-                ? new SaleRefusal.NotOpen(plan.startsAt())
-                : new SaleRefusal.NoShare();
+                ? new SaleRejection.NotOpen(plan.startsAt())
+                : new SaleRejection.NoShare();
     }
 
     public SaleId id() {

@@ -104,7 +104,7 @@ public record Sale(
     }
 
     /// Returns who can enter a release when, and have how many units.
-    public TierSchedule waves() {
+    public TierSchedule tierSchedule() {
         return new TierSchedule(this);
     }
 

@@ -150,14 +150,14 @@ public record SalePlan(
     /// Returns the shared terms of this plan with the wine and the numbers of another item. If the
     /// number of tiers differs, that item gets this plan's tiers.
     public SalePlan withWineOf(SalePlan other) {
-        var own = new ArrayList<>(tiers);
-        if (own.size() == other.tiers.size()) {
-            for (int i = 0; i < own.size(); i++) {
+        var itemTiers = new ArrayList<>(tiers);
+        if (itemTiers.size() == other.tiers.size()) {
+            for (int i = 0; i < itemTiers.size(); i++) {
                 var numbers = other.tiers.get(i);
-                own.set(i, own.get(i).with(numbers.quantity(), numbers.perCustomer()));
+                itemTiers.set(i, itemTiers.get(i).with(numbers.quantity(), numbers.perCustomer()));
             }
         }
-        return forWine(other.productId, other.quantity, other.price, other.perCustomer, own);
+        return forWine(other.productId, other.quantity, other.price, other.perCustomer, itemTiers);
     }
 
     public SalePlan withQuantity(int units) {

@@ -13,7 +13,7 @@ public final class SaleTimes {
     public static final Duration ALLOTMENT_RETRY_DELAY = Duration.ofSeconds(30);
 
     /// A request without a reply from product-service is resent after this time.
-    public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    public static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
 
     /// An ended sale checks at this interval whether it can return its units.
     public static final Duration RETURN_INTERVAL = Duration.ofSeconds(1);

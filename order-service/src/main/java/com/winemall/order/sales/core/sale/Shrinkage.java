@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// The units that have left a sale since it got its allotment (ADR 58). The plan's quantity is
 /// without them, and the quantities in messages of product-service include them.
 ///
-/// @param givenBack the units returned to stock
+/// @param returned the units returned to stock
 /// @param writtenOff the units broken or lost
 /// @param reason the reason for the latest write-off
 /// @param writtenOffAt when these were written off; null if that is not known
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lacking the further units sold at the point of sale that the plan's quantity still
 ///   includes
 public record Shrinkage(
-        int givenBack,
+        int returned,
         int writtenOff,
         @Nullable String reason,
         @Nullable Instant writtenOffAt,
@@ -26,35 +26,35 @@ public record Shrinkage(
     static final Shrinkage NONE = new Shrinkage(0, 0, null, null, true, 0, 0);
 
     public int units() {
-        return givenUp() + taken;
+        return reduction() + taken;
     }
 
     /// Returns the units that the sale has returned or written off.
-    public int givenUp() {
-        return givenBack + writtenOff;
+    public int reduction() {
+        return returned + writtenOff;
     }
 
-    public Shrinkage givingBack(int more) {
+    public Shrinkage returning(int more) {
         return new Shrinkage(
-                givenBack + more, writtenOff, reason, writtenOffAt, false, taken, lacking);
+                returned + more, writtenOff, reason, writtenOffAt, false, taken, lacking);
     }
 
-    public Shrinkage writingOff(int more, String why, Instant now) {
-        return new Shrinkage(givenBack, writtenOff + more, why, now, false, taken, lacking);
+    public Shrinkage writingOff(int more, String writeOffReason, Instant now) {
+        return new Shrinkage(returned, writtenOff + more, writeOffReason, now, false, taken, lacking);
     }
 
     public Shrinkage asConfirmed() {
-        return new Shrinkage(givenBack, writtenOff, reason, writtenOffAt, true, taken, lacking);
+        return new Shrinkage(returned, writtenOff, reason, writtenOffAt, true, taken, lacking);
     }
 
-    public Shrinkage soldAtPos(int inAll) {
+    public Shrinkage soldAtPos(int total) {
         return new Shrinkage(
-                givenBack, writtenOff, reason, writtenOffAt, confirmed, taken, inAll - taken);
+                returned, writtenOff, reason, writtenOffAt, confirmed, taken, total - taken);
     }
 
     public Shrinkage leavingPlan(int units) {
         return new Shrinkage(
-                givenBack,
+                returned,
                 writtenOff,
                 reason,
                 writtenOffAt,

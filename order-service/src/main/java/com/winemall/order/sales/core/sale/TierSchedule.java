@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core.sale;
 
 import com.winemall.firstcome.pool.Wave;
-import com.winemall.firstcome.pool.Wave.Kept;
+import com.winemall.firstcome.pool.Wave.Holdback;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ public record TierSchedule(Sale release) {
         return kept().stream()
                 .filter(kept -> now.isBefore(kept.until()))
                 .findFirst()
-                .map(Kept::units)
+                .map(Holdback::units)
                 .orElse(0L);
     }
 
@@ -52,22 +52,22 @@ public record TierSchedule(Sale release) {
         return highestLimit(_ -> true);
     }
 
-    private int highestLimit(Predicate<Tier> which) {
+    private int highestLimit(Predicate<Tier> filter) {
         int ofRelease = release.plan().perCustomer();
         return tiers().stream()
-                .filter(which)
+                .filter(filter)
                 .mapToInt(tier -> Objects.requireNonNullElse(tier.perCustomer(), ofRelease))
                 .max()
                 .orElse(ofRelease);
     }
 
-    private List<Kept> kept() {
-        List<Kept> all = new ArrayList<>();
-        long rest = release.plan().quantity();
+    private List<Holdback> kept() {
+        List<Holdback> all = new ArrayList<>();
+        long remaining = release.plan().quantity();
         for (int i = 1; i < tiers().size(); i++) {
             var quantity = tiers().get(i - 1).quantity();
-            rest = quantity == null ? 0 : Math.max(0, rest - quantity);
-            all.add(new Kept(tiers().get(i).opensAt(), rest));
+            remaining = quantity == null ? 0 : Math.max(0, remaining - quantity);
+            all.add(new Holdback(tiers().get(i).opensAt(), remaining));
         }
         return all;
     }

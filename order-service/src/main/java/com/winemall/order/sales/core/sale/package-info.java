@@ -1,5 +1,5 @@
 /// A sale and its plan as immutable values, and the inputs and outputs of every rule:
-/// [SaleContext], [SaleEffects] and [SaleRefusal].
+/// [SaleContext], [SaleEffects] and [SaleRejection].
 @NullMarked
 package com.winemall.order.sales.core.sale;
 

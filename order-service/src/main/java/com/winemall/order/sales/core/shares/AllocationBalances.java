@@ -72,8 +72,8 @@ public final class AllocationBalances {
         return draws.getOrDefault(customer, List.of());
     }
 
-    public Optional<AllocationOrder> last(CustomerId customer, Predicate<AllocationOrder> which) {
-        return drawsOf(customer).reversed().stream().filter(which).findFirst();
+    public Optional<AllocationOrder> last(CustomerId customer, Predicate<AllocationOrder> filter) {
+        return drawsOf(customer).reversed().stream().filter(filter).findFirst();
     }
 
     /// Returns the units in a customer's orders of one kind, including ended orders whose units are
@@ -93,12 +93,12 @@ public final class AllocationBalances {
                                         || it.state() == AllocationOrder.State.WRITTEN_OFF));
     }
 
-    public int units(Predicate<AllocationOrder> which) {
-        return units(draws.values().stream().flatMap(List::stream), which);
+    public int units(Predicate<AllocationOrder> filter) {
+        return units(draws.values().stream().flatMap(List::stream), filter);
     }
 
-    private static int units(Stream<AllocationOrder> some, Predicate<AllocationOrder> which) {
-        return some.filter(which).mapToInt(AllocationOrder::quantity).sum();
+    private static int units(Stream<AllocationOrder> some, Predicate<AllocationOrder> filter) {
+        return some.filter(filter).mapToInt(AllocationOrder::quantity).sum();
     }
 
     public int listed() {
@@ -156,7 +156,7 @@ public final class AllocationBalances {
 
     private boolean canBeGranted(Share share) {
         var lapsed =
-                last(share.customerId(), it -> it.action() == Action.GRANTED && it.hasGivenUp());
-        return !share.hasLeft() && lapsed.isEmpty();
+                last(share.customerId(), it -> it.action() == Action.GRANTED && it.hasReleasedUnits());
+        return !share.isFormerCustomer() && lapsed.isEmpty();
     }
 }

@@ -22,24 +22,24 @@ import org.jspecify.annotations.Nullable;
 public record AllocationChanges(
         SaleEffects effects, SaleContext context, Supplier<AllocationBalances> source) {
 
-    AllocationBalances holdings() {
+    AllocationBalances balances() {
         return source.get();
     }
 
     public void put(Share share) {
-        if (!share.equals(holdings().shareOf(share.customerId()))) {
-            holdings().put(share);
+        if (!share.equals(balances().shareOf(share.customerId()))) {
+            balances().put(share);
             effects.shares().put(share.customerId(), share);
         }
     }
 
     public void remove(CustomerId customer) {
-        holdings().remove(customer);
+        balances().remove(customer);
         effects.unlisted().add(customer);
     }
 
     /// Adds an entry without an order to the log.
-    public void note(
+    public void log(
             Action action, @Nullable CustomerId customer, int quantity, @Nullable String staff) {
         effects.log()
                 .add(
@@ -58,7 +58,7 @@ public record AllocationChanges(
                         customer,
                         List.of(sale.line(quantity)),
                         sale.terms(origin, WhenOutOfStock.BACKORDER));
-        return noteDraw(action, order, quantity, null, staff);
+        return logDraw(action, order, quantity, null, staff);
     }
 
     /// The caller has to log a draw in the list of each line's wine.
@@ -69,7 +69,7 @@ public record AllocationChanges(
         return order;
     }
 
-    AllocationOrder noteDraw(
+    AllocationOrder logDraw(
             Action action,
             Order order,
             int quantity,
@@ -89,7 +89,7 @@ public record AllocationChanges(
                         quantity,
                         key,
                         AllocationOrder.State.UNPAID);
-        holdings().add(draw);
+        balances().add(draw);
         return draw;
     }
 }

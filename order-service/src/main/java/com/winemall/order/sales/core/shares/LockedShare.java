@@ -9,7 +9,7 @@ import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleTimes;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,43 +50,43 @@ public final class LockedShare {
     /// @return the draw of the order's first line
     public AllocationOrderResult take(Map<SaleId, Integer> quantities, @Nullable String key) {
         Predicate<AllocationOrder> hasKey = it -> key != null && key.equals(it.requestKey());
-        var repeated = anyDraw(hasKey);
-        if (repeated.isPresent()) {
+        var existing = anyDraw(hasKey);
+        if (existing.isPresent()) {
             boolean isSame =
                     parts.stream()
                             .allMatch(it ->
                                     it.last(hasKey).map(AllocationOrder::ordered).orElse(0)
                                             == it.unitsIn(quantities));
             return isSame
-                    ? new AllocationOrderResult.Placed(repeated.get())
-                    : new AllocationOrderResult.Refused(new SaleRefusal.KeyReused());
+                    ? new AllocationOrderResult.Placed(existing.get())
+                    : new AllocationOrderResult.Rejected(new SaleRejection.KeyReused());
         }
-        var wanted = parts.stream().filter(it -> it.unitsIn(quantities) > 0).toList();
-        var refusal =
-                whyNotOffered(parts)
-                        .or(this::whyNoFurtherOrder)
-                        .or(() -> whyNotTaken(wanted, quantities))
-                        .or(() -> whyTooFew(quantities));
-        if (refusal.isPresent()) {
-            return new AllocationOrderResult.Refused(refusal.get());
+        var requested = parts.stream().filter(it -> it.unitsIn(quantities) > 0).toList();
+        var rejection =
+                checkOffered(parts)
+                        .or(this::checkFurtherOrder)
+                        .or(() -> checkQuantities(requested, quantities))
+                        .or(() -> checkMinimum(quantities));
+        if (rejection.isPresent()) {
+            return new AllocationOrderResult.Rejected(rejection.get());
         }
         open().forEach(it -> it.list.put(it.share().declining(false)));
-        var first = wanted.getFirst();
+        var first = requested.getFirst();
         var order =
                 first.list.place(
                         first.customer,
-                        wanted.stream().map(it -> it.item.line(it.unitsIn(quantities))).toList(),
+                        requested.stream().map(it -> it.item.line(it.unitsIn(quantities))).toList(),
                         first.item.terms(OrderOrigin.SHARE, WhenOutOfStock.CANCEL));
         List<AllocationOrder> draws = new ArrayList<>();
-        for (var part : wanted) {
-            draws.add(part.list.noteDraw(Action.TAKEN, order, part.unitsIn(quantities), key, null));
+        for (var part : requested) {
+            draws.add(part.list.logDraw(Action.TAKEN, order, part.unitsIn(quantities), key, null));
         }
         return new AllocationOrderResult.Placed(draws.getFirst());
     }
 
-    private Optional<SaleRefusal> whyNoFurtherOrder() {
+    private Optional<SaleRejection> checkFurtherOrder() {
         if (open().allMatch(it -> it.share().quantity() == 0)) {
-            return Optional.of(new SaleRefusal.NoShare());
+            return Optional.of(new SaleRejection.NoShare());
         }
         boolean hasAll = open().allMatch(it -> it.left() == 0);
         return anyDraw(it ->
@@ -94,26 +94,26 @@ public final class LockedShare {
                                 && (hasAll
                                         ? it.isLive()
                                         : it.state() == AllocationOrder.State.UNPAID))
-                .map(it -> new SaleRefusal.TakenBefore(it.orderId()));
+                .map(it -> new SaleRejection.AlreadyOrdered(it.orderId()));
     }
 
-    private static Optional<SaleRefusal> whyNotTaken(
-            List<Part> wanted, Map<SaleId, Integer> quantities) {
-        for (var part : wanted) {
+    private static Optional<SaleRejection> checkQuantities(
+            List<Part> requested, Map<SaleId, Integer> quantities) {
+        for (var part : requested) {
             if (part.unitsIn(quantities) > part.left()) {
                 return Optional.of(
-                        new SaleRefusal.MoreThanTheShare(
+                        new SaleRejection.MoreThanTheShare(
                                 part.item.plan().productId(), part.left()));
             }
         }
-        return wanted.stream().anyMatch(it -> it.unitsIn(quantities) > it.inAllotment())
-                ? Optional.of(new SaleRefusal.NotBackYet())
+        return requested.stream().anyMatch(it -> it.unitsIn(quantities) > it.inAllotment())
+                ? Optional.of(new SaleRejection.UnitsNotReleased())
                 : Optional.empty();
     }
 
     /// The minimum yields to a small share. It does not yield to the customer's earlier orders,
     /// which could be cancelled afterwards.
-    private Optional<SaleRefusal> whyTooFew(Map<SaleId, Integer> quantities) {
+    private Optional<SaleRejection> checkMinimum(Map<SaleId, Integer> quantities) {
         int demanded = offer.first().plan().minimumBottles();
         if (demanded == 0) {
             return Optional.empty();
@@ -121,57 +121,57 @@ public final class LockedShare {
         int least =
                 Math.min(demanded, open().mapToInt(it -> it.bottles(it.share().quantity())).sum());
         return open().mapToInt(it -> it.bottles(it.unitsIn(quantities))).sum() < least
-                ? Optional.of(new SaleRefusal.FewerThanTheMinimum(least))
+                ? Optional.of(new SaleRejection.FewerThanTheMinimum(least))
                 : Optional.empty();
     }
 
     /// Declines all wines, which ends the reminders. The share stays the customer's until the end.
-    public Optional<SaleRefusal> decline() {
+    public Optional<SaleRejection> decline() {
         return declineAll(parts);
     }
 
-    public Optional<SaleRefusal> declineItem(SaleId item) {
+    public Optional<SaleRejection> declineItem(SaleId item) {
         return declineAll(List.of(partOf(item)));
     }
 
-    private Optional<SaleRefusal> declineAll(List<Part> declined) {
+    private Optional<SaleRejection> declineAll(List<Part> declined) {
         for (var part : declined) {
             if (part.isOpen() && !part.share().declined()) {
                 part.list.put(part.share().declining(true));
-                part.list.note(Action.DECLINED, part.customer, part.left(), null);
+                part.list.log(Action.DECLINED, part.customer, part.left(), null);
             }
         }
-        return whyNotOffered(declined);
+        return checkOffered(declined);
     }
 
     /// Requests units of one wine beyond the share.
     ///
     /// @param quantity the units requested; 0 withdraws the request, which is allowed until part of
     ///   it is granted
-    public Optional<SaleRefusal> request(SaleId item, int quantity) {
+    public Optional<SaleRejection> request(SaleId item, int quantity) {
         var part = partOf(item);
         if (part.last(it -> it.action() == Action.GRANTED).isPresent()) {
-            return Optional.of(new SaleRefusal.RequestGranted());
+            return Optional.of(new SaleRejection.RequestGranted());
         }
-        var refusal =
-                whyNotOffered(List.of(part))
-                        .filter(it -> quantity > 0 || !(it instanceof SaleRefusal.Ended));
-        if (refusal.isEmpty() && part.share().requested() != quantity) {
+        var rejection =
+                checkOffered(List.of(part))
+                        .filter(it -> quantity > 0 || !(it instanceof SaleRejection.Ended));
+        if (rejection.isEmpty() && part.share().requested() != quantity) {
             part.list.put(part.share().requesting(quantity));
-            part.list.note(Action.REQUESTED, part.customer, quantity, null);
+            part.list.log(Action.REQUESTED, part.customer, quantity, null);
         }
-        return refusal;
+        return rejection;
     }
 
     /// Returns empty if at least one of these wines is on offer to the customer.
-    private Optional<SaleRefusal> whyNotOffered(List<Part> some) {
+    private Optional<SaleRejection> checkOffered(List<Part> some) {
         if (some.stream().noneMatch(Part::wasOffered)) {
-            return Optional.of(offer.refusalWithoutShare(now));
+            return Optional.of(offer.rejectionWithoutShare(now));
         }
         return some.stream().anyMatch(Part::isOpen)
                 ? Optional.empty()
                 : Optional.of(
-                        new SaleRefusal.Ended(
+                        new SaleRejection.Ended(
                                 SaleTimes.earlier(offer.first().plan().endsAt(), now)));
     }
 
@@ -179,8 +179,8 @@ public final class LockedShare {
         return parts.stream().filter(Part::isOpen);
     }
 
-    private Optional<AllocationOrder> anyDraw(Predicate<AllocationOrder> which) {
-        return parts.stream().flatMap(it -> it.last(which).stream()).findFirst();
+    private Optional<AllocationOrder> anyDraw(Predicate<AllocationOrder> filter) {
+        return parts.stream().flatMap(it -> it.last(filter).stream()).findFirst();
     }
 
     private Part partOf(SaleId item) {
@@ -191,7 +191,7 @@ public final class LockedShare {
     private record Part(Sale item, CustomerId customer, AllocationChanges list) {
 
         boolean wasOffered() {
-            return item.offers().sentAt() != null && list.holdings().isListed(customer);
+            return item.offers().sentAt() != null && list.balances().isListed(customer);
         }
 
         boolean isOpen() {
@@ -199,16 +199,16 @@ public final class LockedShare {
         }
 
         Share share() {
-            return Objects.requireNonNull(list.holdings().shareOf(customer));
+            return Objects.requireNonNull(list.balances().shareOf(customer));
         }
 
         int left() {
-            return isOpen() ? list.holdings().left(customer) : 0;
+            return isOpen() ? list.balances().left(customer) : 0;
         }
 
         /// Unlike [#left], this lacks the units of an ended order until they are back.
         int inAllotment() {
-            return share().quantity() - list.holdings().drawn(customer, Action.TAKEN);
+            return share().quantity() - list.balances().drawn(customer, Action.TAKEN);
         }
 
         int unitsIn(Map<SaleId, Integer> quantities) {
@@ -219,8 +219,8 @@ public final class LockedShare {
             return units * list.context().packSizes().applyAsInt(item.plan().productId());
         }
 
-        Optional<AllocationOrder> last(Predicate<AllocationOrder> which) {
-            return list.holdings().last(customer, which);
+        Optional<AllocationOrder> last(Predicate<AllocationOrder> filter) {
+            return list.balances().last(customer, filter);
         }
     }
 }

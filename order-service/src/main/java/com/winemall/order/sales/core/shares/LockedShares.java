@@ -19,14 +19,14 @@ public final class LockedShares {
     private final SaleContext context;
     private final Map<SaleId, AllocationChanges> lists = new HashMap<>();
 
-    /// @param holdings the lookup for an item's shares and orders, limited to the locked customers
+    /// @param balances the lookup for an item's shares and orders, limited to the locked customers
     public LockedShares(
-            Offer offer, Function<SaleId, AllocationBalances> holdings, SaleContext context) {
+            Offer offer, Function<SaleId, AllocationBalances> balances, SaleContext context) {
         this.offer = offer;
         this.context = context;
         for (var item : offer.items()) {
-            var own = holdings.apply(item.id());
-            lists.put(item.id(), new AllocationChanges(new SaleEffects(), context, () -> own));
+            var itemBalances = balances.apply(item.id());
+            lists.put(item.id(), new AllocationChanges(new SaleEffects(), context, () -> itemBalances));
         }
     }
 

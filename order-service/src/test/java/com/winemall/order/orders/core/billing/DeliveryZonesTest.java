@@ -114,7 +114,7 @@ class DeliveryZonesTest {
     }
 
     @Test
-    void a_british_post_code_follows_the_town() {
+    void a_british_postal_code_follows_the_town() {
         var address = new Fulfilment.Address("Kim", "01", "N1 9GU", "1 Way", null, "London", "GB");
 
         assertThat(address.place()).isEqualTo("1 Way, London N1 9GU");
@@ -125,8 +125,8 @@ class DeliveryZonesTest {
         assertThat(move(unpaid(JEJU, 6_000), SEOUL, false)).isEqualTo(new Outcome.ZoneIsFixed());
     }
 
-    private static StoredOrder unpaid(Fulfilment wanted, long deliveryCost) {
-        var it = StoredOrder.anOrder(wanted);
+    private static StoredOrder unpaid(Fulfilment requested, long deliveryCost) {
+        var it = StoredOrder.anOrder(requested);
         it.fulfilment = sendingTo(MAINLAND, ISLAND);
         return it.after(StoredOrder.completed(2, 0, deliveryCost));
     }
@@ -151,8 +151,8 @@ class DeliveryZonesTest {
         return added.changeWith(to, it -> it.box().addTo(it.batch().get(to.order.id()).order()));
     }
 
-    private static Outcome move(StoredOrder order, Fulfilment wanted, boolean byStaff) {
-        return order.change(it -> it.box().changeAddress(wanted, byStaff));
+    private static Outcome move(StoredOrder order, Fulfilment requested, boolean byStaff) {
+        return order.change(it -> it.box().changeAddress(requested, byStaff));
     }
 
     private static FulfilmentSettings sendingTo(DeliveryZone... zones) {

@@ -73,19 +73,19 @@ class LapsingTermsTest {
 
         larger.cancel(BY_CUSTOMER, ALMAVIVA, 1);
 
-        assertThat(larger.order.total()).isEqualTo(21_000).isEqualTo(larger.payment.rest());
+        assertThat(larger.order.total()).isEqualTo(21_000).isEqualTo(larger.payment.refundableAmount());
     }
 
     @Test
     void a_return_is_refunded_less_what_the_rest_loses_and_that_comes_back_with_the_rest() {
-        var dear = it.delivered().announce(BAROLO, 1);
+        var dear = it.delivered().requestWithdrawal(BAROLO, 1);
         assertThat(quote(it, ALMAVIVA).refund()).isEqualTo(33_000);
 
         it.receive(dear, null, 0, true);
         assertThat(it.payment.refunded()).isEqualTo(198_000);
 
-        it.receive(it.announce(ALMAVIVA, 1), null, 0, true);
-        assertThat(it.payment.rest()).isZero();
+        it.receive(it.requestWithdrawal(ALMAVIVA, 1), null, 0, true);
+        assertThat(it.payment.refundableAmount()).isZero();
     }
 
     @Test
@@ -104,7 +104,7 @@ class LapsingTermsTest {
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
 
-        assertThat(it.order.total()).isEqualTo(28_000).isEqualTo(it.payment.rest());
+        assertThat(it.order.total()).isEqualTo(28_000).isEqualTo(it.payment.refundableAmount());
     }
 
     @Test
@@ -118,7 +118,7 @@ class LapsingTermsTest {
         barely.assertUnchanged();
 
         barely.then(locked -> locked.shipping().ship(PARCEL));
-        barely.receive(barely.announce(ALMAVIVA, 1), null, 0, true);
+        barely.receive(barely.requestWithdrawal(ALMAVIVA, 1), null, 0, true);
 
         assertThat(barely.refunds).isEmpty();
         assertThat(barely.event(OrderAdjusted.class))

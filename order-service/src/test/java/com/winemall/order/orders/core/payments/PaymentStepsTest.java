@@ -20,7 +20,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
@@ -30,18 +30,18 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundSteps;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PaymentStepsTest {
 
-    private final RememberingProvider provider = new RememberingProvider();
+    private final InMemoryPaymentProvider provider = new InMemoryPaymentProvider();
     private final StoredOrder it = anOrder().paymentRequested();
 
     @Test
-    void a_lost_answer_is_looked_up_and_charges_once() {
+    void a_lost_response_is_looked_up_and_charges_once() {
         assertThat(steps().pay(start("tok_lost_reply"))).isEqualTo(new Authorized("pay_1"));
         assertThat(provider.callsAbout(ID)).containsExactly(ID + "/authorization/1");
     }
@@ -59,33 +59,33 @@ class PaymentStepsTest {
         var payment = start("tok_ok");
 
         it.at(DUE);
-        assertThat(steps().next(payment)).isInstanceOf(NotDone.class);
+        assertThat(steps().next(payment)).isInstanceOf(NotProcessed.class);
         it.at(DUE.minusMillis(1));
         assertThat(steps().next(payment)).isEqualTo(new Authorized("pay_1"));
     }
 
     @Test
     void an_attempt_is_not_declined_if_an_earlier_one_has_paid() {
-        it.answered(steps().pay(start("tok_declined")));
+        it.afterResponse(steps().pay(start("tok_declined")));
         provider.chargeLate(ID, TOTAL);
 
         assertThat(steps().pay(start("tok_ok"))).isEqualTo(new Charged("pay_1"));
     }
 
     @Test
-    void money_that_was_charged_at_once_is_not_captured_and_goes_back_as_a_refund() {
+    void money_that_was_charged_at_once_is_not_captured_and_is_refunded() {
         provider.chargesAtOnce(true);
-        it.answered(steps().pay(start("tok_ok"))).committed();
+        it.afterResponse(steps().pay(start("tok_ok"))).committed();
 
         assertThat(steps().next(it.payment)).isEqualTo(new Captured());
-        assertThat(steps().next(it.answered(new Captured()).cancelled().payment))
+        assertThat(steps().next(it.afterResponse(new Captured()).cancelled().payment))
                 .isEqualTo(new RefundDue(TOTAL));
         assertThat(provider.callsAbout(ID)).hasSize(1);
     }
 
     @Test
     void what_was_captured_without_our_knowledge_is_refunded_whatever_its_amount() {
-        it.answered(steps().pay(start("tok_declined"))).cancelled();
+        it.afterResponse(steps().pay(start("tok_declined"))).cancelled();
         provider.chargeLate(ID, 500);
 
         assertThat(steps().next(it.payment)).isEqualTo(new RefundDue(500));
@@ -94,12 +94,12 @@ class PaymentStepsTest {
     @Test
     void a_free_order_and_a_test_payment_from_before_need_no_provider() {
         var free = anOrder().after(completed(2, 80_000, 0));
-        free.answered(steps().next(free.payment));
+        free.afterResponse(steps().next(free.payment));
         it.mode = new PaymentMode("KRW", true);
         it.authorized();
 
         for (var order : List.of(free, it)) {
-            order.answered(steps().next(order.committed().payment));
+            order.afterResponse(steps().next(order.committed().payment));
             assertThat(order.order.status()).isEqualTo(OrderStatus.PREPARING);
             assertThat(steps().next(order.cancelled().payment)).isEqualTo(new Released());
         }
@@ -107,7 +107,7 @@ class PaymentStepsTest {
     }
 
     @Test
-    void a_refund_that_the_provider_has_is_not_asked_for_again() {
+    void a_refund_that_the_provider_has_is_not_requested_again() {
         var refund = refundOfCancelledOrder();
 
         assertThat(refundSteps().next(refund, it.payment, () -> List.of(refund), false))
@@ -122,7 +122,7 @@ class PaymentStepsTest {
     void a_refund_of_a_payment_that_the_provider_does_not_know_fails_unless_it_was_confirmed() {
         var refund = refundOfCancelledOrder();
         var confirmed = refund.after(new Refunded(), StoredOrder.PAYMENTS, NOON);
-        provider.forget(ID);
+        provider.remove(ID);
 
         assertThat(refundSteps().next(refund, it.payment, () -> List.of(refund), false))
                 .isInstanceOf(RefundFailed.class);
@@ -146,10 +146,10 @@ class PaymentStepsTest {
     void no_money_is_reserved_under_an_id_that_could_not_be_stored() {
         provider.opensAs("pi_1");
         var over = start("tok_ok");
-        it.answered(new Declined("no"));
+        it.afterResponse(new Declined("no"));
         var current = start("tok_ok");
 
-        assertThat(steps().pay(over)).isInstanceOf(NotDone.class);
+        assertThat(steps().pay(over)).isInstanceOf(NotProcessed.class);
         assertThat(steps().pay(current)).isInstanceOf(Authorized.class);
         assertThat(provider.callsAbout(ID)).containsExactly(ID + "/authorization/2");
     }
@@ -189,7 +189,7 @@ class PaymentStepsTest {
     }
 
     @Test
-    void a_partial_refund_is_repeated_if_another_one_was_made_during_its_lookup() {
+    void a_partial_refund_is_retried_if_another_one_was_made_during_its_lookup() {
         var waiting = firstOfTwoRefundsWhoseSecondIsPaid();
         var readings = List.of(List.of(waiting), it.refunds.values()).iterator();
 
@@ -213,7 +213,7 @@ class PaymentStepsTest {
 
     private Refund refundOfCancelledOrder() {
         provider.chargeLate(ID, TOTAL);
-        return it.paid().cancelled().answered(new RefundDue(TOTAL)).batch.refundCalls().getFirst();
+        return it.paid().cancelled().afterResponse(new RefundDue(TOTAL)).batch.requestedRefunds().getFirst();
     }
 
     private Payment start(String token) {
@@ -233,7 +233,7 @@ class PaymentStepsTest {
                     }
 
                     @Override
-                    public boolean rememberReference(Charge charge) {
+                    public boolean storeReference(Charge charge) {
                         return charge.attempt() == it.payment.attempt();
                     }
                 };

@@ -54,7 +54,7 @@ class DiscountSharesTest {
     }
 
     @Test
-    void a_discount_above_the_price_is_refused() {
+    void a_discount_above_the_price_is_rejected() {
         assertThatThrownBy(() -> DiscountShares.add(List.of(line(10, 1)), 11))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -43,7 +43,7 @@ class LineSplitTest {
         var split = LineSplit.of(LINES, List.of(new OrderLine(ALMAVIVA, 1))).orElseThrow();
 
         assertThat(split.removedUnits()).containsExactly(new OrderLine(ALMAVIVA, 1));
-        assertThat(split.rest()).extracting(LineItem::quantity).containsExactly(2, 1);
+        assertThat(split.remaining()).extracting(LineItem::quantity).containsExactly(2, 1);
     }
 
     @Test

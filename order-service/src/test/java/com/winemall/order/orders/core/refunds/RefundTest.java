@@ -11,14 +11,14 @@ import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Disputed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,24 +37,24 @@ class RefundTest {
     private static final PaymentSettings SETTINGS = StoredOrder.PAYMENTS;
 
     @Test
-    void refusals_are_ten_minutes_and_an_hour_apart_and_the_third_is_for_staff() {
-        var refused = new RefundRefused("busy");
+    void rejections_are_ten_minutes_and_an_hour_apart_and_the_third_is_for_staff() {
+        var rejected = new RefundRejected("busy");
 
-        var second = NEW.after(refused, SETTINGS, NOON);
-        var third = second.after(refused, SETTINGS, NOON);
-        var failed = third.after(refused, SETTINGS, NOON);
+        var second = NEW.after(rejected, SETTINGS, NOON);
+        var third = second.after(rejected, SETTINGS, NOON);
+        var failed = third.after(rejected, SETTINGS, NOON);
 
         assertThat(second.dueAt()).isEqualTo(NOON.plus(Duration.ofMinutes(10)));
         assertThat(third.dueAt()).isEqualTo(NOON.plus(Duration.ofHours(1)));
         assertThat(failed.state()).isEqualTo(RefundState.FAILED);
         assertThat(failed.dueAt()).isNull();
-        assertThat(failed.retried(NOON).after(refused, SETTINGS, NOON).state())
+        assertThat(failed.retried(NOON).after(rejected, SETTINGS, NOON).state())
                 .isEqualTo(RefundState.FAILED);
     }
 
     @ParameterizedTest
     @CsvSource({"PT0S, PT0.5S", "PT1M, PT6S", "PT1H, PT6M", "P40D, PT1H"})
-    void a_silent_provider_is_asked_ever_more_rarely_under_the_same_name(
+    void a_silent_provider_is_polled_with_backoff_under_the_same_name(
             Duration waited, Duration delay) {
         var now = NOON.plus(waited);
 
@@ -65,10 +65,10 @@ class RefundTest {
     }
 
     @Test
-    void a_confirmed_refund_is_looked_at_for_45_days_and_never_asked_for_again() {
+    void a_confirmed_refund_is_checked_for_45_days_and_never_requested_again() {
         var refunded = NEW.after(new Refunded(), SETTINGS, NOON);
 
-        assertThat(refunded.answerIn(paid(0, Map.of()), List.of())).contains(new Refunded());
+        assertThat(refunded.responseFrom(paid(0, Map.of()), List.of())).contains(new Refunded());
         assertThat(
                         refunded.after(
                                         new Unknown("timeout"),
@@ -85,11 +85,11 @@ class RefundTest {
         var second = NEW.retried(NOON);
 
         assertThat(
-                        second.answerIn(
+                        second.responseFrom(
                                 paid(5_000, Map.of(ID.toString(), new RefundPending())), List.of()))
                 .contains(new RefundPending());
         assertThat(
-                        second.answerIn(
+                        second.responseFrom(
                                 paid(0, Map.of(ID.toString(), new RefundFailed("closed"))),
                                 List.of()))
                 .isEmpty();
@@ -98,29 +98,29 @@ class RefundTest {
     }
 
     @Test
-    void no_more_is_asked_for_than_the_provider_has_left() {
+    void no_more_is_requested_than_the_provider_has_left() {
         assertThat(NEW.request(paid(52_000, Map.of())).amount()).isEqualTo(3_000);
     }
 
     @Test
-    void staff_decide_if_the_bank_took_back_only_a_part() {
+    void staff_decide_if_the_bank_charged_back_only_a_part() {
         var lost = new Dispute("dp_1", DisputeStatus.LOST, 20_000, "general", null, NOON);
 
-        assertThat(NEW.answerIn(paid(0, Map.of()), List.of(lost)))
+        assertThat(NEW.responseFrom(paid(0, Map.of()), List.of(lost)))
                 .containsInstanceOf(RefundFailed.class);
-        assertThat(NEW.answerIn(paid(35_000, Map.of()), List.of(lost))).contains(new ChargedBack());
+        assertThat(NEW.responseFrom(paid(35_000, Map.of()), List.of(lost))).contains(new ChargedBack());
     }
 
     @Test
-    void a_failed_refund_is_not_asked_for_again_and_waits_if_the_payment_is_disputed() {
+    void a_failed_refund_is_not_requested_again_and_waits_if_the_payment_is_disputed() {
         var failure = new RefundFailed("charge_for_pending_refund_disputed");
         var failed = NEW.after(failure, SETTINGS, NOON);
         var open = new Dispute("dp_1", DisputeStatus.OPEN, 55_000, "general", null, NOON);
 
-        assertThat(failed.answerIn(paid(0, Map.of()), List.of())).contains(failure);
+        assertThat(failed.responseFrom(paid(0, Map.of()), List.of())).contains(failure);
         assertThat(failed.after(new Unknown("timeout"), SETTINGS, NOON).error())
                 .isEqualTo(failure.reason());
-        assertThat(NEW.answerIn(paid(0, Map.of(ID.toString(), failure)), List.of(open)))
+        assertThat(NEW.responseFrom(paid(0, Map.of(ID.toString(), failure)), List.of(open)))
                 .contains(new Disputed());
     }
 
@@ -128,7 +128,7 @@ class RefundTest {
     void the_last_refund_of_an_order_is_named_rest() {
         var last = Refund.requested(ID, new OrderId(ID), 55_000, NOON, NOON);
 
-        assertThat(last.answerIn(paid(0, Map.of("rest", new RefundPending())), List.of()))
+        assertThat(last.responseFrom(paid(0, Map.of("rest", new RefundPending())), List.of()))
                 .contains(new RefundPending());
     }
 
@@ -136,7 +136,7 @@ class RefundTest {
     void a_dispute_that_the_shop_has_won_does_not_count() {
         var won = new Dispute("dp_1", DisputeStatus.CLOSED, 55_000, "general", null, NOON);
 
-        assertThat(NEW.answerIn(paid(0, Map.of()), List.of(won))).isEmpty();
+        assertThat(NEW.responseFrom(paid(0, Map.of()), List.of(won))).isEmpty();
     }
 
     @Test
@@ -145,7 +145,7 @@ class RefundTest {
         var refunded = NEW.after(new Refunded(), SETTINGS, NOON);
         var later = NOON.plusSeconds(60);
 
-        assertThat(refunded.answerIn(paid(0, Map.of(ID.toString(), failure)), List.of()))
+        assertThat(refunded.responseFrom(paid(0, Map.of(ID.toString(), failure)), List.of()))
                 .contains(failure);
         assertThat(refunded.after(failure, SETTINGS, later).since()).isEqualTo(later);
     }
@@ -161,14 +161,14 @@ class RefundTest {
                         RefundState.CHARGED_BACK);
     }
 
-    private static Intent paid(long refunded, Map<String, RefundAnswer> refunds) {
+    private static Intent paid(long refunded, Map<String, RefundResponse> refunds) {
         return new Intent(
                 Money.CAPTURED,
                 1,
                 "pi_1",
                 55_000,
                 refunded,
-                RememberingProvider.WON,
+                InMemoryPaymentProvider.WON,
                 refunds,
                 List.of());
     }

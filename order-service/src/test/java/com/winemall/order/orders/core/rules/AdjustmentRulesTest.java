@@ -56,13 +56,13 @@ class AdjustmentRulesTest {
 
     @Test
     void a_line_cancelled_before_the_payment_lowers_what_the_next_card_pays() {
-        var it = anOrder().paying().answered(new Declined("no"));
+        var it = anOrder().paying().afterResponse(new Declined("no"));
 
         assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.Adjusted.class);
 
         assertThat(it.event(OrderAdjusted.class).left())
                 .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 0));
-        assertThat(it.order.linesLeft()).hasSize(1);
+        assertThat(it.order.remainingLines()).hasSize(1);
         assertThat(it.refunds).isEmpty();
         assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.Settled.class);
         assertThat(it.paying().payment.amount()).isEqualTo(59_250);
@@ -74,8 +74,8 @@ class AdjustmentRulesTest {
 
         cancel(it, ONE_ALMAVIVA);
 
-        assertThat(it.batch.refundCalls()).extracting(Refund::amount).containsExactly(29_625L);
-        assertThat(it.order.total()).isEqualTo(52_375).isEqualTo(it.payment.rest());
+        assertThat(it.batch.requestedRefunds()).extracting(Refund::amount).containsExactly(29_625L);
+        assertThat(it.order.total()).isEqualTo(52_375).isEqualTo(it.payment.refundableAmount());
     }
 
     @Test
@@ -107,7 +107,7 @@ class AdjustmentRulesTest {
         it.change(locked -> locked.adjustments().cancel(List.of(THE_BAROLO), StoredOrder.BY_STAFF));
 
         assertThat(it.order.units()).isEqualTo(2);
-        assertThat(it.order.billing().bottlesToKeep()).isEqualTo(toKeep);
+        assertThat(it.order.billing().minimumBottlesRemaining()).isEqualTo(toKeep);
     }
 
     @Test
@@ -140,7 +140,7 @@ class AdjustmentRulesTest {
     }
 
     @Test
-    void what_cannot_be_cancelled_is_refused() {
+    void what_cannot_be_cancelled_is_rejected() {
         assertThat(cancel(anOrder().paymentRequested(), new OrderLine(BAROLO, 2)))
                 .isInstanceOf(Outcome.TooMuch.class);
         assertThat(
@@ -165,15 +165,15 @@ class AdjustmentRulesTest {
         var it = anOrder().paymentRequested();
         cancel(it, THE_BAROLO);
         var first = it.event(OrderAdjusted.class);
-        repeatAt(it, 29).assertUnchanged();
-        assertThat(repeatAt(it, 30).batch.events()).containsExactly(first);
+        resendAt(it, 29).assertUnchanged();
+        assertThat(resendAt(it, 30).batch.events()).containsExactly(first);
         cancel(it, ONE_ALMAVIVA);
         long second = it.order.version();
 
         it.after(new OrderStockAdjusted(ID, 2, CUSTOMER, first.version()));
-        assertThat(repeatAt(it, 60).event(OrderAdjusted.class).version()).isEqualTo(second);
+        assertThat(resendAt(it, 60).event(OrderAdjusted.class).version()).isEqualTo(second);
         it.after(new OrderStockAdjusted(ID, 2, CUSTOMER, second + 1));
-        repeatAt(it, 90).assertUnchanged();
+        resendAt(it, 90).assertUnchanged();
     }
 
     /// The order costs 82,000 won, of which the Barolo 19,750 and the delivery 3,000.
@@ -207,7 +207,7 @@ class AdjustmentRulesTest {
 
         refund(it, null, false, BOTH_ALMAVIVAS, THE_BAROLO);
 
-        assertThat(it.payment.rest()).isZero();
+        assertThat(it.payment.refundableAmount()).isZero();
         assertThat(it.order.status()).isEqualTo(OrderStatus.DELIVERED);
     }
 
@@ -220,7 +220,7 @@ class AdjustmentRulesTest {
 
         assertThat(it.event(OrderCancelRequested.class).writtenOff())
                 .containsExactly(BOTH_ALMAVIVAS, THE_BAROLO);
-        assertThat(it.answered(new RefundDue(it.payment.rest())).refunds.values())
+        assertThat(it.afterResponse(new RefundDue(it.payment.refundableAmount())).refunds.values())
                 .extracting(Refund::amount)
                 .containsExactly(TOTAL);
     }
@@ -267,13 +267,13 @@ class AdjustmentRulesTest {
     }
 
     @Test
-    void the_words_of_adjustments_and_refunds_are_deleted_with_those_of_the_order() {
+    void the_notes_of_adjustments_and_refunds_are_deleted_with_those_of_the_order() {
         var it = anOrder().delivered();
         it.refund(BAROLO, 1, false);
-        var refund = it.batch.refundCalls().getFirst();
+        var refund = it.batch.requestedRefunds().getFirst();
         it.then(locked ->
                         locked.refunds()
-                                .answered(refund, new PaymentProvider.RefundFailed("card closed")))
+                                .applyResponse(refund, new PaymentProvider.RefundFailed("card closed")))
                 .then(locked ->
                         locked.refunds().settle(refund.id(), "To Kim's account 1234", "Lee"));
 
@@ -287,7 +287,7 @@ class AdjustmentRulesTest {
     }
 
     @Test
-    void what_cannot_be_refunded_is_refused() {
+    void what_cannot_be_refunded_is_rejected() {
         assertThat(
                         List.of(
                                 refund(anOrder().paid(), TOTAL + 1, true),
@@ -323,7 +323,7 @@ class AdjustmentRulesTest {
     @Test
     void a_bottle_whose_return_is_announced_gets_no_second_quote() {
         var delivered = withPromoCodeMinimum().delivered();
-        delivered.announce(BAROLO, 1);
+        delivered.requestWithdrawal(BAROLO, 1);
 
         assertThat(quote(delivered, WithdrawalReason.CHANGED_MIND)).isEmpty();
     }
@@ -342,13 +342,13 @@ class AdjustmentRulesTest {
         return stored.change(order -> order.adjustments().quoteForCustomer(barolo, reason));
     }
 
-    private static StoredOrder repeatAt(StoredOrder it, int seconds) {
+    private static StoredOrder resendAt(StoredOrder it, int seconds) {
         return it.at(NOON.plusSeconds(seconds)).then(locked -> locked.adjustments().handleDue());
     }
 
     private static Outcome refund(StoredOrder it, long amount, AmountFor subject) {
-        var wanted = new AdjustOrder(List.of(), amount, "label", null, false, subject, false, null);
-        return it.change(locked -> locked.adjustments().refund(wanted));
+        var request = new AdjustOrder(List.of(), amount, "label", null, false, subject, false, null);
+        return it.change(locked -> locked.adjustments().refund(request));
     }
 
     private static Outcome cancel(StoredOrder it, OrderLine... lines) {
@@ -357,7 +357,7 @@ class AdjustmentRulesTest {
 
     private static Outcome refund(
             StoredOrder it, Long amount, boolean restock, OrderLine... lines) {
-        var wanted = new AdjustOrder(List.of(lines), amount, "cork", null, restock);
-        return it.change(locked -> locked.adjustments().refund(wanted));
+        var request = new AdjustOrder(List.of(lines), amount, "cork", null, restock);
+        return it.change(locked -> locked.adjustments().refund(request));
     }
 }

@@ -114,7 +114,7 @@ class AmountOwedTest {
     @Test
     void if_staff_type_the_full_price_nothing_is_withheld_and_the_coupon_stays_used() {
         var it = threeBottlesWithThirtyPercentOff();
-        it.announce(ALMAVIVA, 1);
+        it.requestWithdrawal(ALMAVIVA, 1);
 
         it.then(locked ->
                 locked.adjustments().refund(new AdjustOrder(ONE, 70_000L, "leaks", null, false)));
@@ -149,17 +149,17 @@ class AmountOwedTest {
         buy(1, second);
         buy(1, third);
 
-        assertThat(box).map(it -> it.payment.rest()).containsExactly(first, second, third);
+        assertThat(box).map(it -> it.payment.refundableAmount()).containsExactly(first, second, third);
     }
 
     @Test
     void an_order_that_is_added_and_cancelled_again_buys_no_free_delivery() {
         var first = buy(1, 60_000);
-        var added = buy(1, 60_000).cancelled().answered(new RefundDue(57_000));
+        var added = buy(1, 60_000).cancelled().afterResponse(new RefundDue(57_000));
         assertThat(refundsOf(first)).containsExactly(3_000L);
         assertThat(refundsOf(added)).containsExactly(57_000L);
 
-        first.cancelled().answered(new RefundDue(60_000));
+        first.cancelled().afterResponse(new RefundDue(60_000));
 
         assertThat(refundsOf(first)).containsExactly(3_000L, 60_000L);
         assertThat(refundsOf(added)).containsExactly(57_000L, 3_000L);
@@ -181,8 +181,8 @@ class AmountOwedTest {
                         null);
         it.then(locked -> locked.adjustments().refund(corked));
 
-        it.receive(it.announce(ALMAVIVA, 1), null, 0, true);
-        it.receive(it.announce(ALMAVIVA, 1), null, 0, false);
+        it.receive(it.requestWithdrawal(ALMAVIVA, 1), null, 0, true);
+        it.receive(it.requestWithdrawal(ALMAVIVA, 1), null, 0, false);
 
         assertThat(refundsOf(it)).containsExactly(20_000L, 120_000L, 100_000L);
     }
@@ -195,7 +195,7 @@ class AmountOwedTest {
         second.authorized();
 
         third.then(it -> assertThat(it.payment().start(StoredOrder.CARD)).isEmpty());
-        second.committed().answered(new PaymentProvider.Captured());
+        second.committed().afterResponse(new PaymentProvider.Captured());
 
         assertThat(third.paid().payment.amount()).isEqualTo(80_000);
     }
@@ -236,7 +236,7 @@ class AmountOwedTest {
         first.refund(ALMAVIVA, 1, true);
 
         assertThat(refundsOf(first)).containsExactly(40_000L);
-        assertThat(added.paid().payment.rest()).isEqualTo(230_000);
+        assertThat(added.paid().payment.refundableAmount()).isEqualTo(230_000);
     }
 
     @Test
@@ -247,7 +247,7 @@ class AmountOwedTest {
         first.then(it -> it.box().pack()).then(it -> it.box().ship(StoredOrder.PARCEL));
         late.paid();
 
-        assertThat(box).map(it -> it.payment.rest()).containsExactly(63_000L, 43_000L);
+        assertThat(box).map(it -> it.payment.refundableAmount()).containsExactly(63_000L, 43_000L);
     }
 
     @Test
@@ -266,9 +266,9 @@ class AmountOwedTest {
     void an_order_that_a_coupon_has_paid_is_not_refunded_in_full_with_its_delivery() {
         var first = order(1, 60_000, 60_000).paid();
         buy(1, 60_000);
-        var asked = first.refunds.values().iterator().next();
+        var submitted = first.refunds.values().iterator().next();
 
-        first.then(it -> it.refunds().answered(asked, new Refunded()));
+        first.then(it -> it.refunds().applyResponse(submitted, new Refunded()));
 
         assertThat(first.event(OrderRefunded.class))
                 .extracting(OrderRefunded::amount, OrderRefunded::inFull)
@@ -281,11 +281,11 @@ class AmountOwedTest {
             WithdrawalReason reason, long refund) {
         buy(1, 60_000);
         var added = buy(1, 60_000);
-        var wanted =
+        var request =
                 new AdjustOrder(
                         ONE, null, "a call", null, true, new AmountFor.WholeOrder(), false, reason);
 
-        added.then(it -> it.adjustments().refund(wanted)).answered(new RefundDue(60_000 - refund));
+        added.then(it -> it.adjustments().refund(request)).afterResponse(new RefundDue(60_000 - refund));
 
         assertThat(refundsOf(added)).containsExactly(refund);
         assertThat(added.order.billing().keptForBox()).isEqualTo(60_000 - refund);
@@ -349,8 +349,8 @@ class AmountOwedTest {
     }
 
     private static OrderRefunded emailOf(StoredOrder order) {
-        var asked = order.batch.refundCalls().getFirst();
-        return order.then(it -> it.refunds().answered(asked, new Refunded()))
+        var submitted = order.batch.requestedRefunds().getFirst();
+        return order.then(it -> it.refunds().applyResponse(submitted, new Refunded()))
                 .event(OrderRefunded.class);
     }
 }

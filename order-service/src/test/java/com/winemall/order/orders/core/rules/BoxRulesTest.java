@@ -122,7 +122,7 @@ class BoxRulesTest {
         second.paid();
         assertThat(first.payment.refunded()).isEqualTo(3_000);
 
-        second.cancelled().answered(new PaymentProvider.RefundDue(80_000));
+        second.cancelled().afterResponse(new PaymentProvider.RefundDue(80_000));
         assertThat(AmountOwed.of(List.of(first.order, second.order)).values())
                 .map(AmountOwed::amount)
                 .containsExactlyInAnyOrder(80_000L, 3_000L);
@@ -279,7 +279,7 @@ class BoxRulesTest {
         var tooCheap = another(13, StoredOrder.CUSTOMER, 79_901);
         var justEnough = another(14, StoredOrder.CUSTOMER, 79_900);
 
-        assertThat(add(tooCheap, first)).isEqualTo(new Outcome.TooCheap());
+        assertThat(add(tooCheap, first)).isEqualTo(new Outcome.BelowMinimumCharge());
         assertThat(add(justEnough, first)).isInstanceOf(Outcome.Done.class);
     }
 
@@ -324,7 +324,7 @@ class BoxRulesTest {
         second.then(it -> it.repairs().keep(taken(80_000, 0), List.of(), true));
 
         assertThat(second.order.status()).isEqualTo(OrderStatus.PREPARING);
-        assertThat(second.batch.refundCalls()).isEmpty();
+        assertThat(second.batch.requestedRefunds()).isEmpty();
         assertThat(first.payment.refunded()).isEqualTo(refunded);
     }
 
@@ -347,13 +347,13 @@ class BoxRulesTest {
 
         second.then(it -> it.offlinePayment().record(money, false)).due();
         assertThat(second.order.status()).isEqualTo(OrderStatus.NOTPAYED);
-        third.committed().answered(new PaymentProvider.Captured());
+        third.committed().afterResponse(new PaymentProvider.Captured());
 
         assertThat(second.due().committed().order.status()).isEqualTo(OrderStatus.PREPARING);
     }
 
     @Test
-    void a_box_waits_for_a_payment_that_is_under_way() {
+    void a_box_waits_for_a_payment_that_is_in_progress() {
         add(second, first);
         does(first, BoxRules::pack);
         second.paying();

@@ -26,7 +26,7 @@ class DeadlineRulesTest {
     private final StoredOrder it = ready(anOrder().paid());
 
     @Test
-    void a_holiday_moves_the_deadline_of_a_pickup_once_and_the_customer_is_told() {
+    void a_holiday_moves_the_deadline_of_a_pickup_once_and_the_customer_is_notified() {
         skip(it.closed(10, 20));
 
         assertThat(it.event(OrderReady.class))
@@ -132,9 +132,9 @@ class DeadlineRulesTest {
     }
 
     private static StoredOrder holdIsExtended(StoredOrder order) {
-        var asked = order.batch.commands().getFirst();
+        var command = order.batch.commands().getFirst();
         return order.then(locked ->
                 locked.extension()
-                        .answered(new HoldExtended(asked.commandId(), ID, asked.until())));
+                        .applyReply(new HoldExtended(command.commandId(), ID, command.until())));
     }
 }

@@ -43,7 +43,7 @@ class DisputeRulesTest {
     }
 
     @Test
-    void staff_are_told_again_of_a_new_deadline_or_a_reopened_dispute_and_not_of_another_amount() {
+    void staff_are_notified_again_of_a_new_deadline_or_a_reopened_dispute_and_not_of_another_amount() {
         it.disputed(dispute(DisputeStatus.CLOSED));
 
         assertThat(it.disputed(dispute(DisputeStatus.OPEN)).batch.events()).hasSize(1);
@@ -57,8 +57,8 @@ class DisputeRulesTest {
     @Test
     void the_ledger_has_a_chargeback_without_what_was_refunded_and_reverses_it_if_the_shop_wins() {
         it.refund(StoredOrder.BAROLO, 1, true);
-        var refund = it.batch.refundCalls().getFirst();
-        it.then(locked -> locked.refunds().answered(refund, new Refunded()));
+        var refund = it.batch.requestedRefunds().getFirst();
+        it.then(locked -> locked.refunds().applyResponse(refund, new Refunded()));
         assertThat(it.disputed(dispute(DisputeStatus.OPEN)).batch.returnedMoney()).isEmpty();
 
         it.then(locked -> locked.disputes().decide(DisputeStatus.LOST, "Lee"));
@@ -73,8 +73,8 @@ class DisputeRulesTest {
     @CsvSource({"5000", "59250"})
     void a_dispute_of_a_part_is_booked_with_its_amount_if_staff_record_its_loss(long amount) {
         it.refund(StoredOrder.BAROLO, 1, true);
-        var refund = it.batch.refundCalls().getFirst();
-        it.then(locked -> locked.refunds().answered(refund, new Refunded()));
+        var refund = it.batch.requestedRefunds().getFirst();
+        it.then(locked -> locked.refunds().applyResponse(refund, new Refunded()));
         it.disputed(open(amount, DUE));
 
         it.then(locked -> locked.disputes().decide(DisputeStatus.LOST, "Lee"));

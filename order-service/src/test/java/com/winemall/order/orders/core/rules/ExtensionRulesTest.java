@@ -32,38 +32,38 @@ class ExtensionRulesTest {
         assertThat(it.order.paymentDueAt()).isEqualTo(DUE);
         assertThat(command()).as("repeated while it is not answered").isEqualTo(command);
 
-        assertThat(answer(grant(command))).isTrue();
+        assertThat(reply(grant(command))).isTrue();
 
         assertThat(it.batch.events())
                 .containsExactly(new PaymentExtended(ID, 3, LATER, LATER.plusSeconds(60)));
         assertThat(it.order)
                 .extracting(Order::paymentDueAt, Order::dueAt)
                 .containsExactly(LATER, LATER);
-        assertThat(answer(grant(command))).isFalse();
+        assertThat(reply(grant(command))).isFalse();
         it.assertUnchanged();
     }
 
     @Test
-    void a_payment_under_way_gets_the_time_in_case_it_fails() {
+    void a_payment_in_progress_gets_the_time_in_case_it_fails() {
         var command = command();
 
-        it.paying().then(locked -> locked.extension().answered(grant(command)));
+        it.paying().then(locked -> locked.extension().applyReply(grant(command)));
 
         assertThat(it.order.dueAt()).isNull();
-        assertThat(it.at(DUE).answered(new Declined("no")).order.dueAt()).isEqualTo(LATER);
+        assertThat(it.at(DUE).afterResponse(new Declined("no")).order.dueAt()).isEqualTo(LATER);
     }
 
     @Test
-    void a_refusal_leaves_the_deadline_and_wakes_the_request() {
-        var refused = command();
+    void a_rejection_leaves_the_deadline_and_wakes_the_request() {
+        var rejected = command();
 
-        answer(new HoldNotExtended(refused.commandId(), ID));
+        reply(new HoldNotExtended(rejected.commandId(), ID));
 
         assertThat(it.batch.visiblyChangedOrders())
                 .extracting(Order::paymentDueAt)
                 .containsExactly(DUE);
         assertThat(command().commandId().value()).isEqualTo(ID + "/extension/2");
-        assertThat(answer(grant(refused))).isFalse();
+        assertThat(reply(grant(rejected))).isFalse();
     }
 
     @Test
@@ -71,13 +71,13 @@ class ExtensionRulesTest {
         var command = command();
         it.due();
 
-        assertThat(answer(grant(command))).isFalse();
+        assertThat(reply(grant(command))).isFalse();
     }
 
     @Test
     void an_order_gets_more_time_ten_times() {
         for (int i = 0; i < 10; i++) {
-            answer(grant(command()));
+            reply(grant(command()));
         }
 
         assertThat(request(it)).isInstanceOf(Outcome.LimitReached.class);
@@ -86,7 +86,7 @@ class ExtensionRulesTest {
     @Test
     void orders_of_sales_and_those_that_cannot_be_paid_get_no_more_time() {
         assertThat(request(anOrderOfASale(WhenOutOfStock.CANCEL).paymentRequested()))
-                .isInstanceOf(Outcome.OthersWait.class);
+                .isInstanceOf(Outcome.OthersWaiting.class);
         assertThat(request(anOrder())).isInstanceOf(Outcome.WrongStatus.class);
         assertThat(request(it.at(DUE))).isInstanceOf(Outcome.WrongStatus.class);
     }
@@ -96,7 +96,7 @@ class ExtensionRulesTest {
     }
 
     private ExtendHold command() {
-        assertThat(request(it)).isInstanceOf(Outcome.Unanswered.class);
+        assertThat(request(it)).isInstanceOf(Outcome.ReplyPending.class);
         return it.batch.commands().getFirst();
     }
 
@@ -104,7 +104,7 @@ class ExtensionRulesTest {
         return new HoldExtended(command.commandId(), ID, command.until());
     }
 
-    private boolean answer(ExtensionReply reply) {
-        return it.change(locked -> locked.extension().answered(reply));
+    private boolean reply(ExtensionReply reply) {
+        return it.change(locked -> locked.extension().applyReply(reply));
     }
 }

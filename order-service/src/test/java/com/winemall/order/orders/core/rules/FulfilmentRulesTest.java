@@ -169,7 +169,7 @@ class FulfilmentRulesTest {
     @Test
     void without_its_delivery_an_order_has_to_cost_enough_to_be_charged() {
         assertThat(choose(anOrder().after(completed(2, 79_901, 3_000)), IN_STORE))
-                .isInstanceOf(Outcome.TooCheap.class);
+                .isInstanceOf(Outcome.BelowMinimumCharge.class);
         assertThat(choose(anOrder().after(completed(2, 79_900, 3_000)), IN_STORE))
                 .isInstanceOf(Outcome.Done.class);
         assertThat(choose(anOrder().after(completed(2, 80_000, 3_000)), TO_ADDRESS))
@@ -181,9 +181,9 @@ class FulfilmentRulesTest {
         var it =
                 anOrder()
                         .after(completed(2, 80_000, 0))
-                        .answered(new Authorized(null))
+                        .afterResponse(new Authorized(null))
                         .committed()
-                        .answered(new Captured());
+                        .afterResponse(new Captured());
         it.fulfilment =
                 new FulfilmentSettings(
                         false, true, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
@@ -246,8 +246,8 @@ class FulfilmentRulesTest {
         orders.forEach(StoredOrder::assertUnchanged);
     }
 
-    private static Outcome switchTo(StoredOrder order, Fulfilment wanted) {
-        return order.change(locked -> locked.fulfilment().switchTo(wanted));
+    private static Outcome switchTo(StoredOrder order, Fulfilment requested) {
+        return order.change(locked -> locked.fulfilment().switchTo(requested));
     }
 
     @Test
@@ -282,7 +282,7 @@ class FulfilmentRulesTest {
     }
 
     @Test
-    void the_saga_hears_of_no_address_before_the_payment() {
+    void the_saga_receives_no_address_before_the_payment() {
         var it = anOrder(TO_ADDRESS).paymentRequested();
 
         changeAddress(it, TO_OFFICE, false);
@@ -389,7 +389,7 @@ class FulfilmentRulesTest {
     }
 
     @Test
-    void wine_is_given_back_from_its_shipment_until_the_period_after_its_receipt_ends() {
+    void wine_is_returned_from_its_shipment_until_the_period_after_its_receipt_ends() {
         var law = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
         var later = NOON.plus(Duration.ofDays(9));
         var it = anOrder().paid();
@@ -418,7 +418,7 @@ class FulfilmentRulesTest {
     @Test
     void an_order_keeps_the_days_for_a_withdrawal_under_which_it_was_placed() {
         var it = anOrder();
-        it.order.agree(
+        it.order.setConditions(
                 new Conditions(DeliveryRate.flat(0, null), new VatRate(null, null, false), 30));
         ship(it.paid(), PARCEL);
         does(it, locked -> locked.shipping().deliver());
@@ -440,12 +440,12 @@ class FulfilmentRulesTest {
                         .isInstanceOf(AdjustOrder.Outcome.Adjusted.class));
     }
 
-    private static Outcome changeAddress(StoredOrder it, Fulfilment wanted, boolean byStaff) {
-        return does(it, locked -> locked.fulfilment().changeAddress(wanted, byStaff));
+    private static Outcome changeAddress(StoredOrder it, Fulfilment requested, boolean byStaff) {
+        return does(it, locked -> locked.fulfilment().changeAddress(requested, byStaff));
     }
 
-    private static Outcome choose(StoredOrder it, Fulfilment wanted) {
-        return does(it, locked -> locked.fulfilment().choose(wanted));
+    private static Outcome choose(StoredOrder it, Fulfilment requested) {
+        return does(it, locked -> locked.fulfilment().choose(requested));
     }
 
     private static Outcome ready(StoredOrder it) {
@@ -540,7 +540,7 @@ class FulfilmentRulesTest {
     }
 
     @Test
-    void only_a_customer_who_still_has_to_come_is_told_that_the_store_has_moved() {
+    void only_a_customer_who_still_has_to_come_is_notified_that_the_store_has_moved() {
         var text = StoredOrder.SEOUL;
         var address = LocalizedText.of("2 Eulji-ro");
         var moved =
@@ -638,7 +638,7 @@ class FulfilmentRulesTest {
         var trial = anOrder();
         trial.mode = new PaymentMode("KRW", true);
         trial.authorized().mode = StoredOrder.WON;
-        trial.committed().answered(new PaymentProvider.Captured());
+        trial.committed().afterResponse(new PaymentProvider.Captured());
 
         does(unpaid, locked -> locked.holds().holdForReview());
         does(trial, locked -> locked.holds().holdForReview());

@@ -16,7 +16,7 @@ import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import java.net.URI;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class GraceRulesTest {
 
     @Test
     void a_customer_in_3d_secure_gets_a_longer_hold_and_then_a_later_deadline() {
-        var it = anOrder().paying().at(DUE.minusSeconds(144)).answered(CHALLENGE);
+        var it = anOrder().paying().at(DUE.minusSeconds(144)).afterResponse(CHALLENGE);
         assertThat(it.order.dueAt()).isEqualTo(DUE);
 
         var command = it.due().batch.commands().getFirst();
@@ -67,17 +67,17 @@ class GraceRulesTest {
 
     @Test
     void a_challenge_or_a_missing_response_after_the_deadline_starts_the_grace_period() {
-        var challenged = anOrder().paying().at(DUE).answered(CHALLENGE).due();
-        var unanswered = anOrder().paying().at(DUE).answered(new Unknown("timeout"));
+        var challenged = anOrder().paying().at(DUE).afterResponse(CHALLENGE).due();
+        var pending = anOrder().paying().at(DUE).afterResponse(new Unknown("timeout"));
 
-        assertThat(List.of(challenged, unanswered))
+        assertThat(List.of(challenged, pending))
                 .map(it -> held(it).order.paymentDueAt())
                 .containsOnly(END);
     }
 
     @Test
     void a_customer_who_is_declined_before_the_timer_has_fired_can_retry() {
-        var it = inWindow().at(DUE.plusSeconds(2)).paying().answered(new Declined("no"));
+        var it = inWindow().at(DUE.plusSeconds(2)).paying().afterResponse(new Declined("no"));
 
         assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
         assertThat(held(it).order.paymentDueAt()).isEqualTo(END);
@@ -87,7 +87,7 @@ class GraceRulesTest {
     void an_order_without_a_payment_in_progress_expires_at_its_deadline() {
         var sawTheForm =
                 anOrder().paymentRequested().then(it -> it.payment().checkOut(null, null, null));
-        var declined = inWindow().paying().answered(new Declined("no"));
+        var declined = inWindow().paying().afterResponse(new Declined("no"));
         var late = anOrder().paymentRequested().at(DUE).then(it -> it.payment().windowOpened());
 
         for (var it : List.of(sawTheForm, declined, late)) {
@@ -101,11 +101,11 @@ class GraceRulesTest {
         var it = held(inWindow().due()).at(END.minusSeconds(1));
 
         it.then(locked -> locked.extension().request()).assertUnchanged();
-        it.then(locked -> locked.payment().windowOpened()).paying().answered(CHALLENGE);
+        it.then(locked -> locked.payment().windowOpened()).paying().afterResponse(CHALLENGE);
         it.at(END).then(locked -> locked.payment().start(CARD)).assertUnchanged();
 
         assertThat(it.due().batch.commands()).isEmpty();
-        assertThat(it.answered(new NotDone("nothing")).order.status())
+        assertThat(it.afterResponse(new NotProcessed("nothing")).order.status())
                 .isEqualTo(OrderStatus.TIMEOUT);
         assertThat(it.now).isEqualTo(END);
     }
@@ -113,9 +113,9 @@ class GraceRulesTest {
     @Test
     void the_grace_period_ends_if_the_stock_is_no_longer_held() {
         var it = inWindow().due();
-        var refusal = new HoldNotExtended(it.batch.commands().getFirst().commandId(), ID);
+        var rejection = new HoldNotExtended(it.batch.commands().getFirst().commandId(), ID);
 
-        it.then(locked -> locked.extension().answered(refusal));
+        it.then(locked -> locked.extension().applyReply(rejection));
 
         it.then(locked -> locked.payment().start(CARD)).assertUnchanged();
         assertThat(it.order.dueAt()).isEqualTo(DUE);
@@ -126,10 +126,10 @@ class GraceRulesTest {
         var it = held(inWindow().due()).due();
         assertThat(it.batch.requestedPaymentSteps()).singleElement().matches(Payment::isLookup);
 
-        it.at(END.plusSeconds(59)).answered(new Unknown("down"));
+        it.at(END.plusSeconds(59)).afterResponse(new Unknown("down"));
         assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);
 
-        it.at(END.plusSeconds(60)).answered(new Unknown("down"));
+        it.at(END.plusSeconds(60)).afterResponse(new Unknown("down"));
         assertThat(it.order.status()).isEqualTo(OrderStatus.TIMEOUT);
         assertThat(it.payment.status()).isEqualTo(PaymentStatus.RETURNING);
     }
@@ -148,6 +148,6 @@ class GraceRulesTest {
     private static StoredOrder held(StoredOrder it) {
         var command = it.batch.commands().getFirst();
         var reply = new HoldExtended(command.commandId(), ID, command.until());
-        return it.then(locked -> locked.extension().answered(reply));
+        return it.then(locked -> locked.extension().applyReply(reply));
     }
 }

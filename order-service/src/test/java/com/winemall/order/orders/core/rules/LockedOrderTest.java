@@ -101,7 +101,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void a_repeated_or_late_outcome_changes_nothing() {
+    void a_duplicate_or_late_outcome_changes_nothing() {
         var it = anOrder().after(awaiting(3, 7));
 
         it.after(awaiting(3, 7)).assertUnchanged();
@@ -125,30 +125,30 @@ class LockedOrderTest {
 
     @ParameterizedTest
     @CsvSource({"29000, true", "30000, false", "31000, false", ", false"})
-    void a_price_that_has_risen_since_the_customer_saw_it_is_told(Long shown, boolean isTold) {
+    void a_price_that_has_risen_since_the_customer_saw_it_is_reported(Long shownAmount, boolean isNotified) {
         assertThat(
                         new LineItem(
                                         ALMAVIVA,
                                         LocalizedText.of("Almaviva"),
                                         30_000,
                                         1,
-                                        shown,
+                                        shownAmount,
                                         0,
                                         0,
                                         null,
                                         0,
                                         null)
                                 .hasRisen())
-                .isEqualTo(isTold);
+                .isEqualTo(isNotified);
     }
 
     @Test
-    void an_order_counts_as_refused_only_if_it_ended_by_itself_before_it_could_be_paid() {
-        assertThat(aGrantedRequest().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused())
+    void an_order_counts_as_rejected_only_if_it_ended_by_itself_before_it_could_be_paid() {
+        assertThat(aGrantedRequest().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRejected())
                 .isTrue();
-        assertThat(aGrantedRequest().paymentRequested().cancelled().order.wasRefused()).isFalse();
-        assertThat(aGrantedRequest().cancelled().order.wasRefused()).isFalse();
-        assertThat(anOrder().order.wasRefused()).isFalse();
+        assertThat(aGrantedRequest().paymentRequested().cancelled().order.wasRejected()).isFalse();
+        assertThat(aGrantedRequest().cancelled().order.wasRejected()).isFalse();
+        assertThat(anOrder().order.wasRejected()).isFalse();
     }
 
     @Test
@@ -190,7 +190,7 @@ class LockedOrderTest {
         assertThat(it.order)
                 .extracting(Order::status, Order::reason, Order::dueAt)
                 .containsExactly(status, reason, null);
-        assertThat(it.batch.undone()).containsExactly(it.order);
+        assertThat(it.batch.compensated()).containsExactly(it.order);
     }
 
     @Test
@@ -233,7 +233,7 @@ class LockedOrderTest {
     void an_order_can_be_cancelled_once_until_it_is_sent_or_collected() {
         for (var it : List.of(anOrder(), anOrder().paymentRequested(), anOrder().paid(), ready())) {
             assertThat(cancel(it)).isInstanceOf(CancellationOutcome.Done.class);
-            assertThat(cancel(it)).isInstanceOf(CancellationOutcome.Already.class);
+            assertThat(cancel(it)).isInstanceOf(CancellationOutcome.AlreadyCancelled.class);
             it.assertUnchanged();
         }
         for (var it :
@@ -267,7 +267,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void an_order_that_is_not_collected_ends_and_its_money_goes_back() {
+    void an_order_that_is_not_collected_ends_and_its_money_is_refunded() {
         var it = ready().due();
 
         assertThat(it.now).isEqualTo(NOON.plus(Duration.ofDays(14)));
@@ -276,7 +276,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void an_unanswered_order_is_published_again_and_less_often_while_it_is_backordered() {
+    void an_unacknowledged_order_is_published_again_and_less_often_while_it_is_backordered() {
         var it = anOrder();
         var first = placed(it);
 
@@ -358,7 +358,7 @@ class LockedOrderTest {
         var withoutAddress = anOrder().paid();
 
         for (var stored : List.of(preparing, ready, withoutChoice, withoutAddress)) {
-            stored.then(LockedOrder::customerLeft);
+            stored.then(LockedOrder::customerDeleted);
 
             assertThat(stored.order.status()).isEqualTo(OrderStatus.CANCELLED);
             assertThat(stored.payment.status()).isEqualTo(PaymentStatus.RETURNING);
@@ -367,7 +367,7 @@ class LockedOrderTest {
 
     @Test
     void a_paid_parcel_of_a_deleted_account_is_still_sent() {
-        anOrder(StoredOrder.TO_ADDRESS).paid().then(LockedOrder::customerLeft).assertUnchanged();
+        anOrder(StoredOrder.TO_ADDRESS).paid().then(LockedOrder::customerDeleted).assertUnchanged();
     }
 
     @Test
@@ -384,13 +384,13 @@ class LockedOrderTest {
     }
 
     @Test
-    void the_words_of_staff_stay_with_the_order_and_in_its_repeated_event() {
-        var words = new Order.Cancellation(CancelReason.OPERATOR, "fraud?", "Please call us.");
-        var stored = anOrder().paid().then(it -> it.cancel(words));
+    void the_notes_of_staff_stay_with_the_order_and_in_its_resent_event() {
+        var cancellation = new Order.Cancellation(CancelReason.OPERATOR, "fraud?", "Please call us.");
+        var stored = anOrder().paid().then(it -> it.cancel(cancellation));
         var first = stored.event(OrderCancelRequested.class);
 
         assertThat(first.message()).isEqualTo("Please call us.");
-        assertThat(stored.order.cancellation()).isEqualTo(words);
+        assertThat(stored.order.cancellation()).isEqualTo(cancellation);
         assertThat(stored.due().event(OrderCancelRequested.class)).isEqualTo(first);
     }
 
@@ -434,10 +434,10 @@ class LockedOrderTest {
         var whole = anOrder().paid();
         var broken = anOrder().paid();
         broken.refund(StoredOrder.BAROLO, 1, false);
-        var undone = StoredOrder.canceled(9, CancelReason.CUSTOMER_REQUEST);
+        var canceled = StoredOrder.canceled(9, CancelReason.CUSTOMER_REQUEST);
 
-        assertThat(whole.cancelled().after(undone).batch.partlyReturned()).isEmpty();
-        assertThat(broken.cancelled().after(undone).batch.partlyReturned()).hasSize(1);
+        assertThat(whole.cancelled().after(canceled).batch.partlyRestocked()).isEmpty();
+        assertThat(broken.cancelled().after(canceled).batch.partlyRestocked()).hasSize(1);
     }
 
     @Test
@@ -451,7 +451,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void an_unanswered_cancellation_is_asked_for_again_after_each_delay() {
+    void an_unacknowledged_cancellation_is_requested_again_after_each_delay() {
         var ending = anOrder().at(StoredOrder.day(1)).cancelled();
         assertThat(ending.order.dueAt()).isAfter(ending.now);
 

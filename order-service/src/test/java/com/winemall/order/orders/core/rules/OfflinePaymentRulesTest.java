@@ -62,7 +62,7 @@ import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.NotPossible;
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome.Placed;
 import com.winemall.order.orders.web.OrderView;
-import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.Tariff;
 import com.winemall.settings.Vat;
@@ -103,7 +103,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void the_customer_is_told_once_the_stock_is_held_for_longer() {
+    void the_customer_is_notified_once_the_stock_is_held_for_longer() {
         choose(AT_PICKUP, null);
         var command = stored.batch.commands().getFirst();
         assertThat(command.despiteBackorders()).isTrue();
@@ -154,8 +154,8 @@ class OfflinePaymentRulesTest {
         var other = inAnotherStore();
         chosen(AT_PICKUP);
 
-        for (var wanted : List.of(other, IN_STORE, other, IN_STORE)) {
-            stored.then(it -> it.fulfilment().choose(wanted));
+        for (var requested : List.of(other, IN_STORE, other, IN_STORE)) {
+            stored.then(it -> it.fulfilment().choose(requested));
             assertThat(stored.batch.events()).hasExactlyElementsOfTypes(PaymentMethodChosen.class);
         }
         stored.then(it -> it.fulfilment().choose(other));
@@ -180,9 +180,9 @@ class OfflinePaymentRulesTest {
         var sent = StoredOrder.TO_ADDRESS;
 
         assertThat(choose(TRANSFER, null, TOTAL - 1))
-                .containsInstanceOf(PayOrder.Outcome.TotalRose.class);
+                .containsInstanceOf(PayOrder.Outcome.TotalIncreased.class);
         assertThat(choose(TRANSFER, sent, TOTAL))
-                .containsInstanceOf(PayOrder.Outcome.TotalRose.class);
+                .containsInstanceOf(PayOrder.Outcome.TotalIncreased.class);
         stored.assertUnchanged();
         assertThat(choose(TRANSFER, sent, TOTAL + 3_000)).isEmpty();
     }
@@ -200,7 +200,7 @@ class OfflinePaymentRulesTest {
     @Test
     void an_order_that_is_paid_at_pick_up_is_not_sent() {
         assertThat(choose(AT_PICKUP, TO_ADDRESS))
-                .containsInstanceOf(PayOrder.Outcome.PickupNeeded.class);
+                .containsInstanceOf(PayOrder.Outcome.PickupRequired.class);
         stored.assertUnchanged();
 
         chosen(AT_PICKUP).then(it -> it.fulfilment().choose(TO_ADDRESS)).assertUnchanged();
@@ -247,7 +247,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void too_little_leaves_the_order_open_and_too_much_is_given_back() {
+    void too_little_leaves_the_order_open_and_too_much_is_repaid() {
         chosen(TRANSFER);
         receive(70_000);
         assertThat(((MoneyRecorded) stored.batch.events().getFirst()).missing()).isEqualTo(9_000);
@@ -289,7 +289,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_part_goes_back_if_the_customer_pays_by_card() {
+    void a_part_is_refunded_if_the_customer_pays_by_card() {
         chosen(TRANSFER);
         receive(9_000);
 
@@ -300,11 +300,11 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_part_goes_back_if_the_account_is_deleted() {
+    void a_part_is_refunded_if_the_account_is_deleted() {
         chosen(TRANSFER);
         receive(9_000);
 
-        stored.then(LockedOrder::customerLeft);
+        stored.then(LockedOrder::customerDeleted);
 
         assertMoney(CANCELLED, 0, 9_000);
     }
@@ -314,7 +314,7 @@ class OfflinePaymentRulesTest {
         chosen(TRANSFER).paying();
         receive(TOTAL);
 
-        stored.answered(new PaymentProvider.Declined("no funds")).due().committed();
+        stored.afterResponse(new PaymentProvider.Declined("no funds")).due().committed();
 
         assertMoney(PREPARING, 0, 0);
         assertThat(stored.payment.method()).isEqualTo(TRANSFER);
@@ -322,14 +322,14 @@ class OfflinePaymentRulesTest {
 
     @Test
     void a_failed_attempt_by_card_is_closed_at_the_provider_without_delaying_the_order() {
-        chosen(TRANSFER).paying().answered(new PaymentProvider.NotDone("timed out"));
+        chosen(TRANSFER).paying().afterResponse(new PaymentProvider.NotProcessed("timed out"));
         receive(TOTAL);
-        stored.committed().answered(new PaymentProvider.Unknown("down"));
+        stored.committed().afterResponse(new PaymentProvider.Unknown("down"));
 
         assertMoney(PREPARING, 0, 0);
         assertThat(stored.payment.dueAt()).isNotNull();
 
-        stored.answered(new PaymentProvider.Released());
+        stored.afterResponse(new PaymentProvider.Released());
 
         assertThat(stored.payment.status()).isEqualTo(PaymentStatus.CAPTURED);
         assertThat(stored.payment.dueAt()).isNull();
@@ -337,15 +337,15 @@ class OfflinePaymentRulesTest {
 
     @Test
     void a_card_that_was_charged_unnoticed_is_refunded_once_after_a_transfer() {
-        var provider = new RememberingProvider();
+        var provider = new InMemoryPaymentProvider();
         var steps = new PaymentSteps(provider, null, new PaymentMode("KRW", false), () -> day(0));
-        chosen(TRANSFER).paying().answered(new PaymentProvider.NotDone("timed out"));
+        chosen(TRANSFER).paying().afterResponse(new PaymentProvider.NotProcessed("timed out"));
         provider.chargeLate(ID, TOTAL);
         receive(TOTAL);
         stored.committed();
 
         steps.next(stored.payment);
-        stored.answered(steps.next(stored.payment));
+        stored.afterResponse(steps.next(stored.payment));
 
         assertThat(provider.booksOf(ID).returned()).isEqualTo(TOTAL);
         assertThat(stored.payment.dueAt()).isNull();
@@ -353,11 +353,11 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_refused_refund_of_such_a_card_is_asked_for_again_later_as_a_new_attempt() {
-        chosen(TRANSFER).paying().answered(new PaymentProvider.NotDone("timed out"));
+    void a_rejected_refund_of_such_a_card_is_requested_again_later_as_a_new_attempt() {
+        chosen(TRANSFER).paying().afterResponse(new PaymentProvider.NotProcessed("timed out"));
         receive(TOTAL);
 
-        stored.committed().answered(new PaymentProvider.RefundRefused("balance too low"));
+        stored.committed().afterResponse(new PaymentProvider.RefundRejected("balance too low"));
 
         var delay = stored.batch.settings.payments().refundRetryDelay();
         assertThat(stored.payment)
@@ -391,7 +391,7 @@ class OfflinePaymentRulesTest {
         stored.after(StoredOrder.canceled(5, CancelReason.STOCK_LOST));
 
         assertThat(stored.refunds.values()).map(Refund::state).containsExactly(RefundState.DUE);
-        assertThat(stored.batch.refundCalls()).isEmpty();
+        assertThat(stored.batch.requestedRefunds()).isEmpty();
         assertMoney(CANCELLED, 0, 0);
         stored.then(it -> it.refunds().retry(ID.value())).assertUnchanged();
         stored.then(it -> it.refunds().settle(ID.value(), "in cash", "Mina"));
@@ -435,7 +435,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_reopened_order_is_paid_by_card_when_the_saga_repeats_its_outcome() {
+    void a_reopened_order_is_paid_by_card_when_the_saga_resends_its_outcome() {
         withdraw(paid());
         stored.committed().assertUnchanged();
 
@@ -503,7 +503,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void an_entry_that_is_withdrawn_before_the_saga_answers_reopens_the_order_afterwards() {
+    void an_entry_that_is_withdrawn_before_the_saga_replies_reopens_the_order_afterwards() {
         chosen(TRANSFER);
         withdraw(receive(TOTAL));
 
@@ -532,7 +532,7 @@ class OfflinePaymentRulesTest {
 
     @Test
     void a_charge_that_the_provider_reports_after_an_offline_payment_is_refunded_and_listed() {
-        var provider = new RememberingProvider();
+        var provider = new InMemoryPaymentProvider();
         var steps = new PaymentSteps(provider, null, StoredOrder.WON, () -> day(0));
         paid();
         provider.chargeLate(ID, TOTAL);
@@ -541,7 +541,7 @@ class OfflinePaymentRulesTest {
         assertThat(stored.<Boolean>change(it -> it.payment().reported(intent))).isTrue();
         assertThat(stored.batch.requestedPaymentSteps()).containsExactly(stored.payment);
         assertThat(stored.<Boolean>change(it -> it.payment().reported(intent))).isFalse();
-        stored.answered(steps.next(stored.payment));
+        stored.afterResponse(steps.next(stored.payment));
 
         assertThat(provider.booksOf(ID).returned()).isEqualTo(TOTAL);
         assertThat(stored.batch.secondPayments())
@@ -583,9 +583,9 @@ class OfflinePaymentRulesTest {
         var part = receive(9_000);
         lapse();
         stored.vat = new Vat(BigDecimal.TEN);
-        var late = entry(Kind.RECEIVED, REST);
+        var latePayment = entry(Kind.RECEIVED, REST);
 
-        var successor = ((Placed) reinstate(late, 2)).successor();
+        var successor = ((Placed) reinstate(latePayment, 2)).successor();
 
         assertMoney(OrderStatus.TIMEOUT, 0, 0);
         assertThat(stored.batch.events())
@@ -597,11 +597,11 @@ class OfflinePaymentRulesTest {
         assertThat(successor.conditions()).isEqualTo(stored.order.conditions());
         assertThat(successor.offlinePayment().entries())
                 .map(MoneyEntry::id)
-                .containsExactly(part.id(), late.id());
+                .containsExactly(part.id(), latePayment.id());
         assertThat(successor.offline().surplus()).isZero();
 
         stored.replaced = new StoredOrder(successor);
-        assertThat(reinstate(late, 0)).isEqualTo(new Placed(successor));
+        assertThat(reinstate(latePayment, 0)).isEqualTo(new Placed(successor));
         stored.assertUnchanged();
         assertThat(reinstate(entry(Kind.RECEIVED, REST), 2)).isInstanceOf(NotPossible.class);
     }
@@ -609,27 +609,27 @@ class OfflinePaymentRulesTest {
     @Test
     void an_order_is_not_reinstated_without_its_money_or_its_bottles_or_before_it_has_lapsed() {
         chosen(TRANSFER);
-        var late = entry(Kind.RECEIVED, TOTAL);
-        assertThat(whyNotReinstated(late)).startsWith("Only an order that has lapsed");
+        var latePayment = entry(Kind.RECEIVED, TOTAL);
+        assertThat(whyNotReinstated(latePayment)).startsWith("Only an order that has lapsed");
         stored.due();
-        assertThat(whyNotReinstated(late)).contains("not released yet");
+        assertThat(whyNotReinstated(latePayment)).contains("not released yet");
         stored.after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
 
         assertThat(reinstate(entry(Kind.RECEIVED, TOTAL - 1), 2)).isInstanceOf(NotPossible.class);
         stored.assertUnchanged();
-        assertThat(reinstate(late, 1))
+        assertThat(reinstate(latePayment, 1))
                 .isEqualTo(new ReinstatementRules.Outcome.OutOfStock(StoredOrder.ALMAVIVA, 1));
         stored.assertUnchanged();
     }
 
     @Test
-    void a_new_order_that_costs_more_asks_for_the_rest_and_a_refused_one_keeps_the_money() {
+    void a_new_order_that_costs_more_asks_for_the_rest_and_a_rejected_one_keeps_the_money() {
         chosen(AT_PICKUP);
         lapse();
         var successor = ((Placed) reinstate(entry(Kind.RECEIVED, TOTAL), 2)).successor();
 
         var dearer = new StoredOrder(successor).after(StoredOrder.completed(2, 0, 0));
-        var refused =
+        var rejected =
                 new StoredOrder(successor)
                         .after(StoredOrder.canceled(2, CancelReason.PROMO_CODE_REJECTED));
 
@@ -639,9 +639,9 @@ class OfflinePaymentRulesTest {
                 .hasExactlyElementsOfTypes(MoneyRecorded.class, PaymentMethodChosen.class)
                 .map(it -> it.version())
                 .doesNotHaveDuplicates();
-        assertThat(refused.order.offline().surplus()).isEqualTo(TOTAL);
+        assertThat(rejected.order.offline().surplus()).isEqualTo(TOTAL);
         assertThat(
-                        refused.<Object>change(it ->
+                        rejected.<Object>change(it ->
                                 it.reinstatement()
                                         .place(
                                                 null,
@@ -662,11 +662,11 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_further_attempt_leaves_the_coupon_out_only_if_it_was_refused() {
-        var second = reinstatedAfterRefusal(reinstatedWithCoupon(1_000), CancelReason.STOCK_OUT);
+    void a_further_attempt_leaves_the_coupon_out_only_if_it_was_rejected() {
+        var second = reinstatedAfterRejection(reinstatedWithCoupon(1_000), CancelReason.STOCK_OUT);
         assertThat(second.checkout().promoCode()).isEqualTo(COUPON);
 
-        var third = reinstatedAfterRefusal(second, CancelReason.PROMO_CODE_REJECTED);
+        var third = reinstatedAfterRejection(second, CancelReason.PROMO_CODE_REJECTED);
         assertThat(third.checkout().promoCode()).isNull();
     }
 
@@ -674,17 +674,17 @@ class OfflinePaymentRulesTest {
     void an_order_is_not_reinstated_while_the_stock_is_unknown_or_after_thirty_days() {
         chosen(TRANSFER);
         lapse();
-        var late = entry(Kind.RECEIVED, TOTAL);
+        var latePayment = entry(Kind.RECEIVED, TOTAL);
         var lastMoment = stored.order.paymentDueAt().plus(Duration.ofDays(30));
 
         assertThat(
                         stored.<Object>change(it ->
-                                it.reinstatement().place(late, MINA, Duration.ofDays(2), Map.of())))
+                                it.reinstatement().place(latePayment, MINA, Duration.ofDays(2), Map.of())))
                 .isInstanceOf(NotPossible.class);
         stored.at(lastMoment.plusSeconds(1));
-        assertThat(whyNotReinstated(late)).contains("more than 30 days ago");
+        assertThat(whyNotReinstated(latePayment)).contains("more than 30 days ago");
         stored.at(lastMoment);
-        assertThat(reinstate(late, 2)).isInstanceOf(Placed.class);
+        assertThat(reinstate(latePayment, 2)).isInstanceOf(Placed.class);
     }
 
     @Test
@@ -708,9 +708,9 @@ class OfflinePaymentRulesTest {
         var repayment = entry(Kind.GIVEN_BACK, 1_000);
         stored.then(it -> it.offlinePayment().holdForReversal(extra.id(), LocalDate.EPOCH));
 
-        Outcome refused = stored.change(it -> it.offlinePayment().record(repayment, true));
+        Outcome rejected = stored.change(it -> it.offlinePayment().record(repayment, true));
 
-        assertThat(refused).isEqualTo(new Outcome.OnHold(FulfilmentHold.DISPUTE));
+        assertThat(rejected).isEqualTo(new Outcome.OnHold(FulfilmentHold.DISPUTE));
         assertMoney(PREPARING, 0, 1_000);
         stored.then(it -> it.offlinePayment().releaseReversalHold());
         record(repayment, false);
@@ -745,7 +745,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void staff_give_back_only_what_they_have_really_received() {
+    void staff_repay_only_what_they_have_really_received() {
         withdraw(paidAndRefundedInPart());
         receive(7_900);
 
@@ -835,13 +835,13 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_transfer_that_is_recorded_while_the_extension_is_on_its_way_pays_the_order() {
+    void a_transfer_that_is_recorded_while_the_extension_is_in_flight_pays_the_order() {
         chosen(TRANSFER).hasUndecidedTransfer = true;
-        var asked = stored.due().batch.commands().getFirst();
+        var command = stored.due().batch.commands().getFirst();
         stored.hasUndecidedTransfer = false;
         receive(TOTAL);
 
-        assertThat(stored.due().batch.commands()).containsExactly(asked);
+        assertThat(stored.due().batch.commands()).containsExactly(command);
         extendHold().due().committed();
 
         assertMoney(OrderStatus.PREPARING, 0, 0);
@@ -852,7 +852,7 @@ class OfflinePaymentRulesTest {
             a_card_that_is_declined_after_the_deadline_does_not_end_an_order_with_a_matched_transfer() {
         chosen(TRANSFER).paying().hasUndecidedTransfer = true;
 
-        stored.at(day(3)).answered(new Declined("card_declined"));
+        stored.at(day(3)).afterResponse(new Declined("card_declined"));
 
         assertThat(extendHold().order)
                 .extracting(Order::status, Order::paymentDueAt)
@@ -862,9 +862,9 @@ class OfflinePaymentRulesTest {
     @Test
     void a_matched_transfer_cannot_keep_an_order_whose_stock_is_no_longer_held() {
         chosen(TRANSFER).hasUndecidedTransfer = true;
-        var asked = stored.due().batch.commands().getFirst();
+        var command = stored.due().batch.commands().getFirst();
 
-        stored.then(it -> it.extension().answered(new HoldNotExtended(asked.commandId(), ID)));
+        stored.then(it -> it.extension().applyReply(new HoldNotExtended(command.commandId(), ID)));
 
         assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
     }
@@ -902,7 +902,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_wine_that_is_cancelled_lowers_the_amount_that_is_asked_for() {
+    void a_wine_that_is_cancelled_lowers_the_amount_that_is_requested() {
         chosen(TRANSFER)
                 .then(it -> it.cancelWines(List.of(StoredOrder.BAROLO), StoredOrder.BY_STAFF));
 
@@ -922,7 +922,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_later_deadline_is_told_once_the_stock_is_held_until_then() {
+    void a_later_deadline_is_published_once_the_stock_is_held_until_then() {
         chosen(AT_PICKUP).then(it -> it.deadlines().extendTo(day(5)));
         assertThat(stored.batch.events()).isEmpty();
 
@@ -941,7 +941,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_new_account_is_told_only_to_a_customer_who_has_to_transfer() {
+    void a_new_account_is_sent_only_to_a_customer_who_has_to_transfer() {
         var account = new TransferAccount("Hana", "987-654", "Cellar Ltd");
         chosen(AT_PICKUP).then(it -> it.paymentRequest().accountChanged(account)).assertUnchanged();
         choose(TRANSFER, null);
@@ -968,21 +968,21 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_declined_card_does_not_repeat_the_request() {
-        chosen(TRANSFER).paying().answered(new PaymentProvider.Declined("no funds"));
+    void a_declined_card_does_not_resend_the_request() {
+        chosen(TRANSFER).paying().afterResponse(new PaymentProvider.Declined("no funds"));
 
         assertThat(stored.batch.events()).isEmpty();
     }
 
-    private Optional<PayOrder.Outcome.Refusal> choose(PaymentMethod method, Fulfilment wanted) {
-        return choose(method, wanted, null);
+    private Optional<PayOrder.Outcome.Rejection> choose(PaymentMethod method, Fulfilment requested) {
+        return choose(method, requested, null);
     }
 
-    private Optional<PayOrder.Outcome.Refusal> choose(
-            PaymentMethod method, Fulfilment wanted, Long shown) {
+    private Optional<PayOrder.Outcome.Rejection> choose(
+            PaymentMethod method, Fulfilment requested, Long shownAmount) {
         var choice =
                 new OfflinePaymentRules.Choice(
-                        method, Duration.ofDays(3), CODE, wanted, "7", 19, shown);
+                        method, Duration.ofDays(3), CODE, requested, "7", 19, shownAmount);
         return stored.change(it -> it.offlinePayment().choose(choice));
     }
 
@@ -1003,7 +1003,7 @@ class OfflinePaymentRulesTest {
         var command = stored.batch.commands().getLast();
         return stored.then(it ->
                 it.extension()
-                        .answered(new HoldExtended(command.commandId(), ID, command.until())));
+                        .applyReply(new HoldExtended(command.commandId(), ID, command.until())));
     }
 
     private StoredOrder chosen(PaymentMethod method) {
@@ -1030,18 +1030,18 @@ class OfflinePaymentRulesTest {
         stored.due().after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
     }
 
-    private ReinstatementRules.Outcome reinstate(NewEntry late, int almavivaLeft) {
+    private ReinstatementRules.Outcome reinstate(NewEntry latePayment, int almavivaLeft) {
         return stored.change(it ->
                 it.reinstatement()
                         .place(
-                                late,
+                                latePayment,
                                 MINA,
                                 Duration.ofDays(2),
                                 Map.of(StoredOrder.ALMAVIVA, almavivaLeft, StoredOrder.BAROLO, 1)));
     }
 
-    private String whyNotReinstated(NewEntry late) {
-        return ((NotPossible) reinstate(late, 2)).detail();
+    private String whyNotReinstated(NewEntry latePayment) {
+        return ((NotPossible) reinstate(latePayment, 2)).detail();
     }
 
     /// Lets an order with the coupon lapse, and returns the order that reinstates it.
@@ -1055,7 +1055,7 @@ class OfflinePaymentRulesTest {
         return ((Placed) reinstate(entry(Kind.RECEIVED, stored.order.total()), 2)).successor();
     }
 
-    private Order reinstatedAfterRefusal(Order order, CancelReason reason) {
+    private Order reinstatedAfterRejection(Order order, CancelReason reason) {
         stored = new StoredOrder(order).after(StoredOrder.canceled(2, reason));
         return ((Placed) reinstate(null, 2)).successor();
     }

@@ -26,10 +26,10 @@ class OrderBatchTest {
     void an_ordinary_purchase_needs_no_further_message() {
         assertThat(stored.paymentRequested().batch.updates()).isEmpty();
         assertThat(stored.paying().batch.updates()).isEmpty();
-        assertThat(stored.answered(new PaymentProvider.Authorized("pay_1")).batch.updates())
+        assertThat(stored.afterResponse(new PaymentProvider.Authorized("pay_1")).batch.updates())
                 .isEmpty();
         assertThat(stored.committed().batch.updates()).isEmpty();
-        assertThat(stored.answered(new Captured()).batch.updates()).isEmpty();
+        assertThat(stored.afterResponse(new Captured()).batch.updates()).isEmpty();
     }
 
     @Test
@@ -49,12 +49,12 @@ class OrderBatchTest {
     }
 
     @Test
-    void a_customer_with_days_to_pay_online_is_told_the_new_amount() {
+    void a_customer_with_days_to_pay_online_is_notified_of_the_new_amount() {
         stored.paymentRequested().then(it -> it.deadlines().extendTo(day(2)));
         var command = stored.batch.commands().getLast();
         stored.then(it ->
                 it.extension()
-                        .answered(new HoldExtended(command.commandId(), ID, command.until())));
+                        .applyReply(new HoldExtended(command.commandId(), ID, command.until())));
 
         stored.cancel(BY_STAFF, BAROLO, 1);
 

@@ -31,15 +31,15 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Released;
@@ -61,9 +61,9 @@ class PaymentRulesTest {
         long total = it.order.total();
 
         it.then(locked -> locked.payment().start(StoredOrder.CARD, total - 1)).assertUnchanged();
-        assertThat(PaymentRules.totalRose(it.order, total - 1))
-                .containsInstanceOf(Outcome.TotalRose.class);
-        assertThat(PaymentRules.totalRose(it.order, total)).isEmpty();
+        assertThat(PaymentRules.totalIncreaseRejection(it.order, total - 1))
+                .containsInstanceOf(Outcome.TotalIncreased.class);
+        assertThat(PaymentRules.totalIncreaseRejection(it.order, total)).isEmpty();
 
         var payment = it.change(locked -> locked.payment().start(StoredOrder.CARD, total + 1));
         assertThat(payment.orElseThrow().amount()).isEqualTo(total);
@@ -96,23 +96,23 @@ class PaymentRulesTest {
                         null,
                         7,
                         null);
-        assertThat(it.answered(new Captured()).batch.events())
+        assertThat(it.afterResponse(new Captured()).batch.events())
                 .containsExactly(new OrderPaid(ID, 5, CUSTOMER, 3, TOTAL, NOON, purchase));
         assertThat(it.batch.paid()).containsExactly(it.order);
         assertThat(it.order.hold()).isNull();
     }
 
     @Test
-    void a_checkout_sets_the_address_and_the_terms_and_tells_that_the_customer_is_paying() {
+    void a_checkout_sets_the_address_and_the_terms_and_reports_that_the_customer_is_paying() {
         var it = anOrder().paymentRequested();
         it.fulfilment =
                 new FulfilmentSettings(
                         false, true, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
 
-        var refusal =
+        var rejection =
                 it.change(order -> order.payment().checkOut(StoredOrder.TO_ADDRESS, "v1", 18));
 
-        assertThat(refusal).isEmpty();
+        assertThat(rejection).isEmpty();
         assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
         assertThat(it.order.total()).isEqualTo(TOTAL + 3_000);
         assertThat(it.order.checkout().termsVersion()).isEqualTo("v1");
@@ -132,23 +132,23 @@ class PaymentRulesTest {
     }
 
     @Test
-    void a_refused_checkout_changes_nothing() {
+    void a_rejected_checkout_changes_nothing() {
         var late = anOrder().paymentRequested().at(DUE);
         var tooCheap = anOrder().after(completed(2, 79_901, 3_000));
 
         for (var it : List.of(late, tooCheap, anOrder().paying())) {
-            var refusal =
+            var rejection =
                     it.change(order ->
                             order.payment().checkOut(Fulfilment.pickup(STORE.id()), "v1", 18));
 
-            assertThat(refusal).isPresent();
+            assertThat(rejection).isPresent();
             it.assertUnchanged();
         }
     }
 
     @Test
-    void a_paid_delivery_tells_its_address_without_name_and_phone() {
-        var it = anOrder(StoredOrder.TO_ADDRESS).authorized().committed().answered(new Captured());
+    void a_paid_delivery_publishes_its_address_without_name_and_phone() {
+        var it = anOrder(StoredOrder.TO_ADDRESS).authorized().committed().afterResponse(new Captured());
 
         assertThat(it.batch.events())
                 .singleElement()
@@ -163,34 +163,34 @@ class PaymentRulesTest {
                 new FulfilmentSettings(
                         false, true, Duration.ZERO, List.of(), Tariff.flat(0, null, List.of()));
 
-        assertThat(refusal(anOrder().paymentRequested().at(DUE)))
+        assertThat(rejection(anOrder().paymentRequested().at(DUE)))
                 .isInstanceOf(Outcome.WindowClosed.class);
-        assertThat(refusal(anOrder().paymentRequested().due()))
+        assertThat(rejection(anOrder().paymentRequested().due()))
                 .isInstanceOf(Outcome.WindowClosed.class);
-        assertThat(refusal(anOrder().paying())).isInstanceOf(Outcome.NotPayable.class);
-        assertThat(refusal(anOrder())).isInstanceOf(Outcome.NotPayable.class);
-        assertThat(refusal(onlySent)).isInstanceOf(Outcome.AddressMissing.class);
+        assertThat(rejection(anOrder().paying())).isInstanceOf(Outcome.NotPayable.class);
+        assertThat(rejection(anOrder())).isInstanceOf(Outcome.NotPayable.class);
+        assertThat(rejection(onlySent)).isInstanceOf(Outcome.AddressMissing.class);
     }
 
     @Test
     void a_payment_that_began_in_time_counts_if_it_is_confirmed_after_the_deadline() {
         var it = anOrder().paymentRequested().at(DUE.minusMillis(1)).paying();
 
-        it.at(DUE.plusSeconds(5)).answered(new Charged("pay_1"));
+        it.at(DUE.plusSeconds(5)).afterResponse(new Charged("pay_1"));
 
-        var told = it.event(PaymentAuthorized.class);
+        var event = it.event(PaymentAuthorized.class);
         assertThat(it.payment)
                 .extracting(Payment::reference, Payment::capturedAt)
                 .containsExactly("pay_1", it.now);
-        it.answered(new StockPending());
-        assertThat(it.due().batch.events()).as("until the saga reacts").containsExactly(told);
+        it.afterResponse(new StockPending());
+        assertThat(it.due().batch.events()).as("until the saga reacts").containsExactly(event);
     }
 
     @Test
     void the_orders_timer_takes_over_when_the_lease_of_an_authorised_payment_expires() {
         var it = anOrder().authorized();
 
-        it.at(it.payment.dueAt()).answered(new StockPending());
+        it.at(it.payment.dueAt()).afterResponse(new StockPending());
 
         assertThat(it.payment.dueAt()).isNull();
         assertThat(it.order.dueAt()).isEqualTo(NOON.plus(StoredOrder.TIMES.outcomeTimeout()));
@@ -209,14 +209,14 @@ class PaymentRulesTest {
 
     @Test
     void money_charged_for_stock_that_is_lost_is_refunded() {
-        var it = anOrder().paying().answered(new Charged("pay_1"));
+        var it = anOrder().paying().afterResponse(new Charged("pay_1"));
 
         it.after(canceled(6, CancelReason.STOCK_LOST));
 
         assertThat(it.batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.RETURNING);
-        assertThat(it.answered(new RefundDue(TOTAL)).batch.refundCalls())
+        assertThat(it.afterResponse(new RefundDue(TOTAL)).batch.requestedRefunds())
                 .extracting(Refund::id, Refund::amount)
                 .containsExactly(tuple(ID.value(), TOTAL));
         assertThat(it.payment.status()).isEqualTo(PaymentStatus.RETURNED);
@@ -225,41 +225,41 @@ class PaymentRulesTest {
     @Test
     void a_failed_payment_may_be_tried_again_until_the_deadline() {
         for (var failure :
-                List.<Answer>of(new Declined("no"), new Rejected("no"), new NotDone("no"))) {
-            var it = anOrder().paying().at(DUE.minusMillis(1)).answered(failure);
+                List.<ProviderResponse>of(new Declined("no"), new Rejected("no"), new NotProcessed("no"))) {
+            var it = anOrder().paying().at(DUE.minusMillis(1)).afterResponse(failure);
             assertThat(it.order)
                     .extracting(Order::status, Order::dueAt)
                     .containsExactly(OrderStatus.NOTPAYED, DUE);
             assertThat(it.paying().payment.attempt()).isEqualTo(2);
 
-            assertThat(it.at(DUE).answered(failure).batch.events())
+            assertThat(it.at(DUE).afterResponse(failure).batch.events())
                     .hasExactlyElementsOfTypes(PaymentTimedOut.class);
             assertThat(it.payment.status()).isEqualTo(PaymentStatus.RETURNING);
         }
     }
 
     @Test
-    void an_answer_to_an_earlier_attempt_changes_nothing() {
+    void a_response_to_an_earlier_attempt_changes_nothing() {
         var it = anOrder().paying();
         var first = it.payment;
-        it.answered(new Declined("no")).paying();
+        it.afterResponse(new Declined("no")).paying();
 
         boolean isApplied =
-                it.change(locked -> locked.payment().applyAnswer(first, new Authorized("pay_1")));
+                it.change(locked -> locked.payment().applyResponse(first, new Authorized("pay_1")));
 
         assertThat(isApplied).isFalse();
         it.assertUnchanged();
         it.then(locked ->
-                assertThat(locked.payment().applyAnswer(it.payment, new Authorized(null)))
+                assertThat(locked.payment().applyResponse(it.payment, new Authorized(null)))
                         .isTrue());
     }
 
     @Test
-    void a_provider_that_does_not_answer_is_asked_less_and_less_often() {
+    void a_provider_that_does_not_respond_is_retried_with_backoff() {
         var it = anOrder().paying();
 
         var delays =
-                Stream.generate(() -> it.answered(new Unknown("down")).payment.dueAt())
+                Stream.generate(() -> it.afterResponse(new Unknown("down")).payment.dueAt())
                         .limit(5)
                         .map(due -> Duration.between(NOON, due).toMillis());
 
@@ -267,8 +267,8 @@ class PaymentRulesTest {
     }
 
     @Test
-    void a_refused_capture_ends_the_order() {
-        var it = anOrder().authorized().committed().answered(new CaptureRefused("expired"));
+    void a_rejected_capture_ends_the_order() {
+        var it = anOrder().authorized().committed().afterResponse(new CaptureRejected("expired"));
 
         assertThat(it.event(OrderCancelRequested.class).reason()).isEqualTo(CancelReason.OVERDUE);
         assertThat(it.payment)
@@ -287,7 +287,7 @@ class PaymentRulesTest {
     }
 
     @Test
-    void a_charge_that_we_never_confirmed_goes_back_once_its_order_has_ended() {
+    void a_charge_that_we_never_confirmed_is_refunded_once_its_order_has_ended() {
         var it = anOrder().paymentRequested();
         assertThat(report(it, Money.CAPTURED)).isTrue();
         it.assertUnchanged();
@@ -302,17 +302,17 @@ class PaymentRulesTest {
     }
 
     @Test
-    void a_charge_that_arrives_during_the_release_has_to_be_reported_again_and_goes_back_once() {
-        var it = anOrder().paying().answered(new Declined("no")).cancelled();
+    void a_charge_that_arrives_during_the_release_has_to_be_reported_again_and_is_refunded_once() {
+        var it = anOrder().paying().afterResponse(new Declined("no")).cancelled();
         assertThat(report(it, Money.CAPTURED)).isFalse();
         it.assertUnchanged();
 
-        assertThat(report(it.answered(new Released()), Money.CAPTURED)).isTrue();
+        assertThat(report(it.afterResponse(new Released()), Money.CAPTURED)).isTrue();
 
         assertThat(it.batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.RETURNING);
-        assertThat(report(it.answered(new RefundDue(TOTAL)), Money.CAPTURED)).isTrue();
+        assertThat(report(it.afterResponse(new RefundDue(TOTAL)), Money.CAPTURED)).isTrue();
         it.assertUnchanged();
     }
 
@@ -321,8 +321,8 @@ class PaymentRulesTest {
         return it.change(locked -> locked.payment().reported(intent));
     }
 
-    private static Outcome refusal(StoredOrder it) {
+    private static Outcome rejection(StoredOrder it) {
         it.then(locked -> locked.payment().start(CARD)).assertUnchanged();
-        return PaymentRules.refusal(it.order, it.fulfilment, it.now).orElseThrow();
+        return PaymentRules.rejection(it.order, it.fulfilment, it.now).orElseThrow();
     }
 }

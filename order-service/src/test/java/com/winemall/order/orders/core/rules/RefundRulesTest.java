@@ -15,7 +15,7 @@ import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
@@ -35,16 +35,16 @@ class RefundRulesTest {
     private final StoredOrder it = anOrder();
 
     @Test
-    void the_customer_is_told_once_and_staff_learn_of_a_later_failure() {
-        var asked = requested();
-        answer(new Refunded());
+    void the_customer_is_notified_once_and_staff_learn_of_a_later_failure() {
+        var submitted = requested();
+        respond(new Refunded());
         assertThat(it.event(OrderRefunded.class).amount()).isEqualTo(TOTAL);
         assertThat(it.event(OrderRefunded.class).inFull()).isTrue();
         assertThat(it.batch.visiblyChangedOrders()).hasSize(1);
-        assertThat(answer(new Refunded()).batch.events()).isEmpty();
-        it.then(locked -> locked.refunds().answered(asked, new RefundPending())).assertUnchanged();
+        assertThat(respond(new Refunded()).batch.events()).isEmpty();
+        it.then(locked -> locked.refunds().applyResponse(submitted, new RefundPending())).assertUnchanged();
 
-        answer(new RefundFailed("card closed"));
+        respond(new RefundFailed("card closed"));
 
         assertThat(it.event(OrderEvent.RefundFailed.class).wasConfirmed()).isTrue();
     }
@@ -53,11 +53,11 @@ class RefundRulesTest {
     void the_ledger_reverses_a_refund_that_fails_later_and_has_what_staff_pay_instead() {
         requested();
 
-        assertThat(answer(new RefundPending()).batch.returnedMoney()).isEmpty();
-        assertThat(answer(new Refunded()).batch.returnedMoney())
+        assertThat(respond(new RefundPending()).batch.returnedMoney()).isEmpty();
+        assertThat(respond(new Refunded()).batch.returnedMoney())
                 .containsExactly(new ReturnedMoney(it.now, ID, Kind.REFUND, TOTAL));
-        assertThat(answer(new Refunded()).batch.returnedMoney()).isEmpty();
-        assertThat(answer(new RefundFailed("card closed")).batch.returnedMoney())
+        assertThat(respond(new Refunded()).batch.returnedMoney()).isEmpty();
+        assertThat(respond(new RefundFailed("card closed")).batch.returnedMoney())
                 .containsExactly(new ReturnedMoney(it.now, ID, Kind.REFUND, -TOTAL));
         settle();
         assertThat(it.batch.returnedMoney())
@@ -66,18 +66,18 @@ class RefundRulesTest {
 
     @Test
     void the_event_names_the_wines_that_are_refunded_and_those_that_stay() {
-        var wanted =
+        var request =
                 new AdjustOrder(
                         List.of(new OrderLine(StoredOrder.ALMAVIVA, 1)), null, "cork", null, false);
-        var asked =
+        var submitted =
                 it.delivered()
-                        .then(locked -> locked.adjustments().refund(wanted))
+                        .then(locked -> locked.adjustments().refund(request))
                         .batch
-                        .refundCalls()
+                        .requestedRefunds()
                         .getFirst();
 
         var event =
-                it.then(locked -> locked.refunds().answered(asked, new Refunded()))
+                it.then(locked -> locked.refunds().applyResponse(submitted, new Refunded()))
                         .event(OrderRefunded.class);
 
         var almaviva =
@@ -93,7 +93,7 @@ class RefundRulesTest {
     void the_refund_of_a_cancelled_order_is_for_all_its_wines() {
         requested();
 
-        var event = answer(new Refunded()).event(OrderRefunded.class);
+        var event = respond(new Refunded()).event(OrderRefunded.class);
 
         assertThat(event.removed())
                 .extracting(line -> line.title().en())
@@ -108,12 +108,12 @@ class RefundRulesTest {
         assertThat(settle()).isEmpty();
 
         assertThat(
-                        answer(new RefundFailed("no"))
+                        respond(new RefundFailed("no"))
                                 .event(OrderEvent.RefundFailed.class)
                                 .wasConfirmed())
                 .isFalse();
         assertThat(retry()).map(Refund::attempt).contains(2);
-        answer(new RefundFailed("no"));
+        respond(new RefundFailed("no"));
         assertThat(settle()).map(Refund::state).contains(RefundState.SETTLED);
         assertThat(it.event(OrderRefunded.class).settlement()).isEqualTo("Cash");
     }
@@ -131,7 +131,7 @@ class RefundRulesTest {
     void a_refund_cannot_be_settled_during_a_dispute(boolean isTestPayment) {
         it.mode = new PaymentMode("KRW", isTestPayment);
         requested();
-        answer(new RefundFailed("no"));
+        respond(new RefundFailed("no"));
 
         it.disputed(dispute(DisputeStatus.OPEN));
         assertThat(settle()).isEmpty();
@@ -140,22 +140,22 @@ class RefundRulesTest {
     }
 
     private Refund requested() {
-        return it.paid().cancelled().answered(new RefundDue(TOTAL)).batch.refundCalls().getFirst();
+        return it.paid().cancelled().afterResponse(new RefundDue(TOTAL)).batch.requestedRefunds().getFirst();
     }
 
     private OrderRefunded refunded(long amount) {
-        var wanted = new AdjustOrder(List.of(), amount, "goodwill", null, false);
-        var asked =
-                it.then(locked -> locked.adjustments().refund(wanted))
+        var request = new AdjustOrder(List.of(), amount, "goodwill", null, false);
+        var submitted =
+                it.then(locked -> locked.adjustments().refund(request))
                         .batch
-                        .refundCalls()
+                        .requestedRefunds()
                         .getFirst();
-        return it.then(locked -> locked.refunds().answered(asked, new Refunded()))
+        return it.then(locked -> locked.refunds().applyResponse(submitted, new Refunded()))
                 .event(OrderRefunded.class);
     }
 
-    private StoredOrder answer(RefundAnswer answer) {
-        return it.then(locked -> locked.refunds().answered(it.refunds.get(ID.value()), answer));
+    private StoredOrder respond(RefundResponse response) {
+        return it.then(locked -> locked.refunds().applyResponse(it.refunds.get(ID.value()), response));
     }
 
     private Optional<Refund> retry() {

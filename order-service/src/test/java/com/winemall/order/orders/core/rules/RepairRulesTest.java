@@ -23,7 +23,7 @@ import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
@@ -118,7 +118,7 @@ class RepairRulesTest {
                 .extracting(Refund::state)
                 .containsExactly(RefundState.REFUNDED);
         assertThat(it.batch.events()).hasAtLeastOneElementOfType(OrderRefunded.class);
-        assertThat(it.batch.refundCalls()).isEmpty();
+        assertThat(it.batch.requestedRefunds()).isEmpty();
     }
 
     @Test
@@ -244,7 +244,7 @@ class RepairRulesTest {
         return taken(refunded, Map.of());
     }
 
-    private static Intent taken(long refunded, Map<String, RefundAnswer> refunds) {
+    private static Intent taken(long refunded, Map<String, RefundResponse> refunds) {
         return new Intent(
                 refunded == TOTAL ? Money.RETURNED : Money.CAPTURED,
                 1,

@@ -55,12 +55,12 @@ class ReplacementRulesTest {
     }
 
     @Test
-    void a_replacement_is_refused_at_once_while_a_sale_has_all_bottles() {
+    void a_replacement_is_rejected_at_once_while_a_sale_has_all_bottles() {
         var one = List.of(new OrderLine(ALMAVIVA, 1));
 
-        var refused = it.change(order -> order.replacements().place(one, LEE, Map.of(ALMAVIVA, 0)));
+        var rejected = it.change(order -> order.replacements().place(one, LEE, Map.of(ALMAVIVA, 0)));
 
-        assertThat(refused).isEqualTo(new Outcome.OutOfStock(ALMAVIVA, 0));
+        assertThat(rejected).isEqualTo(new Outcome.OutOfStock(ALMAVIVA, 0));
         it.assertUnchanged();
         it.change(order -> order.replacements().place(one, LEE, Map.of(ALMAVIVA, 1)));
         assertThat(it.event(OrderPlaced.class).replacesBottles()).isTrue();
@@ -117,9 +117,9 @@ class ReplacementRulesTest {
                                 null,
                                 null,
                                 null))
-                .answered(new PaymentProvider.Authorized(null))
+                .afterResponse(new PaymentProvider.Authorized(null))
                 .committed()
-                .answered(new PaymentProvider.Captured());
+                .afterResponse(new PaymentProvider.Captured());
         assertThat(replacement.event(OrderPaid.class).purchase().replaces()).isEqualTo(ID);
         var refunded = it.copy();
         refunded.refund(ALMAVIVA, 2, false);
@@ -134,7 +134,7 @@ class ReplacementRulesTest {
 
     @Test
     void only_bottles_that_were_sent_and_are_paid_for_are_replaced() {
-        it.announce(BAROLO, 1);
+        it.requestWithdrawal(BAROLO, 1);
 
         assertThat(
                         List.of(

@@ -70,7 +70,7 @@ class RepublishRulesTest {
     @Test
     void paid_refunds_of_the_same_amount_are_numbered_and_follow_earlier_events() {
         var it = anOrder(TO_ADDRESS).delivered();
-        it.at(day(1)).announce(BAROLO, 1);
+        it.at(day(1)).requestWithdrawal(BAROLO, 1);
         it.at(day(2)).refund(ALMAVIVA, 1, false);
         it.refund(ALMAVIVA, 1, false);
         assertThat(items(it)).noneMatch(item -> item.startsWith("ORDER_REFUNDED"));
@@ -92,7 +92,7 @@ class RepublishRulesTest {
     @Test
     void a_withdrawal_that_was_received_in_parts_is_republished_as_a_whole() {
         var it = anOrder(TO_ADDRESS).delivered();
-        var id = it.announce(ALMAVIVA, 2);
+        var id = it.requestWithdrawal(ALMAVIVA, 2);
         var sent = it.event(WithdrawalRequested.class);
         it.receive(id, 1, 0, true);
 

@@ -50,7 +50,7 @@ class VatRulesTest {
     private static final Fulfilment PICKUP = Fulfilment.pickup(StoredOrder.STORE.id());
 
     @Test
-    void the_customer_pays_the_same_everywhere_and_is_told_the_vat_of_the_destination() {
+    void the_customer_pays_the_same_everywhere_and_is_notified_of_the_vat_of_the_destination() {
         var paid =
                 Stream.of(SEOUL, BERLIN, TOKYO)
                         .map(it -> unpaid(it).paid().event(OrderEvent.OrderPaid.class))
@@ -163,10 +163,10 @@ class VatRulesTest {
         var jeju = to("KR", "63122");
 
         Outcome nearby = it.change(order -> order.box().changeAddress(to("KR", "04525"), false));
-        Outcome refused = it.change(order -> order.box().changeAddress(jeju, false));
+        Outcome rejected = it.change(order -> order.box().changeAddress(jeju, false));
 
         assertThat(nearby).isInstanceOf(Outcome.Done.class);
-        assertThat(refused).isEqualTo(new Outcome.CountryIsFixed());
+        assertThat(rejected).isEqualTo(new Outcome.CountryIsFixed());
         assertThat(it.order.conditions().vat()).isEqualTo(OF_SHOP);
         redirect(it, jeju);
         assertThat(it.order.conditions().vat().percent()).isEqualByComparingTo("5");
@@ -191,7 +191,7 @@ class VatRulesTest {
     @Test
     void an_export_inside_the_vat_area_is_taxed_when_it_is_paid_even_if_its_zone_is_gone() {
         var it = unpaid(SEOUL);
-        it.order.agree(it.order.conditions().with(FALSE_EXPORT));
+        it.order.setConditions(it.order.conditions().with(FALSE_EXPORT));
         it.fulfilment = sendingTo(zone("JP", EXPORT));
 
         assertThat(it.paid().order.conditions().vat()).isEqualTo(OF_SHOP);
@@ -200,7 +200,7 @@ class VatRulesTest {
     @Test
     void staff_rebook_a_paid_export_inside_the_vat_area_by_saving_its_address() {
         var it = unpaid(SEOUL).paid();
-        it.order.agree(it.order.conditions().with(FALSE_EXPORT));
+        it.order.setConditions(it.order.conditions().with(FALSE_EXPORT));
 
         redirect(it, SEOUL);
 
@@ -248,20 +248,20 @@ class VatRulesTest {
 
     @Test
     void the_rate_is_that_of_the_moment_in_which_the_money_is_taken() {
-        var authorized = payingBeforeNewYear().answered(new Authorized("pay_1"));
-        var charged = payingBeforeNewYear().answered(new Charged("pay_1"));
-        var chargedLate = payingBeforeNewYear().at(NEW_YEAR).answered(new Charged("pay_1"));
+        var authorized = payingBeforeNewYear().afterResponse(new Authorized("pay_1"));
+        var charged = payingBeforeNewYear().afterResponse(new Charged("pay_1"));
+        var chargedLate = payingBeforeNewYear().at(NEW_YEAR).afterResponse(new Charged("pay_1"));
 
         assertThat(Stream.of(authorized, charged, chargedLate))
-                .map(it -> it.at(NEW_YEAR).committed().answered(new Captured()))
+                .map(it -> it.at(NEW_YEAR).committed().afterResponse(new Captured()))
                 .map(it -> it.order.conditions().vatPercent().intValue())
                 .containsExactly(21, 19, 21);
     }
 
     @Test
     void a_paid_order_that_moves_after_a_change_has_the_rate_of_the_day_of_its_payment() {
-        var it = payingBeforeNewYear().answered(new Charged("pay_1")).committed();
-        it.answered(new Captured()).at(NEW_YEAR);
+        var it = payingBeforeNewYear().afterResponse(new Charged("pay_1")).committed();
+        it.afterResponse(new Captured()).at(NEW_YEAR);
 
         redirect(it, SEOUL);
 
@@ -287,16 +287,16 @@ class VatRulesTest {
         assertThat(it.order.handover().country()).isEqualTo("DE");
     }
 
-    private static StoredOrder unpaid(Fulfilment wanted) {
-        var it = StoredOrder.anOrder(wanted);
+    private static StoredOrder unpaid(Fulfilment requested) {
+        var it = StoredOrder.anOrder(requested);
         it.vat = new Vat(BigDecimal.TEN);
         it.fulfilment = sendingTo(zone("KR", null), zone("DE", rateOf(19)), zone("JP", EXPORT));
-        return it.after(StoredOrder.completed(2, 0, wanted == null ? 0 : 3_000));
+        return it.after(StoredOrder.completed(2, 0, requested == null ? 0 : 3_000));
     }
 
     /// The rates of the shop and of Germany rise from 19 to 21 % on New Year's Day.
-    private static StoredOrder withRisingRates(Fulfilment wanted) {
-        var it = StoredOrder.anOrder(wanted).at(NEW_YEAR.minusSeconds(1));
+    private static StoredOrder withRisingRates(Fulfilment requested) {
+        var it = StoredOrder.anOrder(requested).at(NEW_YEAR.minusSeconds(1));
         it.vat = new Vat(BigDecimal.valueOf(19), TO_21);
         var german = new ZoneVat(ZoneVat.Kind.OWN_RATE, BigDecimal.valueOf(19), TO_21);
         it.fulfilment = sendingTo(zone("KR", null), zone("DE", german));
@@ -344,14 +344,14 @@ class VatRulesTest {
                 vat);
     }
 
-    private static VatRate choose(StoredOrder order, Fulfilment wanted) {
-        Outcome outcome = order.change(it -> it.fulfilment().choose(wanted));
+    private static VatRate choose(StoredOrder order, Fulfilment requested) {
+        Outcome outcome = order.change(it -> it.fulfilment().choose(requested));
         assertThat(outcome).isInstanceOf(Outcome.Done.class);
         return order.order.conditions().vat();
     }
 
-    private static void redirect(StoredOrder order, Fulfilment wanted) {
-        Outcome outcome = order.change(it -> it.box().changeAddress(wanted, true));
+    private static void redirect(StoredOrder order, Fulfilment requested) {
+        Outcome outcome = order.change(it -> it.box().changeAddress(requested, true));
         assertThat(outcome).isInstanceOf(Outcome.Done.class);
     }
 

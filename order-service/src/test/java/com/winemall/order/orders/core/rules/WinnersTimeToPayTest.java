@@ -20,23 +20,23 @@ class WinnersTimeToPayTest {
     @Test
     void the_time_starts_with_the_first_report_of_the_email() {
         var sent = NOON.plusSeconds(90);
-        stored.paymentRequested().at(sent).then(it -> it.deadlines().told(sent));
+        stored.paymentRequested().at(sent).then(it -> it.deadlines().winnerNotified(sent));
         assertThat(extendHold()).isEqualTo(sent.plus(WINDOW));
 
-        stored.then(it -> it.deadlines().told(sent.plusSeconds(60))).assertUnchanged();
+        stored.then(it -> it.deadlines().winnerNotified(sent.plusSeconds(60))).assertUnchanged();
 
         assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
     }
 
     @Test
     void a_report_that_overtakes_the_saga_still_counts() {
-        stored.then(it -> it.deadlines().told(NOON)).paymentRequested().due();
+        stored.then(it -> it.deadlines().winnerNotified(NOON)).paymentRequested().due();
 
         assertThat(extendHold()).isEqualTo(NOON.plus(WINDOW));
     }
 
     @Test
-    void a_winner_who_was_not_told_keeps_the_bottles_for_three_days() {
+    void a_winner_who_was_not_notified_keeps_the_bottles_for_three_days() {
         stored.paymentRequested().due();
         assertThat(extendHold()).isEqualTo(DUE.plus(WINDOW));
 
@@ -48,6 +48,6 @@ class WinnersTimeToPayTest {
     private Instant extendHold() {
         var command = stored.batch.commands().getLast();
         var reply = new HoldExtended(command.commandId(), command.orderId(), command.until());
-        return stored.then(it -> it.extension().answered(reply)).order.paymentDueAt();
+        return stored.then(it -> it.extension().applyReply(reply)).order.paymentDueAt();
     }
 }

@@ -27,7 +27,7 @@ class WithdrawalEventsTest {
     private final long version = stored.order.version();
 
     @Test
-    void a_withdrawal_is_confirmed_and_so_is_its_refusal_once() {
+    void a_withdrawal_is_confirmed_and_so_is_its_rejection_once() {
         var id = withdraw();
         assertThat(stored.batch.events())
                 .containsExactly(
@@ -39,7 +39,7 @@ class WithdrawalEventsTest {
                                 NOON,
                                 WithdrawalReason.CHANGED_MIND));
 
-        stored.then(it -> it.withdrawals().refuse(id, "It was opened."));
+        stored.then(it -> it.withdrawals().reject(id, "It was opened."));
 
         assertThat(stored.batch.events())
                 .containsExactly(
@@ -51,16 +51,16 @@ class WithdrawalEventsTest {
                                 true,
                                 "It was opened.",
                                 NOON));
-        stored.then(it -> it.withdrawals().refuse(id, "It was opened.")).assertUnchanged();
+        stored.then(it -> it.withdrawals().reject(id, "It was opened.")).assertUnchanged();
     }
 
     @Test
-    void a_customer_who_keeps_the_wine_is_not_told_of_a_refusal() {
+    void a_customer_who_keeps_the_wine_is_not_notified_of_a_rejection() {
         var id = withdraw();
 
         stored.then(it -> it.withdrawals().end(id));
 
-        assertThat(stored.event(WithdrawalEnded.class).refused()).isFalse();
+        assertThat(stored.event(WithdrawalEnded.class).rejected()).isFalse();
     }
 
     private UUID withdraw() {

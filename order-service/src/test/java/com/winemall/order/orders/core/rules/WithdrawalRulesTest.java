@@ -38,7 +38,7 @@ class WithdrawalRulesTest {
     @Test
     void
             a_bottle_that_the_office_has_refunded_and_restocked_is_not_refunded_or_restocked_by_its_receipt() {
-        var withdrawal = it.announce(BAROLO, 1);
+        var withdrawal = it.requestWithdrawal(BAROLO, 1);
         it.refund(BAROLO, 1, true);
         assertThat(it.event(OrderAdjusted.class).left())
                 .containsExactly(new AdjustedLine(BAROLO, 2, 0));
@@ -51,7 +51,7 @@ class WithdrawalRulesTest {
 
     @Test
     void a_bottle_that_was_refunded_in_advance_is_restocked_when_it_has_come_back() {
-        var withdrawal = it.announce(BAROLO, 1);
+        var withdrawal = it.requestWithdrawal(BAROLO, 1);
         it.refund(BAROLO, 1, false);
         assertThat(it.event(OrderAdjusted.class).left())
                 .containsExactly(new AdjustedLine(BAROLO, 2, 1));
@@ -68,7 +68,7 @@ class WithdrawalRulesTest {
 
     @Test
     void only_staff_can_do_without_a_bottle_that_was_refunded_in_advance() {
-        var withdrawal = it.announce(BAROLO, 1);
+        var withdrawal = it.requestWithdrawal(BAROLO, 1);
         it.refund(BAROLO, 1, false);
 
         assertThat(it.receive(withdrawal, null, 1, true)).isInstanceOf(Outcome.NotPossible.class);
@@ -81,8 +81,8 @@ class WithdrawalRulesTest {
     }
 
     @Test
-    void a_corked_bottle_can_be_refunded_beside_one_that_is_given_back() {
-        var withdrawal = it.announce(BAROLO, 2);
+    void a_corked_bottle_can_be_refunded_beside_one_that_is_returned() {
+        var withdrawal = it.requestWithdrawal(BAROLO, 2);
 
         assertThat(refundOthers(2)).isInstanceOf(AdjustOrder.Outcome.TooMuch.class);
         assertThat(refundOthers(1)).isInstanceOf(AdjustOrder.Outcome.Adjusted.class);
@@ -90,16 +90,16 @@ class WithdrawalRulesTest {
 
         assertThat(it.event(OrderAdjusted.class).left())
                 .containsExactly(new AdjustedLine(BAROLO, 0, 1));
-        assertThat(it.payment.rest()).isZero();
+        assertThat(it.payment.refundableAmount()).isZero();
     }
 
     @Test
     void a_return_is_received_in_part_and_less_a_deduction_and_only_once() {
-        var withdrawal = it.announce(BAROLO, 2);
+        var withdrawal = it.requestWithdrawal(BAROLO, 2);
 
         it.receive(withdrawal, 1, 53_000, false);
 
-        var refund = it.batch.refundCalls().getFirst();
+        var refund = it.batch.requestedRefunds().getFirst();
         assertThat(refund.amount()).isEqualTo(47_000);
         assertThat(it.withdrawals.values())
                 .extracting(Withdrawal::quantity, Withdrawal::status, Withdrawal::deduction)
@@ -110,7 +110,7 @@ class WithdrawalRulesTest {
         assertThat(
                         it.then(locked ->
                                         locked.refunds()
-                                                .answered(refund, new PaymentProvider.Refunded()))
+                                                .applyResponse(refund, new PaymentProvider.Refunded()))
                                 .event(OrderRefunded.class)
                                 .deduction())
                 .isEqualTo(53_000);
@@ -118,7 +118,7 @@ class WithdrawalRulesTest {
 
     @Test
     void a_receipt_of_too_many_bottles_or_with_too_large_a_deduction_changes_nothing() {
-        var withdrawal = it.announce(BAROLO, 1);
+        var withdrawal = it.requestWithdrawal(BAROLO, 1);
 
         assertThat(it.receive(withdrawal, 2, 0, true)).isInstanceOf(Outcome.NotPossible.class);
         it.assertUnchanged();
@@ -130,7 +130,7 @@ class WithdrawalRulesTest {
     @Test
     void no_return_is_awaited_of_an_order_that_never_left_and_is_cancelled() {
         var unsent = anOrder(TO_ADDRESS).paid().then(locked -> locked.shipping().ship(PARCEL));
-        unsent.announce(ALMAVIVA, 2);
+        unsent.requestWithdrawal(ALMAVIVA, 2);
         unsent.then(locked -> locked.shipping().withdrawShipment());
 
         unsent.cancel(BY_CUSTOMER, ALMAVIVA, 1);
@@ -147,7 +147,7 @@ class WithdrawalRulesTest {
         // The seventh day is Sunday 8 March.
         it.publicHolidays = (_, day) -> day.equals(LocalDate.of(2026, 3, 9));
 
-        assertThat(it.at(day(9)).announce(BAROLO, 1)).isNotNull();
+        assertThat(it.at(day(9)).requestWithdrawal(BAROLO, 1)).isNotNull();
         Outcome late =
                 it.at(day(10))
                         .change(locked ->
@@ -159,7 +159,7 @@ class WithdrawalRulesTest {
     }
 
     @Test
-    void closed_days_do_not_count_for_the_time_to_give_wine_back() {
+    void closed_days_do_not_count_for_the_time_to_return_wine() {
         assertThat(WithdrawalPeriod.of(it.order, LAW, it.closedDays, it.publicHolidays).end())
                 .isEqualTo("2026-03-10T00:00:00Z");
 
@@ -167,13 +167,13 @@ class WithdrawalRulesTest {
 
         assertThat(WithdrawalPeriod.of(it.order, LAW, it.closedDays, it.publicHolidays).end())
                 .isEqualTo("2026-03-20T00:00:00Z");
-        assertThat(it.announce(BAROLO, 1)).isNotNull();
+        assertThat(it.requestWithdrawal(BAROLO, 1)).isNotNull();
     }
 
     @Test
     void bottles_that_were_announced_cannot_be_announced_again() {
         var order = StoredOrder.anOrder(StoredOrder.TO_ADDRESS).delivered();
-        order.announce(ALMAVIVA, 1);
+        order.requestWithdrawal(ALMAVIVA, 1);
 
         var outcome =
                 order.change(locked ->
@@ -186,12 +186,12 @@ class WithdrawalRulesTest {
     private Outcome end(UUID withdrawal, boolean byStaff) {
         return it.change(locked ->
                 byStaff
-                        ? locked.withdrawals().refuse(withdrawal, null)
+                        ? locked.withdrawals().reject(withdrawal, null)
                         : locked.withdrawals().end(withdrawal));
     }
 
     private AdjustOrder.Outcome refundOthers(int quantity) {
-        var wanted =
+        var request =
                 new AdjustOrder(
                         List.of(new OrderLine(BAROLO, quantity)),
                         null,
@@ -201,6 +201,6 @@ class WithdrawalRulesTest {
                         new AmountFor.WholeOrder(),
                         true,
                         null);
-        return it.change(locked -> locked.adjustments().refund(wanted));
+        return it.change(locked -> locked.adjustments().refund(request));
     }
 }

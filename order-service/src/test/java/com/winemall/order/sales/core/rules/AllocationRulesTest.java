@@ -30,7 +30,7 @@ import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.sale.Leftover;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.shares.AllocationOrderResult;
 import com.winemall.order.sales.core.shares.LockedShare;
@@ -60,7 +60,7 @@ class AllocationRulesTest {
         assertThat(
                         early.<AllocationOrderResult>changeShare(
                                 KIM, it -> it.take(Map.of(StoredSale.ID, 1), null)))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.NotOpen(NOON)));
+                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.NotOpen(NOON)));
         assertThat(early.whenDue().notices)
                 .containsExactly(
                         new AllocationOffered(
@@ -146,7 +146,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void customers_with_units_left_to_take_hear_of_an_early_end() {
+    void customers_with_units_left_to_take_are_notified_of_an_early_end() {
         stored.list(Map.of(KIM, 2, LEE, 2));
         take(KIM, 1);
         take(LEE, 2);
@@ -162,8 +162,8 @@ class AllocationRulesTest {
         stored.list(Map.of(KIM, 2, LEE, 2));
         stored.notices.clear();
 
-        stored.then(it -> it.list().offerAgain(Set.of(LEE)));
-        stored.at(END).then(it -> it.list().offerAgain(Set.of(KIM)));
+        stored.then(it -> it.list().resendOffers(Set.of(LEE)));
+        stored.at(END).then(it -> it.list().resendOffers(Set.of(KIM)));
 
         assertThat(stored.notices)
                 .hasOnlyElementsOfType(AllocationOffered.class)
@@ -177,7 +177,7 @@ class AllocationRulesTest {
             var lost = it.commands.getLast();
             it.commands.clear();
 
-            it.then(locked -> locked.allotment().repeatRequest());
+            it.then(locked -> locked.allotment().resendRequest());
 
             assertThat(it.commands).singleElement().hasSameClassAs(lost);
             assertThat(it.commands.getFirst().commandId()).isNotEqualTo(lost.commandId());
@@ -185,7 +185,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void the_log_tells_staff_what_became_of_each_offer() {
+    void the_log_shows_staff_what_became_of_each_offer() {
         stored.list(Map.of(KIM, 2, LEE, 3));
         stored.log.clear();
 
@@ -230,8 +230,8 @@ class AllocationRulesTest {
         var raised = stored.changeShare(KIM, it -> it.request(StoredSale.ID, 2));
         var withdrawn = stored.changeShare(KIM, it -> it.request(StoredSale.ID, 0));
 
-        assertThat(declined).contains(new SaleRefusal.Ended(END));
-        assertThat(raised).contains(new SaleRefusal.Ended(END));
+        assertThat(declined).contains(new SaleRejection.Ended(END));
+        assertThat(raised).contains(new SaleRejection.Ended(END));
         assertThat(withdrawn).isEmpty();
         assertThat(stored.shares.get(KIM).requested()).isZero();
     }
@@ -240,15 +240,15 @@ class AllocationRulesTest {
     void a_list_promises_no_more_than_there_is_and_no_less_than_was_taken() {
         stored.list(Map.of(KIM, 3));
         take(KIM, 2);
-        stored.change(it -> it.list().give(LEE, 1, STAFF));
+        stored.change(it -> it.list().grantManually(LEE, 1, STAFF));
 
-        assertThat(stored.list(Map.of(KIM, 5))).contains(new SaleRefusal.TooFewUnits(5, 4));
-        assertThat(stored.list(Map.of(KIM, 1))).contains(new SaleRefusal.LessThanTaken(0, 2));
+        assertThat(stored.list(Map.of(KIM, 5))).contains(new SaleRejection.TooFewUnits(5, 4));
+        assertThat(stored.list(Map.of(KIM, 1))).contains(new SaleRejection.LessThanTaken(0, 2));
         assertThat(stored.list(Map.of(KIM, 4))).isEmpty();
-        assertThat(stored.<AllocationOrderResult>change(it -> it.list().give(LEE, 1, STAFF)))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.TooFewUnits(1, 0)));
+        assertThat(stored.<AllocationOrderResult>change(it -> it.list().grantManually(LEE, 1, STAFF)))
+                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.TooFewUnits(1, 0)));
         assertThat(stored.at(END).list(Map.of(KIM, 2)))
-                .containsInstanceOf(SaleRefusal.WrongStatus.class);
+                .containsInstanceOf(SaleRejection.WrongStatus.class);
     }
 
     @Test
@@ -256,9 +256,9 @@ class AllocationRulesTest {
         var early = planned(ALLOCATION);
         early.list(Map.of(KIM, 4));
 
-        assertThat(early.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(3))))
-                .contains(new SaleRefusal.TooFewUnits(4, 3));
-        assertThat(early.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(4))))
+        assertThat(early.<Optional<SaleRejection>>change(it -> it.planning().replan(plan(3))))
+                .contains(new SaleRejection.TooFewUnits(4, 3));
+        assertThat(early.<Optional<SaleRejection>>change(it -> it.planning().replan(plan(4))))
                 .isEmpty();
     }
 
@@ -267,25 +267,25 @@ class AllocationRulesTest {
         stored.list(Map.of(KIM, 3));
         assertThat(take(KIM, 4))
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(
-                                new SaleRefusal.MoreThanTheShare(StoredSale.WINE, 3)));
+                        new AllocationOrderResult.Rejected(
+                                new SaleRejection.MoreThanTheShare(StoredSale.WINE, 3)));
         take(KIM, 2);
         var first = stored.orders.getLast();
 
         assertThat(first.origin()).isEqualTo(OrderOrigin.SHARE);
         assertThat(take(KIM, 1))
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(new SaleRefusal.TakenBefore(first.id())));
+                        new AllocationOrderResult.Rejected(new SaleRejection.AlreadyOrdered(first.id())));
         stored.states.put(first.id(), AllocationOrder.State.ENDING);
         assertThat(take(KIM, 2))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.NotBackYet()));
+                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.UnitsNotReleased()));
         stored.states.put(first.id(), AllocationOrder.State.ENDED);
         assertThat(take(KIM, 3)).isInstanceOf(AllocationOrderResult.Placed.class);
         stored.states.put(stored.orders.getLast().id(), AllocationOrder.State.PAID);
         assertThat(take(KIM, 1))
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(
-                                new SaleRefusal.TakenBefore(stored.orders.getLast().id())));
+                        new AllocationOrderResult.Rejected(
+                                new SaleRejection.AlreadyOrdered(stored.orders.getLast().id())));
     }
 
     @Test
@@ -300,7 +300,7 @@ class AllocationRulesTest {
         assertThat(
                         stored.<AllocationOrderResult>changeShare(
                                 KIM, it -> it.take(Map.of(StoredSale.ID, 1), "key")))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.KeyReused()));
+                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.KeyReused()));
         assertThat(stored.orders).hasSize(1);
     }
 
@@ -316,8 +316,8 @@ class AllocationRulesTest {
         assertThat(stored.notices).hasExactlyElementsOfTypes(AllocationOffered.class);
         assertThat(stored.log).filteredOn(it -> it.action() == Action.UNLISTED).hasSize(1);
         assertThat(take(KIM, 1))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.NoShare()));
-        assertThat(request(KIM, 1)).contains(new SaleRefusal.NoShare());
+                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.NoShare()));
+        assertThat(request(KIM, 1)).contains(new SaleRejection.NoShare());
         assertThat(stored.ended().orders).hasSize(1);
     }
 
@@ -346,7 +346,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void the_rest_for_a_release_that_has_ended_waits_for_staff() {
+    void the_leftover_for_a_release_that_has_ended_waits_for_staff() {
         stored.transferTarget = SaleStatus.CLOSING;
 
         assertThat(stored.then(it -> it.closing().choose(FOR_A_RELEASE)).ended().sale.status())
@@ -356,7 +356,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void the_rest_waits_for_a_release_that_is_getting_its_own_units() {
+    void the_leftover_waits_for_a_release_that_is_getting_its_own_units() {
         stored.transferTarget = SaleStatus.ALLOTTING;
         assertThat(stored.then(it -> it.closing().choose(FOR_A_RELEASE)).ended().sale.status())
                 .isEqualTo(SaleStatus.SETTLED);
@@ -368,10 +368,10 @@ class AllocationRulesTest {
     }
 
     @Test
-    void an_allocation_closes_when_staff_have_given_its_whole_rest_away() {
+    void an_allocation_closes_when_staff_have_given_its_whole_leftover_away() {
         stored.then(it -> it.closing().choose(FOR_STAFF))
                 .ended()
-                .change(it -> it.list().give(KIM, 5, STAFF));
+                .change(it -> it.list().grantManually(KIM, 5, STAFF));
 
         assertThat(stored.orders).extracting(Order::origin).containsExactly(OrderOrigin.STAFF);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.SETTLED);
@@ -380,35 +380,35 @@ class AllocationRulesTest {
     }
 
     @Test
-    void the_rest_that_is_kept_for_staff_can_be_written_off() {
+    void the_leftover_that_is_kept_for_staff_can_be_written_off() {
         stored.then(it -> it.closing().choose(FOR_STAFF))
                 .ended()
                 .then(it -> it.planning().writeOff(4, "Dropped"));
 
-        assertThat(stored.<AllocationOrderResult>change(it -> it.list().give(KIM, 2, STAFF)))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.TooFewUnits(2, 1)));
+        assertThat(stored.<AllocationOrderResult>change(it -> it.list().grantManually(KIM, 2, STAFF)))
+                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.TooFewUnits(2, 1)));
         assertThat(stored.then(it -> it.planning().writeOff(1, "Dropped")).sale.status())
                 .isEqualTo(SaleStatus.RETURNING);
     }
 
     @Test
-    void units_that_were_asked_for_before_the_end_go_to_the_requests() {
+    void units_that_were_requested_before_the_end_go_to_the_requests() {
         stored.list(Map.of(KIM, 1));
         request(KIM, 9);
         stored.then(it -> it.planning().replan(plan(8))).ended();
 
         assertThat(take(KIM, 1))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.Ended(NOON)));
+                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.Ended(NOON)));
         assertThat(stored.orders).isEmpty();
 
         assertThat(stored.allotted().orders)
                 .extracting(Order::units, Order::origin)
                 .containsExactly(tuple(8, OrderOrigin.ALLOCATION_REQUEST));
-        assertThat(request(KIM, 0)).contains(new SaleRefusal.RequestGranted());
+        assertThat(request(KIM, 0)).contains(new SaleRejection.RequestGranted());
     }
 
     @Test
-    void a_customer_whose_request_got_nothing_is_told() {
+    void a_customer_whose_request_got_nothing_is_notified() {
         stored.list(Map.of(KIM, 5, LEE, 0));
         take(KIM, 5);
         stored.states.put(stored.orders.getLast().id(), AllocationOrder.State.PAID);
@@ -421,17 +421,17 @@ class AllocationRulesTest {
     }
 
     @Test
-    void a_cancelled_allocation_grants_and_gives_nothing_and_its_rest_goes_on_sale() {
+    void a_cancelled_allocation_grants_and_gives_nothing_and_its_leftover_goes_on_sale() {
         stored.then(it -> it.closing().choose(FOR_STAFF)).list(Map.of(KIM, 1, LEE, 1));
         request(KIM, 2);
         take(LEE, 1);
 
         stored.then(it -> it.cancelling().cancel("Corked."));
 
-        assertThat(take(KIM, 1)).isInstanceOf(AllocationOrderResult.Refused.class);
-        assertThat(stored.<AllocationOrderResult>change(it -> it.list().give(LEE, 1, STAFF)))
-                .isInstanceOf(AllocationOrderResult.Refused.class);
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.closing().choose(FOR_STAFF)))
+        assertThat(take(KIM, 1)).isInstanceOf(AllocationOrderResult.Rejected.class);
+        assertThat(stored.<AllocationOrderResult>change(it -> it.list().grantManually(LEE, 1, STAFF)))
+                .isInstanceOf(AllocationOrderResult.Rejected.class);
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.closing().choose(FOR_STAFF)))
                 .isPresent();
         stored.states.put(stored.orders.getFirst().id(), AllocationOrder.State.ENDED);
         assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
@@ -440,7 +440,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void a_holiday_moves_the_end_once_and_customers_who_have_not_decided_are_told() {
+    void a_holiday_moves_the_end_once_and_customers_who_have_not_decided_are_notified() {
         stored.list(Map.of(KIM, 2, LEE, 2));
         take(LEE, 2);
         stored.notices.clear();
@@ -494,19 +494,19 @@ class AllocationRulesTest {
 
         assertThat(take(KIM, 3))
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(
-                                new SaleRefusal.MoreThanTheShare(StoredSale.WINE, 2)));
+                        new AllocationOrderResult.Rejected(
+                                new SaleRejection.MoreThanTheShare(StoredSale.WINE, 2)));
         assertThat(stored.ended().sale.status()).isEqualTo(SaleStatus.RETURNING);
     }
 
     @Test
-    void a_cancelled_allocation_is_deleted_only_after_its_customers_were_told() {
+    void a_cancelled_allocation_is_deleted_only_after_its_customers_were_notified() {
         stored.list(Map.of(KIM, 1));
         stored.then(it -> it.cancelling().cancel("Corked."));
 
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
-                .contains(new SaleRefusal.StillOpen());
-        assertThat(stored.tick().<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
+                .contains(new SaleRejection.StillOpen());
+        assertThat(stored.tick().<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
                 .isEmpty();
     }
 
@@ -514,7 +514,7 @@ class AllocationRulesTest {
     void a_customer_who_is_given_bottles_joins_the_end_of_the_list_without_a_share() {
         var open = StoredSale.open(ALLOCATION).promising(2);
 
-        open.change(it -> it.list().give(LEE, 1, StoredSale.STAFF));
+        open.change(it -> it.list().grantManually(LEE, 1, StoredSale.STAFF));
 
         assertThat(open.shares.get(LEE)).isEqualTo(Share.of(LEE, 1, 0));
     }
@@ -531,10 +531,10 @@ class AllocationRulesTest {
 
     @Test
     void the_holdings_include_only_the_customers_of_the_allocation() {
-        var holdings = StoredSale.open(ALLOCATION).promising(2).holdings();
+        var balances = StoredSale.open(ALLOCATION).promising(2).balances();
 
-        assertThat(holdings.include(KIM)).isTrue();
-        assertThat(holdings.include(LEE)).isFalse();
+        assertThat(balances.include(KIM)).isTrue();
+        assertThat(balances.include(LEE)).isFalse();
     }
 
     @Test
@@ -548,28 +548,28 @@ class AllocationRulesTest {
     }
 
     @Test
-    void a_refused_list_names_the_row_that_has_less_than_was_taken() {
+    void a_rejected_list_names_the_row_that_has_less_than_was_taken() {
         var open = StoredSale.open(ALLOCATION);
         open.list(Map.of(KIM, 2, LEE, 2));
         open.changeShare(LEE, it -> it.take(Map.of(ID, 2), null));
 
-        assertThat(open.list(Map.of(KIM, 2, LEE, 1))).contains(new SaleRefusal.LessThanTaken(1, 2));
+        assertThat(open.list(Map.of(KIM, 2, LEE, 1))).contains(new SaleRejection.LessThanTaken(1, 2));
     }
 
     @Test
     void a_customer_who_is_not_on_the_list_cannot_decline_a_wine() {
         var open = StoredSale.open(ALLOCATION).promising(2);
 
-        var refusal = open.changeShare(LEE, it -> it.declineItem(ID));
+        var rejection = open.changeShare(LEE, it -> it.declineItem(ID));
 
-        assertThat(refusal).contains(new SaleRefusal.NoShare());
+        assertThat(rejection).contains(new SaleRejection.NoShare());
     }
 
     private AllocationOrderResult take(CustomerId customer, int quantity) {
         return stored.changeShare(customer, it -> it.take(Map.of(StoredSale.ID, quantity), null));
     }
 
-    private Optional<SaleRefusal> request(CustomerId customer, int quantity) {
+    private Optional<SaleRejection> request(CustomerId customer, int quantity) {
         return stored.changeShare(customer, it -> it.request(StoredSale.ID, quantity));
     }
 }

@@ -38,7 +38,7 @@ import com.winemall.order.sales.core.sale.Safeguards;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.settings.OfferedMethod;
 import java.time.Duration;
@@ -571,7 +571,7 @@ class BallotTest {
 
         assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(1, 3, 2);
         assertThat(ordered()).containsExactly("0:[1]", "1:[2]");
-        assertThat(writeOff(1)).contains(new SaleRefusal.LessThanPromised(3));
+        assertThat(writeOff(1)).contains(new SaleRejection.LessThanPromised(3));
         lapse(0);
         assertThat(writeOff(1)).isEmpty();
     }
@@ -585,7 +585,7 @@ class BallotTest {
 
         then(it -> {
             it.first().shrinkage = it.first().shrinkage.soldAtPos(2);
-            it.first().keepOpen();
+            it.first().advanceWhileOpen();
         });
         lapse(0);
 
@@ -628,7 +628,7 @@ class BallotTest {
     }
 
     @Test
-    void the_others_are_told_after_the_winners_and_one_page_at_a_time() {
+    void the_others_are_notified_after_the_winners_and_one_page_at_a_time() {
         open(1);
         IntStream.range(0, 5).forEach(i -> enter(i, false, 2));
         runTo(Step.TELLING);
@@ -753,31 +753,31 @@ class BallotTest {
     @Test
     void an_entry_keeps_to_the_limit_and_to_a_minimum_that_can_be_met() {
         plan(5, 1);
-        assertThat(whyNot(1, 3, 1)).contains(new SaleRefusal.NotOpen(NOON));
+        assertThat(checkEntry(1, 3, 1)).contains(new SaleRejection.NotOpen(NOON));
         allot();
 
-        assertThat(whyNot(1, 3, 1)).isEmpty();
-        assertThat(whyNot(2, 2, 0)).isEmpty();
-        assertThat(whyNot(1, 4, 0)).contains(new SaleRefusal.MoreThanTheShare(WINE, 3));
-        assertThat(whyNot(1, 2, 3)).contains(new SaleRefusal.FewerThanTheMinimum(4));
+        assertThat(checkEntry(1, 3, 1)).isEmpty();
+        assertThat(checkEntry(2, 2, 0)).isEmpty();
+        assertThat(checkEntry(1, 4, 0)).contains(new SaleRejection.MoreThanTheShare(WINE, 3));
+        assertThat(checkEntry(1, 2, 3)).contains(new SaleRejection.FewerThanTheMinimum(4));
 
         then(it -> it.rules().cancel(ID, "Corked."));
-        assertThat(whyNot(1, 0, 1)).isEmpty();
-        assertThat(whyNot(1, 3, 1)).contains(new SaleRefusal.Ended(NOON));
+        assertThat(checkEntry(1, 0, 1)).isEmpty();
+        assertThat(checkEntry(1, 3, 1)).contains(new SaleRejection.Ended(NOON));
     }
 
     @Test
     void nothing_changes_after_its_time_or_once_the_list_is_being_written() {
         open(5);
-        assertThat(rulesAt(ENTRIES_END).whyClosed()).contains(new SaleRefusal.Ended(ENTRIES_END));
-        assertThat(rulesAt(ENTRIES_END).whyNoReadmissions()).isEmpty();
-        assertThat(rulesAt(CLOSING).whyNoReadmissions()).isPresent();
+        assertThat(rulesAt(ENTRIES_END).checkOpen()).contains(new SaleRejection.Ended(ENTRIES_END));
+        assertThat(rulesAt(ENTRIES_END).checkReadmission()).isEmpty();
+        assertThat(rulesAt(CLOSING).checkReadmission()).isPresent();
 
         runTo(Step.LISTING);
 
-        assertThat(rulesAt(NOON).whyNot(List.of(3), _ -> 1)).isPresent();
-        assertThat(rulesAt(NOON).whyNoReadmissions()).isPresent();
-        assertThat(rulesAt(NOON.minus(Duration.ofDays(1))).whyNoExclusions()).isPresent();
+        assertThat(rulesAt(NOON).checkEntry(List.of(3), _ -> 1)).isPresent();
+        assertThat(rulesAt(NOON).checkReadmission()).isPresent();
+        assertThat(rulesAt(NOON.minus(Duration.ofDays(1))).checkExclusion()).isPresent();
     }
 
     @Test
@@ -786,8 +786,8 @@ class BallotTest {
         var last = CLOSING.minus(Duration.ofHours(1));
         var dayLater = ENTRIES_END.plus(Duration.ofDays(1));
 
-        assertThat(rulesAt(last.minusSeconds(1)).whyNoExclusions()).isEmpty();
-        assertThat(rulesAt(last).whyNoExclusions()).isPresent();
+        assertThat(rulesAt(last.minusSeconds(1)).checkExclusion()).isEmpty();
+        assertThat(rulesAt(last).checkExclusion()).isPresent();
         assertThat(new BallotTerms(ENTRIES_END, dayLater, dayLater, null, null).exclusionsUntil())
                 .isEqualTo(ENTRIES_END.plus(Duration.ofHours(12)));
     }
@@ -869,7 +869,7 @@ class BallotTest {
     }
 
     @Test
-    void winners_whose_bottles_are_lost_are_told_so_and_not_that_they_did_not_win() {
+    void winners_whose_bottles_are_lost_are_notified_of_the_loss_and_not_of_a_lost_draw() {
         open(4);
         enter(0, true, 2);
         enter(1, false, 1);
@@ -880,7 +880,7 @@ class BallotTest {
         assertThat(writeOff(2)).isEmpty();
         then(it -> {
             it.first().shrinkage = it.first().shrinkage.soldAtPos(1);
-            it.first().keepOpen();
+            it.first().advanceWhileOpen();
         });
         runTo(Step.SERVING);
 
@@ -918,7 +918,7 @@ class BallotTest {
 
     /// Returns the term because of which the plan is rejected.
     private String worsenedBy(SalePlan next) {
-        return ((SaleRefusal.AgainstEntrants) replan(next).orElseThrow()).term();
+        return ((SaleRejection.AgainstEntrants) replan(next).orElseThrow()).term();
     }
 
     /// A person can request three units of each wine, and has to request four bottles.
@@ -963,11 +963,11 @@ class BallotTest {
                 it.items()
                         .forEach(item -> {
                             item.handleDue();
-                            var asked = item.effects.commands().getLast().commandId();
+                            var requested = item.effects.commands().getLast().commandId();
                             item.allotment()
                                     .apply(
                                             new AllotmentReply.StockAllotted(
-                                                    asked,
+                                                    requested,
                                                     item.id,
                                                     item.plan.quantity(),
                                                     PRICE,
@@ -988,14 +988,14 @@ class BallotTest {
         return entry;
     }
 
-    private void runTo(Step wanted) {
-        for (int i = 0; i < 100 && tables.progress().step() != wanted; i++) {
+    private void runTo(Step requested) {
+        for (int i = 0; i < 100 && tables.progress().step() != requested; i++) {
             if (stage() == BallotStage.AWAITING_BEACON) {
                 ballot(it -> it.receive(ROUND));
             }
             step();
         }
-        assertThat(tables.progress().step()).isEqualTo(wanted);
+        assertThat(tables.progress().step()).isEqualTo(requested);
     }
 
     private Ballot step() {
@@ -1083,19 +1083,19 @@ class BallotTest {
         return new BallotEntryRules(offer, tables.progress(), time);
     }
 
-    private Optional<SaleRefusal> whyNot(int packSize, Integer... units) {
-        return rulesAt(records.now).whyNot(List.of(units), _ -> packSize);
+    private Optional<SaleRejection> checkEntry(int packSize, Integer... units) {
+        return rulesAt(records.now).checkEntry(List.of(units), _ -> packSize);
     }
 
-    private Optional<SaleRefusal> writeOff(int units) {
+    private Optional<SaleRejection> writeOff(int units) {
         return change(it -> it.first().planning().writeOff(units, "Dropped"));
     }
 
-    private Optional<SaleRefusal> replan(SalePlan next) {
+    private Optional<SaleRejection> replan(SalePlan next) {
         return change(it -> it.first().planning().replan(next));
     }
 
-    private Optional<SaleRefusal> command(Function<OfferRules, Optional<SaleRefusal>> rule) {
+    private Optional<SaleRejection> command(Function<OfferRules, Optional<SaleRejection>> rule) {
         return change(it -> rule.apply(it.rules()));
     }
 

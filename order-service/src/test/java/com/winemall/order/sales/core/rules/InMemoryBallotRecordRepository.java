@@ -54,7 +54,7 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
     }
 
     @Override
-    public boolean hasUntoldWinners(Instant since) {
+    public boolean hasUnnotifiedWinners(Instant since) {
         return hasUntoldWinners;
     }
 
@@ -79,7 +79,7 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
     }
 
     @Override
-    public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
+    public Set<CustomerId> findDeleted(Collection<CustomerId> among) {
         return among.stream().filter(former::contains).collect(Collectors.toSet());
     }
 
@@ -207,7 +207,7 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
     }
 
     @Override
-    public List<FollowedLot> followedLots() {
+    public List<TrackedLot> trackedLots() {
         return lots.values().stream()
                 .filter(it ->
                         it.won() > 0
@@ -215,7 +215,7 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
                                 || it.passed()
                                 || lotOutcomes.containsKey(it.score()))
                 .map(it ->
-                        new FollowedLot(
+                        new TrackedLot(
                                 it,
                                 lotOutcomes.getOrDefault(it.score(), LotOutcome.asDrawn(it)),
                                 it.orderId() == null ? null : orderOf.apply(it)))
@@ -223,12 +223,12 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
     }
 
     @Override
-    public void storeOutcomes(List<FollowedLot> changed) {
+    public void storeOutcomes(List<TrackedLot> changed) {
         changed.forEach(it -> lotOutcomes.put(it.lot().score(), it.outcome()));
     }
 
     @Override
-    public void forgetOrderChanges() {}
+    public void deleteOrderChanges() {}
 
     Stream<BallotLot> of(SaleId item) {
         return lots.values().stream().filter(it -> it.itemId().equals(item));

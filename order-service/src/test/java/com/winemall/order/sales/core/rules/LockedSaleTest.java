@@ -27,7 +27,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.SaleCancellation;
 import com.winemall.order.sales.core.sale.SaleKind;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void a_new_sale_repeats_its_earmark_until_it_is_answered(SaleKind kind) {
+    void a_new_sale_resends_its_earmark_until_it_gets_a_reply(SaleKind kind) {
         var stored = planned(kind);
 
         assertThat(stored.commands)
@@ -56,7 +56,7 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void a_sale_that_misses_units_asks_again_later_and_believes_the_highest_answer(SaleKind kind) {
+    void a_sale_that_misses_units_retries_later_and_uses_the_highest_reply(SaleKind kind) {
         var stored = planned(kind).earmarked(4).earmarked(2);
 
         assertThat(stored.sale.missing()).isEqualTo(1);
@@ -66,7 +66,7 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void an_answer_about_an_earlier_plan_is_ignored(SaleKind kind) {
+    void a_reply_about_an_earlier_plan_is_ignored(SaleKind kind) {
         var stored = planned(kind).earmarked(4);
         var late = new StockEarmarked(stored.last(EarmarkStock.class).commandId(), ID, 5);
 
@@ -139,12 +139,12 @@ class LockedSaleTest {
     void an_open_sale_grows_when_product_service_has_the_units(SaleKind kind) {
         var stored = open(kind);
 
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(8))))
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.planning().replan(plan(8))))
                 .isEmpty();
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
         assertThat(stored.sale.awaitsUnits()).isTrue();
-        var asked = stored.last(AllotStock.class);
-        assertThat(stored.whenDue().commands).endsWith(asked, asked);
+        var requested = stored.last(AllotStock.class);
+        assertThat(stored.whenDue().commands).endsWith(requested, requested);
         assertThat(stored.allotted().sale.plan().quantity()).isEqualTo(8);
         assertThat(stored.sale.awaitsUnits()).isFalse();
         assertThat(
@@ -152,7 +152,7 @@ class LockedSaleTest {
                                 it.allotment()
                                         .apply(
                                                 new StockAllotted(
-                                                        asked.commandId(),
+                                                        requested.commandId(),
                                                         ID,
                                                         8,
                                                         PRICE,
@@ -166,10 +166,10 @@ class LockedSaleTest {
     void an_open_sale_shrinks_at_once_to_what_is_promised_and_no_further(SaleKind kind) {
         var stored = open(kind).promising(3);
 
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(2))))
-                .contains(new SaleRefusal.LessThanPromised(3));
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().writeOff(3, "Dropped")))
-                .contains(new SaleRefusal.LessThanPromised(3));
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.planning().replan(plan(2))))
+                .contains(new SaleRejection.LessThanPromised(3));
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.planning().writeOff(3, "Dropped")))
+                .contains(new SaleRejection.LessThanPromised(3));
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
         stored.then(it -> it.planning().replan(plan(4)))
                 .then(it -> it.planning().writeOff(1, "Dropped"));
@@ -183,22 +183,22 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void a_reduction_is_repeated_until_all_of_it_is_confirmed(SaleKind kind) {
+    void a_reduction_is_resent_until_all_of_it_is_confirmed(SaleKind kind) {
         var stored = open(kind).then(it -> it.planning().writeOff(2, "Dropped"));
-        var asked = stored.last(ReduceAllotment.class);
+        var requested = stored.last(ReduceAllotment.class);
 
         assertThat(
                         stored.<Boolean>change(it ->
                                 it.allotment()
-                                        .apply(new AllotmentReduced(asked.commandId(), ID, 1))))
+                                        .apply(new AllotmentReduced(requested.commandId(), ID, 1))))
                 .isFalse();
-        assertThat(stored.whenDue().commands).endsWith(asked, asked);
+        assertThat(stored.whenDue().commands).endsWith(requested, requested);
         assertThat(stored.reduced().sale.awaitsUnits()).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void a_repeated_answer_does_not_undo_a_reduction_and_the_sale_can_grow_again(SaleKind kind) {
+    void a_duplicate_reply_does_not_undo_a_reduction_and_the_sale_can_grow_again(SaleKind kind) {
         var stored = open(kind);
         var repeated =
                 new StockAllotted(
@@ -233,34 +233,34 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void a_refused_change_has_no_effect(SaleKind kind) {
-        assertRefused(
+    void a_rejected_change_has_no_effect(SaleKind kind) {
+        assertRejected(
                 open(kind).then(it -> it.planning().replan(plan(8))),
                 it -> it.planning().replan(plan(4)));
-        assertRefused(planned(kind), it -> it.planning().writeOff(1, "Dropped"));
-        assertRefused(open(kind).ended(), it -> it.planning().writeOff(1, "Dropped"));
-        assertRefused(open(kind), it -> it.planning().replan(plan(5).pricedAt(1)));
-        assertRefused(
+        assertRejected(planned(kind), it -> it.planning().writeOff(1, "Dropped"));
+        assertRejected(open(kind).ended(), it -> it.planning().writeOff(1, "Dropped"));
+        assertRejected(open(kind), it -> it.planning().replan(plan(5).pricedAt(1)));
+        assertRejected(
                 open(kind), it -> it.planning().replan(plan(5).between(NOON.minusSeconds(1), END)));
-        assertRefused(open(kind).at(END), it -> it.planning().replan(plan(5)));
-        assertRefused(open(kind).at(END), LockedSale::open);
-        assertRefused(planned(kind).at(NOON).tick(), it -> it.planning().replan(plan(6)));
-        assertRefused(open(kind).ended(), it -> it.closing().choose(Leftover.FOR_SALE));
+        assertRejected(open(kind).at(END), it -> it.planning().replan(plan(5)));
+        assertRejected(open(kind).at(END), LockedSale::open);
+        assertRejected(planned(kind).at(NOON).tick(), it -> it.planning().replan(plan(6)));
+        assertRejected(open(kind).ended(), it -> it.closing().choose(Leftover.FOR_SALE));
     }
 
-    private static void assertRefused(
-            StoredSale stored, Function<LockedSale, Optional<SaleRefusal>> rule) {
+    private static void assertRejected(
+            StoredSale stored, Function<LockedSale, Optional<SaleRejection>> rule) {
         var before = stored.sale;
         var commands = List.copyOf(stored.commands);
 
-        assertThat(stored.change(rule)).containsInstanceOf(SaleRefusal.WrongStatus.class);
+        assertThat(stored.change(rule)).containsInstanceOf(SaleRejection.WrongStatus.class);
         assertThat(stored.sale).isEqualTo(before);
         assertThat(stored.commands).isEqualTo(commands);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void closing_a_closed_sale_asks_product_service_again(SaleKind kind) {
+    void closing_a_closed_sale_resends_its_command(SaleKind kind) {
         var stored = open(kind).ended().returned(5);
         stored.commands.clear();
 
@@ -272,7 +272,7 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void a_cancellation_ends_all_orders_in_steps_and_tells_each_customer_once(SaleKind kind) {
+    void a_cancellation_ends_all_orders_in_steps_and_notifies_each_customer_once(SaleKind kind) {
         var stored = open(kind);
         stored.participants.addAll(List.of(KIM, LEE));
         IntStream.range(0, 150).forEach(i -> stored.cancellable.add(new OrderId(new UUID(4, i))));
@@ -312,18 +312,18 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void only_a_sale_without_customers_is_deleted_and_not_while_it_is_to_get_a_rest(SaleKind kind) {
+    void only_a_sale_without_customers_is_deleted_and_not_while_it_is_to_get_a_leftover(SaleKind kind) {
         var stored = planned(kind);
 
         stored.participants.add(KIM);
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
-                .contains(new SaleRefusal.HasCustomers());
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
+                .contains(new SaleRejection.HasCustomers());
         stored.participants.clear();
         stored.isTargetRelease = true;
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
-                .contains(new SaleRefusal.IsTargetRelease());
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
+                .contains(new SaleRejection.IsTargetRelease());
         stored.isTargetRelease = false;
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
                 .isEmpty();
 
         assertThat(stored.sale.deletedAt()).isEqualTo(stored.now);
@@ -337,14 +337,14 @@ class LockedSaleTest {
         var reduction = stored.commands.getLast();
         stored.commands.clear();
 
-        stored.then(it -> it.allotment().repeatRequest());
+        stored.then(it -> it.allotment().resendRequest());
 
         assertThat(stored.last(AllotStock.class).quantity()).isEqualTo(5);
         assertThat(stored.commands).hasSize(2).endsWith(reduction);
     }
 
     @Test
-    void an_ended_allocation_repeats_its_request_for_more_units() {
+    void an_ended_allocation_resends_its_request_for_more_units() {
         var stored = StoredSale.open(SaleKind.ALLOCATION);
         stored.then(it -> it.planning().replan(StoredSale.plan(8))).ended();
         var request = stored.last(AllotStock.class);

@@ -21,7 +21,7 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,13 +56,13 @@ class OfferRulesTest {
     }
 
     @Test
-    void a_wine_that_is_to_get_the_rest_of_an_allocation_stays() {
+    void a_wine_that_is_to_get_the_leftover_of_an_allocation_stays() {
         plan(SaleKind.RELEASE, RED, WHITE);
         stored.isTargetRelease = true;
 
-        assertThat(replan(SWEET, WHITE)).contains(new SaleRefusal.IsTargetRelease());
-        assertThat(offer.rules().delete(STAFF)).contains(new SaleRefusal.IsTargetRelease());
-        assertThat(replan(RED)).contains(new SaleRefusal.IsTargetRelease());
+        assertThat(replan(SWEET, WHITE)).contains(new SaleRejection.IsTargetRelease());
+        assertThat(offer.rules().delete(STAFF)).contains(new SaleRejection.IsTargetRelease());
+        assertThat(replan(RED)).contains(new SaleRejection.IsTargetRelease());
     }
 
     @Test
@@ -73,7 +73,7 @@ class OfferRulesTest {
 
         assertThat(offer.items()).extracting(it -> it.plan).containsExactly(RED, WHITE);
         assertThat(offer.items()).extracting(it -> it.growsTo).containsExactly(null, 9);
-        assertThat(replan(RED)).containsInstanceOf(SaleRefusal.WrongStatus.class);
+        assertThat(replan(RED)).containsInstanceOf(SaleRejection.WrongStatus.class);
     }
 
     @Test
@@ -86,7 +86,7 @@ class OfferRulesTest {
         assertThat(offer.current().leading().status()).isEqualTo(OPEN);
         assertThat(offer.current().cancellationMessage()).isNull();
         assertThat(replan(RED.withQuantity(1), WHITE))
-                .containsInstanceOf(SaleRefusal.WrongStatus.class);
+                .containsInstanceOf(SaleRejection.WrongStatus.class);
         assertThat(replan(longer(RED), longer(WHITE))).isEmpty();
         assertThat(offer.first().plan).isEqualTo(longer(RED));
         offer.rules().close();
@@ -104,11 +104,11 @@ class OfferRulesTest {
         offer.rules().cancel(ID, "Corked.");
 
         assertThat(offer.items()).extracting(it -> it.status).containsExactly(CLOSING, RETURNING);
-        assertThat(offer.rules().open()).containsInstanceOf(SaleRefusal.WrongStatus.class);
+        assertThat(offer.rules().open()).containsInstanceOf(SaleRejection.WrongStatus.class);
     }
 
     @Test
-    void a_customer_of_two_wines_is_told_once_that_the_offer_is_cancelled() {
+    void a_customer_of_two_wines_is_notified_once_that_the_offer_is_cancelled() {
         open(SaleKind.ALLOCATION);
         stored.participants.add(KIM);
 
@@ -146,8 +146,8 @@ class OfferRulesTest {
         var list = new NewAllocationList(new LinkedHashMap<>(Map.of(KIM, List.of(3, 1))));
         assertThat(list.applyTo(offer, STAFF)).isEmpty();
 
-        assertThat(replan(WHITE, RED)).containsInstanceOf(SaleRefusal.WrongStatus.class);
-        assertThat(replan(WHITE)).containsInstanceOf(SaleRefusal.WrongStatus.class);
+        assertThat(replan(WHITE, RED)).containsInstanceOf(SaleRejection.WrongStatus.class);
+        assertThat(replan(WHITE)).containsInstanceOf(SaleRejection.WrongStatus.class);
 
         assertThat(new NewAllocationList(new LinkedHashMap<>()).applyTo(offer, STAFF)).isEmpty();
         assertThat(replan(WHITE)).isEmpty();
@@ -169,12 +169,12 @@ class OfferRulesTest {
     @Test
     void a_stranger_learns_of_having_no_share_only_after_the_offers_or_the_end() {
         plan(SaleKind.ALLOCATION, RED, WHITE);
-        assertThat(offer.current().refusalWithoutShare(NOON))
-                .isEqualTo(new SaleRefusal.NotOpen(NOON));
-        assertThat(offer.current().refusalWithoutShare(END)).isEqualTo(new SaleRefusal.NoShare());
+        assertThat(offer.current().rejectionWithoutShare(NOON))
+                .isEqualTo(new SaleRejection.NotOpen(NOON));
+        assertThat(offer.current().rejectionWithoutShare(END)).isEqualTo(new SaleRejection.NoShare());
 
         var open = new Offer(List.of(StoredSale.open(SaleKind.ALLOCATION).sale));
-        assertThat(open.refusalWithoutShare(NOON)).isEqualTo(new SaleRefusal.NoShare());
+        assertThat(open.rejectionWithoutShare(NOON)).isEqualTo(new SaleRejection.NoShare());
     }
 
     @Test
@@ -189,19 +189,19 @@ class OfferRulesTest {
     }
 
     @Test
-    void a_change_that_a_later_wine_refuses_is_refused_for_the_offer() {
+    void a_change_that_a_later_wine_rejects_is_rejected_for_the_offer() {
         open(SaleKind.RELEASE);
         stored.takenFromPool = 4;
 
         assertThat(replan(RED, WHITE.withQuantity(3)))
-                .contains(new SaleRefusal.LessThanPromised(4));
+                .contains(new SaleRejection.LessThanPromised(4));
         assertThat(replan(RED.withQuantity(9), WHITE.pricedAt(1)))
-                .containsInstanceOf(SaleRefusal.WrongStatus.class);
+                .containsInstanceOf(SaleRejection.WrongStatus.class);
         assertThat(offer.first().growsTo).isNull();
     }
 
     @Test
-    void the_only_wine_of_a_release_can_be_replaced_although_it_is_to_get_a_rest() {
+    void the_only_wine_of_a_release_can_be_replaced_although_it_is_to_get_a_leftover() {
         plan(SaleKind.RELEASE, RED);
         stored.isTargetRelease = true;
 
@@ -209,7 +209,7 @@ class OfferRulesTest {
     }
 
     @Test
-    void only_a_further_wine_names_its_offer_when_it_asks_for_units() {
+    void only_a_further_wine_names_its_offer_when_it_requests_units() {
         plan(SaleKind.RELEASE, RED, WHITE);
 
         assertThat(offer.items())
@@ -230,11 +230,11 @@ class OfferRulesTest {
     }
 
     private static void allot(LockedSale item) {
-        var asked = item.allotment().allotStock().commandId();
-        item.allotment().apply(new StockAllotted(asked, item.id, 5, PRICE, StoredSale.TITLE, null));
+        var requested = item.allotment().allotStock().commandId();
+        item.allotment().apply(new StockAllotted(requested, item.id, 5, PRICE, StoredSale.TITLE, null));
     }
 
-    private Optional<SaleRefusal> replan(SalePlan... wines) {
+    private Optional<SaleRejection> replan(SalePlan... wines) {
         return offer.rules().replan(List.of(wines), _ -> Leftover.FOR_SALE, STAFF);
     }
 

@@ -54,7 +54,7 @@ class PosSaleRulesTest {
     }
 
     @Test
-    void news_that_overtakes_the_allotment_counts_when_the_sale_opens() {
+    void a_report_that_overtakes_the_allotment_counts_when_the_sale_opens() {
         var stored = taken(planned(RELEASE).earmarked(5).whenDue(), 1).allotted();
 
         assertThat(stored.sale.plan().quantity()).isEqualTo(4);
@@ -114,7 +114,7 @@ class PosSaleRulesTest {
     }
 
     @Test
-    void a_planned_allocation_whose_list_needs_the_bottles_asks_for_them_again() {
+    void a_planned_allocation_whose_list_needs_the_bottles_requests_them_again() {
         var stored = planned(ALLOCATION).promising(5);
         var id = stored.last(EarmarkStock.class).commandId();
 
@@ -143,7 +143,7 @@ class PosSaleRulesTest {
     }
 
     @Test
-    void a_rest_is_kept_for_staff_until_the_pos_has_sold_all_of_it() {
+    void a_leftover_is_kept_for_staff_until_the_pos_has_sold_all_of_it() {
         var forStaff = new Leftover(Leftover.Destination.STAFF, null, null);
         var stored = open(ALLOCATION).then(it -> it.closing().choose(forStaff)).ended();
 
@@ -161,7 +161,7 @@ class PosSaleRulesTest {
     }
 
     @Test
-    void repeated_news_is_ignored_while_its_units_are_still_in_an_order() {
+    void a_duplicate_report_is_ignored_while_its_units_are_still_in_an_order() {
         var stored = open(ALLOCATION).promising(5);
         stored.changeShare(KIM, it -> it.take(Map.of(ID, 5), null));
         var again = new AllotmentTaken(new CommandId("taken"), ID, 2);
@@ -180,14 +180,14 @@ class PosSaleRulesTest {
     }
 
     @Test
-    void a_release_gets_a_voided_unit_back_once_even_if_that_news_comes_first() {
+    void a_release_gets_a_voided_unit_back_once_even_if_that_report_comes_first() {
         var stored = restored(taken(restored(open(RELEASE), 6), 2), 6);
 
         assertThat(stored.sale.plan().quantity()).isEqualTo(4);
     }
 
     @Test
-    void a_rest_that_is_kept_for_staff_gets_a_voided_unit_back() {
+    void a_leftover_that_is_kept_for_staff_gets_a_voided_unit_back() {
         var forStaff = new Leftover(Leftover.Destination.STAFF, null, null);
         var stored = open(ALLOCATION).then(it -> it.closing().choose(forStaff)).ended();
 
@@ -197,8 +197,8 @@ class PosSaleRulesTest {
     }
 
     private static StoredSale restored(StoredSale stored, int everGranted) {
-        var news = new StockAllotted(new CommandId("restored"), ID, everGranted, 1, null, null);
-        return stored.then(it -> it.allotment().apply(news));
+        var reply = new StockAllotted(new CommandId("restored"), ID, everGranted, 1, null, null);
+        return stored.then(it -> it.allotment().apply(reply));
     }
 
     private static StoredSale taken(StoredSale stored, int inAll) {

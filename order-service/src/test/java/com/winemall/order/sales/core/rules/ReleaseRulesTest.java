@@ -25,7 +25,7 @@ import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.sale.Safeguards;
 import com.winemall.order.sales.core.sale.SaleCancellation;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import java.time.Duration;
 import java.util.List;
@@ -60,15 +60,15 @@ class ReleaseRulesTest {
         stored.earmarked(5).whenDue().allotted().hasWaitingCustomers = true;
         var smaller = stored.sale.plan().withQuantity(1);
 
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(smaller)))
-                .containsInstanceOf(SaleRefusal.AgainstEntrants.class);
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.offer.rules().close()))
-                .containsInstanceOf(SaleRefusal.AgainstEntrants.class);
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.planning().replan(smaller)))
+                .containsInstanceOf(SaleRejection.AgainstEntrants.class);
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.offer.rules().close()))
+                .containsInstanceOf(SaleRejection.AgainstEntrants.class);
 
         stored.hasWaitingCustomers = false;
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(smaller)))
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.planning().replan(smaller)))
                 .isEmpty();
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.offer.rules().close())).isEmpty();
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.offer.rules().close())).isEmpty();
     }
 
     @Test
@@ -87,23 +87,23 @@ class ReleaseRulesTest {
         assertThat(stored.change(LockedSale::open)).isEmpty();
         stored.isPoolPaused = true;
         assertThat(stored.change(LockedSale::open)).isPresent();
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
-                .contains(new SaleRefusal.StillOpen());
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
+                .contains(new SaleRejection.StillOpen());
         assertThat(
                         stored.then(LockedSale::close)
-                                .<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
-                .contains(new SaleRefusal.StillOpen());
+                                .<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
+                .contains(new SaleRejection.StillOpen());
     }
 
     @Test
-    void a_new_end_waits_for_the_units_that_were_asked_for_with_it() {
+    void a_new_end_waits_for_the_units_that_were_requested_with_it() {
         var later = END.plusSeconds(60);
-        var wanted = plan(8).between(NOON, later);
-        var stored = open(RELEASE).then(it -> it.planning().replan(wanted));
+        var requested = plan(8).between(NOON, later);
+        var stored = open(RELEASE).then(it -> it.planning().replan(requested));
 
         assertThat(stored.sale.plan()).isEqualTo(plan(5).orPayableWithin(stored.timeToPay));
-        assertThat(stored.allotted().then(it -> it.planning().replan(wanted)).sale.plan())
-                .isEqualTo(wanted.orPayableWithin(stored.timeToPay));
+        assertThat(stored.allotted().then(it -> it.planning().replan(requested)).sale.plan())
+                .isEqualTo(requested.orPayableWithin(stored.timeToPay));
         assertThat(stored.pool).endsWith("grown by 3", "closes at " + later);
         assertThat(stored.sale.dueAt()).isEqualTo(later);
     }
@@ -114,7 +114,7 @@ class ReleaseRulesTest {
         stored.isPoolClosed = true;
 
         assertThat(
-                        stored.<Optional<SaleRefusal>>change(it ->
+                        stored.<Optional<SaleRejection>>change(it ->
                                 it.planning().replan(plan(5).between(NOON, END.plusSeconds(60)))))
                 .isPresent();
         assertThat(stored.sale.plan().endsAt()).isEqualTo(END);
@@ -148,7 +148,7 @@ class ReleaseRulesTest {
     }
 
     @Test
-    void a_cancellation_tells_no_customer_while_admissions_are_being_stored() {
+    void a_cancellation_notifies_no_customer_while_admissions_are_being_stored() {
         var stored = open(RELEASE);
         stored.participants.add(KIM);
         stored.cancellable.add(new OrderId(new UUID(4, 1)));
@@ -162,7 +162,7 @@ class ReleaseRulesTest {
     }
 
     @Test
-    void the_oldest_requests_get_one_unit_each_in_turn_within_their_limits() {
+    void the_oldest_requests_get_units_round_robin_within_their_limits() {
         var stored = open(RELEASE);
         stored.openRequests.addAll(List.of(request(KIM, 9), request(LEE, 1)));
         stored.unitsLeft = new SaleRecordRepository.UnitsLeft(5, false);

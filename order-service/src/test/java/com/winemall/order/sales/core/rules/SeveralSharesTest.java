@@ -28,7 +28,7 @@ import com.winemall.order.sales.core.sale.Safeguards;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.shares.AllocationOrderResult;
 import com.winemall.order.sales.core.shares.LockedShare;
 import com.winemall.order.sales.core.shares.LockedShares;
@@ -58,7 +58,7 @@ class SeveralSharesTest {
     }
 
     @Test
-    void the_offers_wait_for_the_answer_about_each_wine_and_name_all() {
+    void the_offers_wait_for_the_reply_about_each_wine_and_name_all() {
         allot(RED);
         assertThat(red.notices).isEmpty();
         allot(WHITE);
@@ -96,8 +96,8 @@ class SeveralSharesTest {
 
         assertThat(early)
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(
-                                new SaleRefusal.MoreThanTheShare(wine(RED), 0)));
+                        new AllocationOrderResult.Rejected(
+                                new SaleRejection.MoreThanTheShare(wine(RED), 0)));
         assertThat(red.notices)
                 .map(it -> ((AllocationOffered) it).shares().size())
                 .containsExactly(1, 1, 2, 2);
@@ -111,12 +111,12 @@ class SeveralSharesTest {
 
         assertThat(take(KIM, Map.of(RED, 1, WHITE, 2))).isEqualTo(placed);
         assertThat(take(KIM, Map.of(RED, 1)))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.KeyReused()));
+                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.KeyReused()));
         assertThat(red.orders)
                 .map(it -> it.lines())
                 .containsExactly(List.of(red.sale.line(1), white.sale.line(2)));
         assertThat(white.orders).isEmpty();
-        assertThat(white.holdings().left(KIM)).isZero();
+        assertThat(white.balances().left(KIM)).isZero();
     }
 
     @Test
@@ -124,14 +124,14 @@ class SeveralSharesTest {
         open();
         assertThat(take(KIM, Map.of(WHITE, 2)))
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(3)));
+                        new AllocationOrderResult.Rejected(new SaleRejection.FewerThanTheMinimum(3)));
         assertThat(take(LEE, Map.of(WHITE, 1))).isInstanceOf(AllocationOrderResult.Placed.class);
 
         change(offer -> offer.rules().cancel(RED, "Corked."));
 
         assertThat(take(KIM, Map.of(WHITE, 1)))
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(2)));
+                        new AllocationOrderResult.Rejected(new SaleRejection.FewerThanTheMinimum(2)));
         assertThat(take(KIM, Map.of(WHITE, 2))).isInstanceOf(AllocationOrderResult.Placed.class);
     }
 
@@ -147,7 +147,7 @@ class SeveralSharesTest {
 
         assertThat(second)
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(3)));
+                        new AllocationOrderResult.Rejected(new SaleRejection.FewerThanTheMinimum(3)));
     }
 
     @Test
@@ -314,7 +314,7 @@ class SeveralSharesTest {
 
     private <R> R changeShare(CustomerId customer, Function<LockedShare, R> rule) {
         var shares =
-                new LockedShares(offer(), id -> stored(id).holdingsOf(customer), red.context());
+                new LockedShares(offer(), id -> stored(id).balancesOf(customer), red.context());
         var result = rule.apply(shares.of(customer));
         List.of(red, white).forEach(it -> it.store(shares.effectsOf(it.sale)));
         return result;

@@ -35,7 +35,7 @@ import com.winemall.order.sales.core.sale.SaleContext;
 import com.winemall.order.sales.core.sale.SaleEffects;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleRejection;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.Tier;
 import com.winemall.order.sales.core.shares.AllocationBalances;
@@ -184,26 +184,26 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
     }
 
     StoredSale earmarked(int units) {
-        return answer(new StockEarmarked(last(EarmarkStock.class).commandId(), ID, units));
+        return reply(new StockEarmarked(last(EarmarkStock.class).commandId(), ID, units));
     }
 
     StoredSale allotted() {
-        var asked = last(AllotStock.class);
-        return answer(
+        var requested = last(AllotStock.class);
+        return reply(
                 new StockAllotted(
-                        asked.commandId(), ID, asked.quantity(), PRICE, TITLE, 750 * packSize));
+                        requested.commandId(), ID, requested.quantity(), PRICE, TITLE, 750 * packSize));
     }
 
     StoredSale rejected(int available) {
-        var asked = last(AllotStock.class);
-        return answer(new AllotmentRejected(asked.commandId(), ID, asked.quantity(), available));
+        var requested = last(AllotStock.class);
+        return reply(new AllotmentRejected(requested.commandId(), ID, requested.quantity(), available));
     }
 
     StoredSale reduced() {
-        var asked = last(ReduceAllotment.class);
-        return answer(
+        var requested = last(ReduceAllotment.class);
+        return reply(
                 new AllotmentReduced(
-                        asked.commandId(), ID, asked.givenBack() + asked.writtenOff()));
+                        requested.commandId(), ID, requested.returned() + requested.writtenOff()));
     }
 
     /// Promises units to a customer: as an admission, or as a share.
@@ -216,10 +216,10 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
     }
 
     StoredSale returned(int units) {
-        return answer(new AllotmentReturned(last(ReturnAllotment.class).commandId(), ID, units));
+        return reply(new AllotmentReturned(last(ReturnAllotment.class).commandId(), ID, units));
     }
 
-    private StoredSale answer(AllotmentReply reply) {
+    private StoredSale reply(AllotmentReply reply) {
         if (!change(it -> it.allotment().apply(reply))) {
             throw new AssertionError(sale + " has ignored " + reply);
         }
@@ -240,11 +240,11 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
         return sale.isRelease() ? then(locked -> locked.closing().admissionsStored()).tick() : this;
     }
 
-    Optional<SaleRefusal> list(Map<CustomerId, Integer> rows) {
+    Optional<SaleRejection> list(Map<CustomerId, Integer> rows) {
         var list = new NewAllocationList(new TreeMap<>());
         rows.forEach((customer, units) -> list.rows().put(customer, List.of(units)));
         return change(it -> list.applyTo(it.offer, STAFF))
-                .map(NewAllocationList.RefusedColumn::why);
+                .map(NewAllocationList.RejectedColumn::rejection);
     }
 
     public StoredSale then(Consumer<LockedSale> rule) {
@@ -265,7 +265,7 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
 
     <R> R changeShare(CustomerId customer, Function<LockedShare, R> rule) {
         var locked =
-                new LockedShares(new Offer(List.of(sale)), _ -> holdingsOf(customer), context());
+                new LockedShares(new Offer(List.of(sale)), _ -> balancesOf(customer), context());
         var result = rule.apply(locked.of(customer));
         store(locked.effectsOf(sale));
         return result;
@@ -277,8 +277,8 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
                 UUID::randomUUID,
                 ORDER_TIMES,
                 this,
-                wanted ->
-                        wanted.stream()
+                requested ->
+                        requested.stream()
                                 .collect(
                                         Collectors.toMap(
                                                 Order::id,
@@ -302,21 +302,21 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
     }
 
     @Override
-    public AllocationBalances holdings() {
-        return holdings(_ -> true);
+    public AllocationBalances balances() {
+        return balances(_ -> true);
     }
 
     @Override
-    public AllocationBalances holdingsOf(CustomerId customer) {
-        return holdings(customer::equals);
+    public AllocationBalances balancesOf(CustomerId customer) {
+        return balances(customer::equals);
     }
 
-    private AllocationBalances holdings(Predicate<CustomerId> which) {
+    private AllocationBalances balances(Predicate<CustomerId> filter) {
         List<AllocationOrder> draws = new ArrayList<>();
         for (var entry : log) {
             if (entry.orderId() != null
                     && entry.customerId() != null
-                    && which.test(entry.customerId())) {
+                    && filter.test(entry.customerId())) {
                 draws.add(
                         new AllocationOrder(
                                 entry.action(),
@@ -330,7 +330,7 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
             }
         }
         return new AllocationBalances(
-                shares.values().stream().filter(it -> which.test(it.customerId())).toList(), draws);
+                shares.values().stream().filter(it -> filter.test(it.customerId())).toList(), draws);
     }
 
     @Override

@@ -22,19 +22,19 @@ class TierScheduleTest {
     void the_tier_of_a_group_is_for_its_members_whatever_their_grade() {
         var club = new CustomerGroupId(UUID.randomUUID());
         var later = NOON.plusSeconds(600);
-        var waves =
+        var tierSchedule =
                 inTiers(
                                 new Tier(null, NOON, 4, 3, club.value()),
                                 new Tier(null, later, null, 1, null))
-                        .waves();
+                        .tierSchedule();
         var inClub = new Eligibility(Grade.STANDARD, Set.of(club));
         var inOtherGroup =
                 new Eligibility(Grade.VIP, Set.of(new CustomerGroupId(UUID.randomUUID())));
 
-        assertThat(waves.opensTo(inClub)).isEqualTo(NOON);
-        assertThat(waves.perCustomer(inClub)).isEqualTo(3);
-        assertThat(waves.opensTo(inOtherGroup)).isEqualTo(later);
-        assertThat(waves.perCustomer(inOtherGroup)).isEqualTo(1);
+        assertThat(tierSchedule.opensTo(inClub)).isEqualTo(NOON);
+        assertThat(tierSchedule.perCustomer(inClub)).isEqualTo(3);
+        assertThat(tierSchedule.opensTo(inOtherGroup)).isEqualTo(later);
+        assertThat(tierSchedule.perCustomer(inOtherGroup)).isEqualTo(1);
     }
 
     @Test
@@ -44,12 +44,12 @@ class TierScheduleTest {
                         new Tier(Grade.VIP, NOON, 4, 2, null),
                         new Tier(null, NOON.plusSeconds(600), null, 1, null));
 
-        assertThat(release.waves().opensTo(VIP)).isEqualTo(NOON);
-        assertThat(release.waves().opensTo(STANDARD)).isEqualTo(NOON.plusSeconds(600));
-        assertThat(release.waves().perCustomer(VIP)).isEqualTo(2);
-        assertThat(release.waves().perCustomer(STANDARD)).isEqualTo(1);
-        assertThat(release.waves().of(VIP).perPerson()).isEqualTo(2);
-        assertThat(release.waves().perCustomerMax()).isEqualTo(2);
+        assertThat(release.tierSchedule().opensTo(VIP)).isEqualTo(NOON);
+        assertThat(release.tierSchedule().opensTo(STANDARD)).isEqualTo(NOON.plusSeconds(600));
+        assertThat(release.tierSchedule().perCustomer(VIP)).isEqualTo(2);
+        assertThat(release.tierSchedule().perCustomer(STANDARD)).isEqualTo(1);
+        assertThat(release.tierSchedule().of(VIP).perPerson()).isEqualTo(2);
+        assertThat(release.tierSchedule().perCustomerMax()).isEqualTo(2);
     }
 
     @Test
@@ -60,11 +60,11 @@ class TierScheduleTest {
                         new Tier(null, NOON.plusSeconds(60), 5, null, null),
                         new Tier(null, NOON.plusSeconds(120), null, null, null));
 
-        assertThat(release.waves().keptAt(NOON)).isEqualTo(6);
-        assertThat(release.waves().keptAt(NOON.plusSeconds(60))).isEqualTo(1);
-        assertThat(release.waves().keptAt(NOON.plusSeconds(120))).isZero();
-        assertThat(inTiers().waves().keptAt(NOON)).isZero();
-        assertThat(inTiers().waves().of(VIP)).isNull();
+        assertThat(release.tierSchedule().keptAt(NOON)).isEqualTo(6);
+        assertThat(release.tierSchedule().keptAt(NOON.plusSeconds(60))).isEqualTo(1);
+        assertThat(release.tierSchedule().keptAt(NOON.plusSeconds(120))).isZero();
+        assertThat(inTiers().tierSchedule().keptAt(NOON)).isZero();
+        assertThat(inTiers().tierSchedule().of(VIP)).isNull();
     }
 
     @Test
@@ -78,10 +78,10 @@ class TierScheduleTest {
                                         new Tier(Grade.VIP, NOON, 4, 2, null),
                                         new Tier(null, NOON.plusSeconds(600), null, 1, null))));
 
-        var waves = stored.then(LockedSale::open).sale.waves();
+        var tierSchedule = stored.then(LockedSale::open).sale.tierSchedule();
 
-        assertThat(waves.opensTo(VIP)).isEqualTo(stored.now);
-        assertThat(waves.opensTo(STANDARD)).isEqualTo(NOON.plusSeconds(600));
+        assertThat(tierSchedule.opensTo(VIP)).isEqualTo(stored.now);
+        assertThat(tierSchedule.opensTo(STANDARD)).isEqualTo(NOON.plusSeconds(600));
     }
 
     private static Sale inTiers(Tier... tiers) {

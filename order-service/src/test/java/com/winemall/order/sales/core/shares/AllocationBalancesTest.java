@@ -22,20 +22,20 @@ class AllocationBalancesTest {
             List.of(request(KIM, 0, 6), request(LEE, 1, 1), request(PARK, 2, 2));
 
     @Test
-    void requests_get_one_unit_each_in_turn_in_the_order_of_the_list() {
-        var holdings = new AllocationBalances(REQUESTS, List.of());
+    void requests_get_units_round_robin_in_the_order_of_the_list() {
+        var balances = new AllocationBalances(REQUESTS, List.of());
 
-        assertThat(holdings.deal(2)).containsExactly(entry(KIM, 1), entry(LEE, 1));
-        assertThat(holdings.deal(6)).containsExactly(entry(KIM, 3), entry(LEE, 1), entry(PARK, 2));
-        assertThat(holdings.deal(99)).containsExactly(entry(KIM, 6), entry(LEE, 1), entry(PARK, 2));
+        assertThat(balances.deal(2)).containsExactly(entry(KIM, 1), entry(LEE, 1));
+        assertThat(balances.deal(6)).containsExactly(entry(KIM, 3), entry(LEE, 1), entry(PARK, 2));
+        assertThat(balances.deal(99)).containsExactly(entry(KIM, 6), entry(LEE, 1), entry(PARK, 2));
     }
 
     @Test
     void a_unit_that_comes_back_goes_to_whose_turn_it_is() {
-        var holdings =
+        var balances =
                 new AllocationBalances(REQUESTS, List.of(granted(KIM, AllocationOrder.State.PAID)));
 
-        assertThat(holdings.deal(2)).containsExactly(entry(LEE, 1), entry(PARK, 1));
+        assertThat(balances.deal(2)).containsExactly(entry(LEE, 1), entry(PARK, 1));
     }
 
     @Test
@@ -45,10 +45,10 @@ class AllocationBalancesTest {
                         request(KIM, 0, 6),
                         new Share(LEE, 1, 0, 1, false, false, true),
                         request(PARK, 2, 2));
-        var holdings =
+        var balances =
                 new AllocationBalances(shares, List.of(granted(KIM, AllocationOrder.State.ENDED)));
 
-        assertThat(holdings.deal(5)).containsExactly(entry(PARK, 2));
+        assertThat(balances.deal(5)).containsExactly(entry(PARK, 2));
     }
 
     private static Share request(CustomerId customer, int position, int units) {
@@ -56,7 +56,7 @@ class AllocationBalancesTest {
     }
 
     @Test
-    void units_that_a_customer_gave_back_go_to_the_other_requests() {
+    void units_that_a_customer_returned_go_to_the_other_requests() {
         var order = new OrderId(UUID.randomUUID());
         var reduced =
                 new AllocationOrder(
@@ -67,10 +67,10 @@ class AllocationBalancesTest {
                         1,
                         null,
                         AllocationOrder.State.PAID);
-        var holdings = new AllocationBalances(REQUESTS, List.of(reduced));
+        var balances = new AllocationBalances(REQUESTS, List.of(reduced));
 
-        assertThat(holdings.units(AllocationOrder::hasUnits)).isOne();
-        assertThat(holdings.deal(9)).containsExactly(entry(LEE, 1), entry(PARK, 2));
+        assertThat(balances.units(AllocationOrder::hasUnits)).isOne();
+        assertThat(balances.deal(9)).containsExactly(entry(LEE, 1), entry(PARK, 2));
     }
 
     private static AllocationOrder granted(CustomerId customer, AllocationOrder.State state) {

@@ -1,0 +1,27 @@
+package com.winemall.starter.web.idempotency;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// The response to the first request with a key.
+///
+/// @param fingerprint the hash of the request's method, path and body
+/// @param body the response body as JSON
+@SuppressWarnings("ArrayRecordComponent") // compared by isFor only
+public record StoredResponse(
+        IdempotencyKey key,
+        byte[] fingerprint,
+        int status,
+        @Nullable String location,
+        String body) {
+
+    /// Whether [PersonalDataEraser] has erased this response.
+    boolean isErased() {
+        return fingerprint.length == 0;
+    }
+
+    /// Whether a request with this fingerprint is a retry of the first one.
+    public boolean isFor(byte[] otherFingerprint) {
+        return Arrays.equals(fingerprint, otherFingerprint);
+    }
+}

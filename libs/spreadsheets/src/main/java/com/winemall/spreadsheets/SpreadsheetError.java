@@ -1,0 +1,23 @@
+package com.winemall.spreadsheets;
+
+/// Why a file cannot be read as a spreadsheet, whatever it lists.
+enum SpreadsheetError implements FileError {
+    UNREADABLE("cannot be read: save it as an Excel workbook (.xlsx) or as CSV"),
+    PASSWORD("is protected by a password: save it without one"),
+    WEB_PAGE("is a web page or an XML file: open it in Excel, and save it as a workbook (.xlsx)"),
+    TOO_LARGE(
+            "is too large: split it, delete the columns that are not needed, or save an .xls file as .xlsx"),
+    OPEN_QUOTE("has a cell whose quotation marks do not match"),
+    DAMAGED_TEXT("has letters that were lost when the file was saved: export it again as UTF-8");
+
+    private final String message;
+
+    SpreadsheetError(String message) {
+        this.message = message;
+    }
+
+    @Override
+    public String message() {
+        return message;
+    }
+}

@@ -1,0 +1,39 @@
+package com.winemall.notification.template;
+
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.provider.RenderedEmail;
+import com.winemall.notification.sending.ClaimedEmail;
+import com.winemall.notification.sending.EmailWriter;
+import com.winemall.settings.ServiceKeys;
+import com.winemall.starter.secret.LinkTokenCipher;
+import org.springframework.context.annotation.Primary;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Decrypts the token of an email's link just before the email is rendered, so that it is never
+/// stored in clear.
+@Component
+@Primary
+class LinkDecryptingWriter implements EmailWriter {
+
+    private static final String TOKEN = "token";
+
+    private final EmailWriter emailWriter;
+    private final LinkTokenCipher tokens;
+
+    LinkDecryptingWriter(EmailWriter emailWriter, ServiceKeys keys) {
+        this.emailWriter = emailWriter;
+        this.tokens = new LinkTokenCipher(keys);
+    }
+
+    @Override
+    public RenderedEmail write(ClaimedEmail email) {
+        if (!EmailContent.WithLink.class.isAssignableFrom(email.kind().contentType())) {
+            return emailWriter.write(email);
+        }
+        var content = (ObjectNode) JsonMapper.shared().readTree(email.content());
+        content.put(TOKEN, tokens.open(content.required(TOKEN).asString()).value());
+        return emailWriter.write(email.withContent(content.toString()));
+    }
+}

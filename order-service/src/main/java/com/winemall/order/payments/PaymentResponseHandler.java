@@ -1,0 +1,62 @@
+package com.winemall.order.payments;
+
+import com.winemall.order.orders.CheckoutGroupCommitter;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
+import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.starter.database.commit.GroupCommit;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Applies the provider's responses to orders and payments.
+@Component
+class PaymentResponseHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(PaymentResponseHandler.class);
+
+    private final CheckoutGroupCommitter checkouts;
+    private final MeterRegistry meters;
+
+    PaymentResponseHandler(CheckoutGroupCommitter checkouts, MeterRegistry meters) {
+        this.checkouts = checkouts;
+        this.meters = meters;
+    }
+
+    /// @param snapshot the payment as it was when the provider was called
+    /// @return the order after the commit; empty if the response came too late to apply
+    /// @throws GroupCommit.OverloadedException if too many are waiting; the payment is due again
+    ///   when its lease ends
+    Optional<Order> handle(Payment snapshot, ProviderResponse response) {
+        return checkouts.applyResponse(snapshot.orderId(), it -> apply(it, snapshot, response));
+    }
+
+    private Optional<Order> apply(LockedOrder locked, Payment snapshot, ProviderResponse response) {
+        if (!locked.payment().applyResponse(snapshot, response)) {
+            log.atInfo()
+                    .addKeyValue("orderId", snapshot.orderId())
+                    .addKeyValue("answer", response)
+                    .log("stale payment result ignored");
+            return Optional.empty();
+        }
+        meters.counter("winemall.payment.answers", "answer", response.getClass().getSimpleName())
+                .increment();
+        boolean needsAttention =
+                response instanceof Unknown
+                        || response instanceof CaptureRejected
+                        || response instanceof Rejected;
+        (needsAttention ? log.atWarn() : log.atInfo())
+                .addKeyValue("orderId", snapshot.orderId())
+                .addKeyValue("attempt", snapshot.attempt())
+                .addKeyValue("status", snapshot.status())
+                .addKeyValue("answer", response)
+                .log("payment result received");
+        return Optional.of(locked.order());
+    }
+}

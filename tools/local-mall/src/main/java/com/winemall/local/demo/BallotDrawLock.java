@@ -1,0 +1,43 @@
+package com.winemall.local.demo;
+
+import com.winemall.local.parts.Parts;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+
+/// Locks the table of the published files, so that a draw stops in the transaction that stores its
+/// first winners. A small draw would otherwise be over before a kill could hit it.
+final class BallotDrawLock implements AutoCloseable {
+
+    private static final String DATABASE =
+            "jdbc:postgresql://127.0.0.1:" + Parts.POSTGRES_PORT + "/orders";
+
+    private final Connection connection;
+
+    BallotDrawLock() throws SQLException {
+        connection = DriverManager.getConnection(DATABASE, "orders", "orders");
+        connection.setAutoCommit(false);
+        try (var statement = connection.createStatement()) {
+            statement.execute("lock table ballot_file in share mode");
+        }
+    }
+
+    boolean isWaiting() {
+        var waiting =
+                """
+                select 1 from pg_locks
+                where relation = 'ballot_file'::regclass and mode = 'RowExclusiveLock' and not granted
+                """;
+        try (var statement = connection.createStatement();
+                var rows = statement.executeQuery(waiting)) {
+            return rows.next();
+        } catch (SQLException e) {
+            throw new IllegalStateException("the locks cannot be read", e);
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}
