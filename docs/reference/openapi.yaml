@@ -4588,7 +4588,7 @@ paths:
   /api/opening/identification:
     get:
       description: |-
-        `state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
+        `state` is `WORKS`, `NOT_SET_UP`, `KEY_REJECTED` or `NO_RESPONSE`.
 
         **Roles:** `ADMIN`.
       operationId: openingAskAgency
@@ -4609,7 +4609,7 @@ paths:
   /api/opening/payments:
     get:
       description: |-
-        Checks whether the provider accepts the shop's API key. `state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
+        Checks whether the provider accepts the shop's API key. `state` is `WORKS`, `NOT_SET_UP`, `KEY_REJECTED` or `NO_RESPONSE`.
 
         **Roles:** `ADMIN`.
       operationId: openingAskProvider
@@ -14704,7 +14704,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/WantedEntries"
+              $ref: "#/components/schemas/DirectoryLookup"
         required: true
       responses:
         "200":
@@ -27452,8 +27452,8 @@ components:
           enum:
           - WORKS
           - NOT_SET_UP
-          - KEY_REFUSED
-          - NO_ANSWER
+          - KEY_REJECTED
+          - NO_RESPONSE
       required:
       - provider
       - state
@@ -29666,7 +29666,7 @@ components:
           type: integer
           format: int64
           description: The number of units sold.
-        underWay:
+        inFlight:
           type: integer
           format: int64
           description: The number of units in changes that have not yet reached the
@@ -29684,7 +29684,7 @@ components:
       - free
       - held
       - sold
-      - underWay
+      - inFlight
       - waiting
       - withdrawn
     SignUp:
@@ -31243,7 +31243,7 @@ components:
       required:
       - detail
       - subject
-    WantedEntries:
+    DirectoryLookup:
       type: object
       description: A request for customer directory entries.
       properties:

@@ -3510,7 +3510,7 @@ export interface components {
         ProviderStatus: {
             detail?: string;
             provider: string;
-            state: "WORKS" | "NOT_SET_UP" | "KEY_REFUSED" | "NO_ANSWER";
+            state: "WORKS" | "NOT_SET_UP" | "KEY_REJECTED" | "NO_RESPONSE";
         };
         QuoteView: {
             deliveryCostAdded: number;
@@ -4006,7 +4006,7 @@ export interface components {
             free: number;
             held: number;
             sold: number;
-            underWay: number;
+            inFlight: number;
             waiting: number;
             withdrawn: number;
         };
@@ -4342,7 +4342,7 @@ export interface components {
             detail: string;
             subject: string;
         };
-        WantedEntries: {
+        DirectoryLookup: {
             ids: string[];
         };
         WantedItem: {
@@ -10076,7 +10076,7 @@ export interface operations {
     directoryDirectoryEntries: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["WantedEntries"];
+                "application/json": components["schemas"]["DirectoryLookup"];
             };
         };
         responses: {

@@ -114,9 +114,9 @@ function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: st
       return done(words.providerWorks({ name }), provider === "SIMULATOR" && words.simulated);
     case "NOT_SET_UP":
       return toDo(notSetUp);
-    case "KEY_REFUSED":
+    case "KEY_REJECTED":
       return toDo(words.keyRejected({ name, detail, settings: `${prefix}${provider}_…` }));
-    case "NO_ANSWER":
+    case "NO_RESPONSE":
       return toDo(words.noResponse({ name, detail }));
   }
 }

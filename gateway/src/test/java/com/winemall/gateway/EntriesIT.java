@@ -318,7 +318,7 @@ class EntriesIT {
 
     @Test
     void an_entry_that_cannot_be_decided_gets_503_in_the_end() {
-        reply(_ -> Mono.just(Map.of("againAfter", 500, "waitsFor", "TURN")));
+        reply(_ -> Mono.just(Map.of("retryAfterMillis", 500, "waitsFor", "TURN")));
 
         assertThat(enter("{}").code()).isEqualTo("SERVICE_UNAVAILABLE");
     }
@@ -413,7 +413,7 @@ class EntriesIT {
     }
 
     private static Map<String, Object> again(String waitsFor) {
-        return Map.of("againAfter", 1, "waitsFor", waitsFor);
+        return Map.of("retryAfterMillis", 1, "waitsFor", waitsFor);
     }
 
     private void reply(Function<JsonNode, Mono<?>> toEntry) {

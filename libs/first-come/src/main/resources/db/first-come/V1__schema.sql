@@ -17,7 +17,7 @@ create table pool (
     constraint pool_rate check (rate >= 0)
 );
 
-create index pool_kept on pool (pool_id) where state <> 'SETTLED';
+create index pool_unsettled on pool (pool_id) where state <> 'SETTLED';
 
 -- One kind of units in a pool, such as one wine. It changes only while its pool's row is locked.
 create table pool_item (
@@ -58,24 +58,24 @@ create table admission (
     -- The reason of a rejection, or the name under which the end of the admission is counted.
     code text,
     -- The pool's epoch when this admission ended; null once the end is applied in Redis.
-    untold_epoch integer,
+    unsynced_epoch integer,
     -- The units that a person who accepts fewer has requested; 0 if the person takes all or none.
     up_to integer not null default 0,
     -- The units that the admission has released while it kept the others.
-    given_back integer not null default 0,
-    -- The part of given_back that is applied in Redis.
-    told_back integer not null default 0,
+    released_units integer not null default 0,
+    -- The part of released_units that is applied in Redis.
+    synced_released_units integer not null default 0,
     constraint admission_pkey primary key (pool_id, ticket),
     constraint admission_reference unique (reference, item),
     constraint admission_number unique (pool_id, number, item),
     constraint admission_state check (
-        state in ('WAITLISTED', 'ADMITTED', 'SOLD', 'LEFT', 'RELEASED', 'REFUSED')),
+        state in ('WAITLISTED', 'ADMITTED', 'SOLD', 'LEFT', 'RELEASED', 'REJECTED')),
     constraint admission_quantity check (quantity > 0),
-    constraint admission_given_back check (told_back between 0 and given_back and given_back <= quantity)
+    constraint admission_released_units check (synced_released_units between 0 and released_units and released_units <= quantity)
 );
 
 create unique index admission_live on admission (pool_id, person, item) where state in ('WAITLISTED', 'ADMITTED');
-create index admission_untold on admission (pool_id, ticket) where untold_epoch is not null;
+create index admission_unsynced on admission (pool_id, ticket) where unsynced_epoch is not null;
 create index admission_waitlisted on admission (pool_id, ticket) where state = 'WAITLISTED';
 
 -- The request counters of one second.
@@ -88,7 +88,7 @@ create table pool_second (
 );
 
 -- Deleted accounts that still have to be removed from the waitlists of all pools.
-create table departure (
+create table account_deletion (
     person uuid        primary key,
     due_at timestamptz not null
 );

@@ -48,7 +48,7 @@ create table dead_letter (
     payload          bytea,
     error            text        not null,
     attempts         integer     not null,
-    given_up_at      timestamptz not null,
+    dead_lettered_at timestamptz not null,
     status           text        not null,
     constraint dead_letter_pk primary key (id),
     constraint dead_letter_once_for_record
@@ -56,7 +56,7 @@ create table dead_letter (
     constraint dead_letter_status_known check (status in ('WAITING', 'REDRIVEN', 'DISCARDED'))
 );
 
-create index dead_letter_newest on dead_letter (given_up_at, id);
+create index dead_letter_newest on dead_letter (dead_lettered_at, id);
 create index dead_letter_waiting on dead_letter (topic, consumer) where status = 'WAITING';
 
 -- The operator actions on dead letters; a redrive that failed again has an error. 

@@ -69,7 +69,7 @@ class ClaimAccessIT {
                                                 .post("/batches/claims", batch)
                                                 .body()
                                                 .path("replies"),
-                                it -> it.findValues("againAfter").isEmpty());
+                                it -> it.findValues("retryAfterMillis").isEmpty());
 
         assertThat(replies)
                 .extracting(it -> it.at("/response/status").asInt())

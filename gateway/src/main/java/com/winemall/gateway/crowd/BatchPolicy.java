@@ -61,7 +61,7 @@ final class BatchPolicy {
     ///
     /// @param queued the number of entries that were behind the batch when it was sent
     void onResponse(EntryBatchClient.Outcomes outcomes, int queued) {
-        var rejected = outcomes.refusedBacklog();
+        var rejected = outcomes.rejectedBacklog();
         includesBacklog = rejected != null;
         boolean isSoldOut =
                 outcomes.isSoldOut() && rejected != null && 2 * rejected.cardinality() >= queued;

@@ -58,7 +58,7 @@ class EntryBatchClient {
                         .orElseThrow();
         var first = read(kind, Objects.requireNonNull(lines.blockFirst()));
         var rejected =
-                first.refusedBacklog() == null ? null : BitSet.valueOf(first.refusedBacklog());
+                first.rejectedBacklog() == null ? null : BitSet.valueOf(first.rejectedBacklog());
         rejectedInBacklog.increment(rejected == null ? 0 : rejected.cardinality());
         return new Outcomes(
                 first.outcomes(),
@@ -95,13 +95,13 @@ class EntryBatchClient {
 
     /// @param immediate the immediate outcome of each entry
     /// @param afterCommit the final outcome of each entry that was [EntryOutcome.Pending]
-    /// @param refusedBacklog the indexes of the rejected [Backlog] items; null if the service has no
+    /// @param rejectedBacklog the indexes of the rejected [Backlog] items; null if the service has no
     ///   use for a backlog, as in a release with a waitlist
     /// @param isSoldOut whether the last entry was rejected as sold out
     record Outcomes(
             List<EntryOutcome> immediate,
             Mono<List<EntryOutcome>> afterCommit,
-            @Nullable BitSet refusedBacklog,
+            @Nullable BitSet rejectedBacklog,
             boolean isSoldOut) {}
 
     private record Batch(
@@ -113,27 +113,27 @@ class EntryBatchClient {
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Replies(
-            List<Reply> replies, byte @Nullable [] refusedBacklog, @Nullable Boolean soldOut) {
+            List<Reply> replies, byte @Nullable [] rejectedBacklog, @Nullable Boolean soldOut) {
 
         List<EntryOutcome> outcomes() {
             return replies.stream().map(Reply::outcome).toList();
         }
     }
 
-    /// @param againAfter the retry delay, in milliseconds
+    /// @param retryAfterMillis the retry delay, in milliseconds
     private record Reply(
             @Nullable EntryResponse response,
-            @Nullable Long againAfter,
+            @Nullable Long retryAfterMillis,
             EntryOutcome.@Nullable Wait waitsFor) {
 
         EntryOutcome outcome() {
             if (response != null) {
                 return new EntryOutcome.Decided(response);
             }
-            return againAfter == null
+            return retryAfterMillis == null
                     ? new EntryOutcome.Pending()
                     : new EntryOutcome.Retry(
-                            Duration.ofMillis(againAfter), Objects.requireNonNull(waitsFor));
+                            Duration.ofMillis(retryAfterMillis), Objects.requireNonNull(waitsFor));
         }
     }
 }

@@ -205,7 +205,7 @@ final class EntryBatchQueue {
 
     private void applyToBacklog(
             Backlog backlog, BlockingQueue<Waiting> source, EntryBatchClient.Outcomes outcomes) {
-        var indexes = outcomes.refusedBacklog();
+        var indexes = outcomes.rejectedBacklog();
         if (indexes != null && !indexes.isEmpty()) {
             var items = indexes.stream().mapToObj(backlog.items()::get).toList();
             var rejected = items.stream().map(Backlog.Item::waiting).toList();

@@ -127,12 +127,12 @@ class EntryBatchQueueTest {
     private record Call(
             List<Waiting> batch, Backlog backlog, CompletableFuture<Outcomes> response) {
 
-        void respond(EntryOutcome toAll, @Nullable BitSet refusedBacklog) {
+        void respond(EntryOutcome toAll, @Nullable BitSet rejectedBacklog) {
             response.complete(
                     new Outcomes(
                             Collections.nCopies(batch.size(), toAll),
                             Mono.empty(),
-                            refusedBacklog,
+                            rejectedBacklog,
                             toAll.equals(SOLD_OUT)));
         }
     }

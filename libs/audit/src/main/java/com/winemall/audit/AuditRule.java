@@ -4,7 +4,7 @@ import static com.winemall.audit.AuditRule.Consequence.HOLD;
 import static com.winemall.audit.AuditRule.Consequence.NO_HOLD;
 import static com.winemall.audit.RepairKind.PUBLISH_OUTCOME;
 import static com.winemall.audit.RepairKind.REBUILD_POOL;
-import static com.winemall.audit.RepairKind.REPEAT_ALLOTMENT;
+import static com.winemall.audit.RepairKind.RETRY_ALLOTMENT;
 import static com.winemall.audit.RepairKind.RESYNC;
 import static com.winemall.audit.RepairKind.SETTLE_ORDER;
 import static com.winemall.audit.SubjectKind.ANNOUNCEMENT;
@@ -108,7 +108,7 @@ public enum AuditRule {
     EMAILED_ORDER_EXISTS(ORDER, HOLD, 10, SETTLE_ORDER),
     /// No repair may rewrite a booking, so an operator decides who is to get the difference.
     BOOKINGS_MATCH_OWED(ORDER, HOLD, 10),
-    SALE_HAS_ITS_UNITS(SALE, NO_HOLD, 0, REPEAT_ALLOTMENT),
+    SALE_HAS_ITS_UNITS(SALE, NO_HOLD, 0, RETRY_ALLOTMENT),
 
     // What a service knows only from events, compared by order-orchestrator.
     USER_IS_IN_SYNC(USER, NO_HOLD, 10, RESYNC),
@@ -122,11 +122,11 @@ public enum AuditRule {
     SHIPMENT_IS_IN_SYNC(ORDER, HOLD, 10, RESYNC),
 
     // Reported only while they are broken, in the place of a service's own rules.
-    USER_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
-    PRODUCT_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
-    ORDER_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
-    COUPON_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
-    NOTIFICATION_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0);
+    USER_SERVICE_RESPONDS(SERVICE, NO_HOLD, 0),
+    PRODUCT_SERVICE_RESPONDS(SERVICE, NO_HOLD, 0),
+    ORDER_SERVICE_RESPONDS(SERVICE, NO_HOLD, 0),
+    COUPON_SERVICE_RESPONDS(SERVICE, NO_HOLD, 0),
+    NOTIFICATION_SERVICE_RESPONDS(SERVICE, NO_HOLD, 0);
 
     private static final Messages TEXTS = Messages.named("audit-rules");
 

@@ -15,5 +15,5 @@ public enum RepairKind {
     REBUILD_POOL,
 
     /// Requests the units of a sale from product-service again.
-    REPEAT_ALLOTMENT
+    RETRY_ALLOTMENT
 }

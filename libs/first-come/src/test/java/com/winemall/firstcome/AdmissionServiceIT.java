@@ -495,7 +495,7 @@ class AdmissionServiceIT {
         var gone = UUID.randomUUID();
         enter(pool, people(1));
         enter(pool, List.of(gone));
-        jdbc.sql("insert into departure values (:person, :due)")
+        jdbc.sql("insert into account_deletion values (:person, :due)")
                 .param("person", gone)
                 .param("due", utc(TestClock.now().plusSeconds(30)))
                 .update();
@@ -548,7 +548,7 @@ class AdmissionServiceIT {
     }
 
     private boolean isDone(UUID departed) {
-        return jdbc.sql("select not exists (select from departure where person = :person)")
+        return jdbc.sql("select not exists (select from account_deletion where person = :person)")
                 .param("person", departed)
                 .query(Boolean.class)
                 .single();
@@ -1518,8 +1518,8 @@ class AdmissionServiceIT {
                 .untilAsserted(() -> {
                     var audit = audits.audit(pool).orElseThrow();
                     assertThat(audit.drift()).as(audit.toString()).isZero();
-                    assertThat(audit.redis().underWay()).isZero();
-                    assertThat(audit.database().underWay()).isZero();
+                    assertThat(audit.redis().inFlight()).isZero();
+                    assertThat(audit.database().inFlight()).isZero();
                 });
     }
 

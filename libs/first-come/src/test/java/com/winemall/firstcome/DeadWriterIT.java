@@ -87,7 +87,7 @@ class DeadWriterIT {
         assertThat(people(pool.poolId())).containsAll(promised);
         await("entries taken over")
                 .atMost(TIMEOUT)
-                .until(() -> audits.audit(pool.poolId()).orElseThrow().redis().underWay() == 0);
+                .until(() -> audits.audit(pool.poolId()).orElseThrow().redis().inFlight() == 0);
         while (!(decide(service, pool.poolId(), arrival(UUID.randomUUID()))
                 instanceof AdmissionResult.SoldOut)) {
             assertThat(people(pool.poolId()).size()).isLessThanOrEqualTo(UNITS);

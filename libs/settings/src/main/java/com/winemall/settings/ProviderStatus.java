@@ -12,8 +12,8 @@ public record ProviderStatus(String provider, State state, @Nullable String deta
     public enum State {
         WORKS,
         NOT_SET_UP,
-        KEY_REFUSED,
+        KEY_REJECTED,
         /// The provider was not reached, or responded with an error that is not about the keys.
-        NO_ANSWER
+        NO_RESPONSE
     }
 }

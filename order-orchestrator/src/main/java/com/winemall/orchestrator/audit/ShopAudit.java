@@ -262,11 +262,11 @@ class ShopAudit {
     static Check unavailable(ShopService service, RestClientException e) {
         var rule =
                 switch (service) {
-                    case USERS -> AuditRule.USER_SERVICE_ANSWERS;
-                    case PRODUCTS -> AuditRule.PRODUCT_SERVICE_ANSWERS;
-                    case ORDERS -> AuditRule.ORDER_SERVICE_ANSWERS;
-                    case COUPONS -> AuditRule.COUPON_SERVICE_ANSWERS;
-                    case NOTIFICATIONS -> AuditRule.NOTIFICATION_SERVICE_ANSWERS;
+                    case USERS -> AuditRule.USER_SERVICE_RESPONDS;
+                    case PRODUCTS -> AuditRule.PRODUCT_SERVICE_RESPONDS;
+                    case ORDERS -> AuditRule.ORDER_SERVICE_RESPONDS;
+                    case COUPONS -> AuditRule.COUPON_SERVICE_RESPONDS;
+                    case NOTIFICATIONS -> AuditRule.NOTIFICATION_SERVICE_RESPONDS;
                     case ORCHESTRATOR ->
                             throw new IllegalArgumentException("the audit does not call itself");
                 };

@@ -406,7 +406,7 @@ class ShopAuditIT {
                 .filteredOn(check -> check.detail().startsWith("no response"))
                 .extracting(Check::ruleId)
                 .containsExactly(
-                        AuditRule.PRODUCT_SERVICE_ANSWERS,
+                        AuditRule.PRODUCT_SERVICE_RESPONDS,
                         ENDED_ORDER_HAS_NO_STOCK,
                         PAYABLE_ORDER_HAS_STOCK,
                         PAID_ORDER_HAS_STOCK,

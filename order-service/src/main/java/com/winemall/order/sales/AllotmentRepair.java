@@ -21,7 +21,7 @@ class AllotmentRepair implements Repair {
 
     @Override
     public RepairKind kind() {
-        return RepairKind.REPEAT_ALLOTMENT;
+        return RepairKind.RETRY_ALLOTMENT;
     }
 
     @Override
@@ -32,7 +32,7 @@ class AllotmentRepair implements Repair {
     private Plan plan(SaleId sale) {
         var step = RepairStep.of(TEXTS.inAllLanguages("step"));
         return new Plan(
-                "REPEAT_ALLOTMENT",
+                "RETRY_ALLOTMENT",
                 TEXTS.inAllLanguages("title"),
                 List.of(step),
                 () -> saleChanges.resendRequest(sale));

@@ -82,7 +82,7 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
 
     @Override
     public List<Account> accounts(List<CustomerId> ids, String authorization) {
-        var request = new DirectoryApi.WantedEntries(uuids(ids));
+        var request = new DirectoryApi.DirectoryLookup(uuids(ids));
         return execute(() -> directory(authorization).directoryEntries(request)).stream()
                 .map(HttpUserClient::account)
                 .toList();

@@ -686,7 +686,7 @@ class ReleaseSaleIT {
         assertThat(response.get("soldOut").asBoolean())
                 .isEqualTo(JSON.readTree(lastReply).path("code").asString("").equals("SOLD_OUT"));
         return BitSet.valueOf(
-                Base64.getDecoder().decode(response.path("refusedBacklog").asString("")));
+                Base64.getDecoder().decode(response.path("rejectedBacklog").asString("")));
     }
 
     /// A batch does not wait for a pool that Redis is still building, as a single request does.

@@ -126,7 +126,7 @@ class OpeningPagesIT extends ConsoleTest {
                     if (isKeyRejected) {
                         ((ObjectNode) provider)
                                 .put("provider", "STRIPE")
-                                .put("state", "KEY_REFUSED");
+                                .put("state", "KEY_REJECTED");
                     }
                 });
     }

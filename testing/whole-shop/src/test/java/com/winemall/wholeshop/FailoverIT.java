@@ -258,7 +258,7 @@ class FailoverIT {
         assertEnded(cancelled, CANCELLED_EMAIL, REFUNDED_EMAIL);
         assertEnded(lost, CANCELLED_EMAIL, REFUNDED_EMAIL);
         assertOnHand(wine, 16);
-        assertThat(operator.repairsOf(release)).contains("REPEAT_ALLOTMENT");
+        assertThat(operator.repairsOf(release)).contains("RETRY_ALLOTMENT");
         assertNoDeadLetters(withOldSaga, withoutSaga, withoutStock, cancelled, lost);
     }
 

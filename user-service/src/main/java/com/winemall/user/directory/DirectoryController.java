@@ -38,7 +38,7 @@ class DirectoryController implements DirectoryApi {
     @Operation(summary = "Look up directory entries", description = "Accepts up to 100 IDs.")
     @RolesAllowed("SUPPORT")
     @Override
-    public List<DirectoryEntry> directoryEntries(WantedEntries body) {
+    public List<DirectoryEntry> directoryEntries(DirectoryLookup body) {
         return users.findByIdIn(body.ids()).stream().map(DirectoryController::entryOf).toList();
     }
 

@@ -22,7 +22,7 @@ class AgencyProbeController {
 
     @Operation(
             summary = "Test the identity verification provider",
-            description = "`state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.")
+            description = "`state` is `WORKS`, `NOT_SET_UP`, `KEY_REJECTED` or `NO_RESPONSE`.")
     @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/identification")
     ProviderStatus probeIdentification() {

@@ -119,9 +119,9 @@ class PortOneAdultCheckClient implements AdultCheck {
         } catch (HttpClientErrorException.NotFound _) {
             return status(State.WORKS, null);
         } catch (HttpClientErrorException.Unauthorized | HttpClientErrorException.Forbidden e) {
-            return status(State.KEY_REFUSED, "HTTP " + e.getStatusCode().value());
+            return status(State.KEY_REJECTED, "HTTP " + e.getStatusCode().value());
         } catch (RestClientException e) {
-            return status(State.NO_ANSWER, e.getMostSpecificCause().getClass().getSimpleName());
+            return status(State.NO_RESPONSE, e.getMostSpecificCause().getClass().getSimpleName());
         }
     }
 

@@ -455,7 +455,7 @@ class ProfileIT {
                         """
                         insert into dead_letter (
                             id, topic, consumer, record_partition, record_offset, record_sent_at,
-                            headers, payload, error, attempts, given_up_at, status)
+                            headers, payload, error, attempts, dead_lettered_at, status)
                         values (gen_random_uuid(), 'order.events', 'vip', 0, 0, now(),
                                 '{}', convert_to(?, 'UTF8'), 'a test', 1, now(), 'DISCARDED')
                         """)

@@ -116,7 +116,7 @@ class PortOneAdultCheckClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"404, WORKS", "401, KEY_REFUSED", "403, KEY_REFUSED", "500, NO_ANSWER"})
+    @CsvSource({"404, WORKS", "401, KEY_REJECTED", "403, KEY_REJECTED", "500, NO_RESPONSE"})
     void a_probe_distinguishes_a_wrong_key_from_an_outage(int status, ProviderStatus.State state) {
         portOne.respond("GET /identity-verifications/" + "0".repeat(32), status, "{}");
         var settings = new IdentificationSettings(new Secret("secret"), "store-1", "channel-1");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Removes deleted accounts from all waitlists and lotteries. Each of them has a row in `departure`
+/// Removes deleted accounts from all waitlists and lotteries. Each of them has a row in `account_deletion`
 /// until that is done, so a crash or an outage of Redis only delays it.
 public class AccountDeletionJob extends LeasedJob<UUID> {
 
@@ -25,7 +25,7 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
     private final AdmissionService service;
 
     AccountDeletionJob(JdbcClient jdbc, AdmissionService service, Clock clock) {
-        super("departures", CALLS_MAX, LEASE, clock);
+        super("account-deletions", CALLS_MAX, LEASE, clock);
         this.jdbc = jdbc;
         this.service = service;
     }
@@ -35,9 +35,9 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
     public void add(Collection<UUID> people) {
         jdbc.sql(
                         """
-                        insert into departure (person, due_at)
+                        insert into account_deletion (person, due_at)
                         select person, :due
-                        from unnest(:people::uuid[]) as departing (person)
+                        from unnest(:people::uuid[]) as deleted (person)
                         order by person
                         on conflict (person) do nothing
                         """)
@@ -54,17 +54,17 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
 
     @Override
     public String dueCondition() {
-        return "(select min(due_at) from departure) <= :now";
+        return "(select min(due_at) from account_deletion) <= :now";
     }
 
     @Override
     protected List<UUID> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
                         """
-                        update departure
+                        update account_deletion
                         set due_at = :until
                         where person = any(array(select person
-                                                 from departure
+                                                 from account_deletion
                                                  where due_at <= :now
                                                  order by due_at
                                                  limit :max
@@ -85,7 +85,7 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
                 throw new IllegalStateException("pool " + poolId + " is still being rebuilt");
             }
         }
-        jdbc.sql("delete from departure where person = :person").param("person", person).update();
+        jdbc.sql("delete from account_deletion where person = :person").param("person", person).update();
     }
 
     private List<UUID> poolsOf(UUID person) {

@@ -279,7 +279,7 @@ public class EntryWriter implements CommitOwner {
             var ticket = Ticket.of(admission);
             var row = row(ticket);
             if (row != null && row.state() != AdmissionState.WAITLISTED) {
-                if (row.state() == AdmissionState.REFUSED) {
+                if (row.state() == AdmissionState.REJECTED) {
                     rejections.put(entry, String.valueOf(row.code()));
                 }
             } else if (rejection != null) {
@@ -319,7 +319,7 @@ public class EntryWriter implements CommitOwner {
 
         private void reject(StreamEntry.Changed entry, String reason) {
             rejections.put(entry, reason);
-            change(entry.admission(), AdmissionState.REFUSED, reason);
+            change(entry.admission(), AdmissionState.REJECTED, reason);
         }
 
         private void change(Admission admission, AdmissionState state, @Nullable String code) {
@@ -369,12 +369,12 @@ public class EntryWriter implements CommitOwner {
             // they must be notified.
             notifyOwner(
                     inState(
-                            AdmissionState.REFUSED,
+                            AdmissionState.REJECTED,
                             row -> SOLD_OUT.equals(row.code()) && row.admission().fromWaitlist()),
                     owner::unserved);
             // Redis still counts the units of rejected admissions as held, so their pools are
             // reconciled.
-            inState(AdmissionState.REFUSED).stream()
+            inState(AdmissionState.REJECTED).stream()
                     .map(Admission::poolId)
                     .distinct()
                     .forEach(poolId -> AfterCommit.run(() -> dirtyPools.add(poolId)));

@@ -72,11 +72,11 @@ public class EntryBatchHandler {
         spikeDetector.observe(batch.entries().size(), SPIKE_DURATION);
         var run = new Run<>(api);
         var slots = run.decide(batch);
-        var refusedBacklog = run.rejectBacklog(slots, batch.backlog());
+        var rejectedBacklog = run.rejectBacklog(slots, batch.backlog());
         boolean isSoldOut = !slots.isEmpty() && slots.getLast().isSoldOut();
         response.setContentType(APPLICATION_NDJSON_VALUE);
         var first = run.replies(slots);
-        writeLine(new Replies(first, refusedBacklog, isSoldOut), response);
+        writeLine(new Replies(first, rejectedBacklog, isSoldOut), response);
         var pending =
                 IntStream.range(0, slots.size())
                         .filter(i -> first.get(i).equals(Reply.PENDING))
@@ -170,7 +170,7 @@ public class EntryBatchHandler {
             }
         }
 
-        /// Returns [Replies#refusedBacklog].
+        /// Returns [Replies#rejectedBacklog].
         byte @Nullable [] rejectBacklog(List<Slot<C>> slots, List<BacklogEntry> backlog) {
             if (slots.stream().noneMatch(this::rejectsInBulk)) {
                 return null;
@@ -338,22 +338,22 @@ public class EntryBatchHandler {
     /// A line of the response. A second line has only `replies`.
     ///
     /// @param replies one reply per entry; in a second line, one for each that was [Reply#PENDING]
-    /// @param refusedBacklog the indexes of the backlog entries that get the reply of their
+    /// @param rejectedBacklog the indexes of the backlog entries that get the reply of their
     ///   `sameAs` entry, as [BitSet#toByteArray]; absent if the gateway need not list its next
     ///   backlog
     /// @param soldOut whether the last entry of the batch was rejected as sold out
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Replies(
-            List<Reply> replies, byte @Nullable [] refusedBacklog, @Nullable Boolean soldOut) {}
+            List<Reply> replies, byte @Nullable [] rejectedBacklog, @Nullable Boolean soldOut) {}
 
     /// Has either a response or the other two fields.
     ///
-    /// @param againAfter the delay in milliseconds before the gateway retries the entry in another
+    /// @param retryAfterMillis the delay in milliseconds before the gateway retries the entry in another
     ///   batch
     /// @param waitsFor the reason for the retry; see [AdmissionAttempt.Again]
     public record Reply(
             @Nullable Response response,
-            @Nullable Long againAfter,
+            @Nullable Long retryAfterMillis,
             AdmissionAttempt.@Nullable Wait waitsFor) {
 
         /// A placeholder for the reply of an entry whose commit is in progress.

@@ -9,5 +9,5 @@ public enum AdmissionState {
     /// The units were released.
     RELEASED,
     /// Admitted by Redis, rejected by PostgreSQL or the pool's owner.
-    REFUSED
+    REJECTED
 }

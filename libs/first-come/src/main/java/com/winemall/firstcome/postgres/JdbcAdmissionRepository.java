@@ -33,13 +33,13 @@ public class JdbcAdmissionRepository {
     private static final String COLUMNS =
             """
             select pool_id, ticket, person, reference, request, quantity, state, number, arrived_at,
-                   admitted_at, code, up_to, given_back, item
+                   admitted_at, code, up_to, released_units, item
             from admission
             """;
 
     /// The units of an unsynced row that are released in PostgreSQL and not yet in Redis.
     private static final String UNSYNCED_UNITS =
-            "case when state in ('RELEASED', 'REFUSED') then quantity else given_back end - told_back";
+            "case when state in ('RELEASED', 'REJECTED') then quantity else released_units end - synced_released_units";
 
     private final JdbcClient jdbc;
 
@@ -75,12 +75,12 @@ public class JdbcAdmissionRepository {
                         """
                         insert into admission (pool_id, ticket, person, reference, request, quantity,
                             state, number, from_waitlist, arrived_at, admitted_at, ended_at, code,
-                            untold_epoch, up_to, item)
+                            unsynced_epoch, up_to, item)
                         select pool_id, ticket, person, reference, request, quantity, state,
                             number, from_waitlist, arrived_at, admitted_at,
-                            case when state in ('LEFT', 'REFUSED') then :now::timestamptz end,
+                            case when state in ('LEFT', 'REJECTED') then :now::timestamptz end,
                             code,
-                            case when state = 'REFUSED'
+                            case when state = 'REJECTED'
                                 then (select epoch from pool where pool.pool_id = written.pool_id)
                             end,
                             up_to, item
@@ -93,7 +93,7 @@ public class JdbcAdmissionRepository {
                         set state = excluded.state, number = excluded.number,
                             from_waitlist = excluded.from_waitlist, admitted_at = excluded.admitted_at,
                             ended_at = excluded.ended_at, code = excluded.code,
-                            untold_epoch = excluded.untold_epoch, quantity = excluded.quantity
+                            unsynced_epoch = excluded.unsynced_epoch, quantity = excluded.quantity
                         """)
                 .param("now", now.toString())
                 .param("pools", texts(rows, row -> row.admission().poolId()))
@@ -129,12 +129,12 @@ public class JdbcAdmissionRepository {
                                                      where line.reference = admission.reference
                                                        and line.item < admission.item)
                                         then '' else :code end,
-                            untold_epoch = pool.epoch
+                            unsynced_epoch = pool.epoch
                         from pool
                         where reference = any(:references::uuid[]) and admission.state = any(:from)
                           and pool.pool_id = admission.pool_id
                         returning admission.pool_id, ticket, person, admission.quantity, admission.state, code,
-                            untold_epoch, given_back, item
+                            unsynced_epoch, released_units, item
                         """)
                 .param("references", texts(references, reference -> reference))
                 .param("from", texts(from, state -> state))
@@ -158,8 +158,8 @@ public class JdbcAdmissionRepository {
         jdbc.sql(
                         """
                         update admission
-                        set given_back = was.quantity - kept, untold_epoch = pool.epoch,
-                            code = case when was.untold_epoch is null then '' else was.code end
+                        set released_units = was.quantity - kept, unsynced_epoch = pool.epoch,
+                            code = case when was.unsynced_epoch is null then '' else was.code end
                         from unnest(:references::uuid[], :items::uuid[], :kept)
                             as reduced (reference, item_id, kept)
                         join pool_item using (item_id)
@@ -167,8 +167,8 @@ public class JdbcAdmissionRepository {
                         join pool using (pool_id)
                         where admission.reference = was.reference and admission.item = was.item
                           and was.state in ('ADMITTED', 'SOLD')
-                          and was.quantity - was.given_back > kept
-                        returning admission.pool_id, admission.item, admission.given_back - was.given_back as units
+                          and was.quantity - was.released_units > kept
+                        returning admission.pool_id, admission.item, admission.released_units - was.released_units as units
                         """)
                 .param("references", texts(lines, Line::reference))
                 .param("items", texts(lines, Line::itemId))
@@ -296,8 +296,8 @@ public class JdbcAdmissionRepository {
     public List<UnsyncedEnd> unsynced(UUID poolId, int limit) {
         return jdbc.sql(
                         """
-                        select pool_id, item, ticket, person, quantity, state, code, untold_epoch, given_back
-                        from admission where pool_id = :id and untold_epoch is not null
+                        select pool_id, item, ticket, person, quantity, state, code, unsynced_epoch, released_units
+                        from admission where pool_id = :id and unsynced_epoch is not null
                         order by ended_at, ticket limit :limit
                         """)
                 .param("id", poolId)
@@ -307,7 +307,7 @@ public class JdbcAdmissionRepository {
     }
 
     public List<UUID> poolsWithUnsynced() {
-        return jdbc.sql("select distinct pool_id from admission where untold_epoch is not null")
+        return jdbc.sql("select distinct pool_id from admission where unsynced_epoch is not null")
                 .query((row, _) -> row.getObject("pool_id", UUID.class))
                 .list();
     }
@@ -318,24 +318,24 @@ public class JdbcAdmissionRepository {
         jdbc.sql(
                         """
                         update admission
-                        set told_back = greatest(told_back, synced.given_back),
-                            untold_epoch = case when admission.state <> synced.state
-                                                  or admission.given_back <> synced.given_back
-                                                then untold_epoch end
-                        from unnest(:pools::uuid[], :tickets, :states, :givenBack)
-                            as synced (pool_id, ticket, state, given_back)
+                        set synced_released_units = greatest(synced_released_units, synced.released_units),
+                            unsynced_epoch = case when admission.state <> synced.state
+                                                  or admission.released_units <> synced.released_units
+                                                then unsynced_epoch end
+                        from unnest(:pools::uuid[], :tickets, :states, :releasedUnits)
+                            as synced (pool_id, ticket, state, released_units)
                         where admission.pool_id = synced.pool_id and admission.ticket = synced.ticket
                         """)
                 .param("pools", texts(ends, UnsyncedEnd::poolId))
                 .param("tickets", longs(ends, UnsyncedEnd::ticket))
                 .param("states", texts(ends, UnsyncedEnd::state))
-                .param("givenBack", ints(ends, UnsyncedEnd::releasedUnits))
+                .param("releasedUnits", ints(ends, UnsyncedEnd::releasedUnits))
                 .update();
     }
 
     public void allSynced(UUID poolId) {
         jdbc.sql(
-                        "update admission set untold_epoch = null, told_back = given_back where pool_id = :id and untold_epoch is not null")
+                        "update admission set unsynced_epoch = null, synced_released_units = released_units where pool_id = :id and unsynced_epoch is not null")
                 .param("id", poolId)
                 .update();
     }
@@ -346,10 +346,10 @@ public class JdbcAdmissionRepository {
         jdbc.sql(
                         """
                         select pool_id, item,
-                               coalesce(sum(quantity - given_back) filter (where state = 'ADMITTED'), 0) as held,
-                               coalesce(sum(quantity - given_back) filter (where state = 'SOLD'), 0) as sold,
+                               coalesce(sum(quantity - released_units) filter (where state = 'ADMITTED'), 0) as held,
+                               coalesce(sum(quantity - released_units) filter (where state = 'SOLD'), 0) as sold,
                                count(*) filter (where state = 'WAITLISTED') as waiting,
-                               coalesce(sum(%s) filter (where untold_epoch is not null), 0) as unsynced
+                               coalesce(sum(%s) filter (where unsynced_epoch is not null), 0) as unsynced
                         from admission where pool_id = any(:ids::uuid[])
                         group by pool_id, item
                         """
@@ -366,7 +366,7 @@ public class JdbcAdmissionRepository {
         return jdbc.sql(
                         """
                         select coalesce(sum(%s), 0) from admission
-                        where pool_id = :id and item = :item and untold_epoch is not null
+                        where pool_id = :id and item = :item and unsynced_epoch is not null
                         """
                                 .formatted(UNSYNCED_UNITS))
                 .param("id", poolId)
@@ -399,7 +399,7 @@ public class JdbcAdmissionRepository {
                 readAdmission(row, number),
                 AdmissionState.valueOf(row.getString("state")),
                 row.getString("code"),
-                row.getInt("given_back"));
+                row.getInt("released_units"));
     }
 
     private static UnsyncedEnd readEnd(ResultSet row, int number) throws SQLException {
@@ -409,10 +409,10 @@ public class JdbcAdmissionRepository {
                 row.getLong("ticket"),
                 row.getObject("person", UUID.class),
                 row.getInt("quantity"),
-                row.getInt("given_back"),
+                row.getInt("released_units"),
                 AdmissionState.valueOf(row.getString("state")),
                 row.getString("code"),
-                row.getInt("untold_epoch"));
+                row.getInt("unsynced_epoch"));
     }
 
     /// @param unsynced the released units that Redis still counts as held or sold

@@ -40,11 +40,11 @@ public class JdbcPoolRepository {
         jdbc.sql(
                         """
                         insert into pool (pool_id, has_waitlist, rate, opens_at, closes_at)
-                        values (:id, :line, :rate, :opensAt, :closesAt)
+                        values (:id, :hasWaitlist, :rate, :opensAt, :closesAt)
                         on conflict (pool_id) do nothing
                         """)
                 .param("id", terms.poolId())
-                .param("line", terms.hasWaitlist())
+                .param("hasWaitlist", terms.hasWaitlist())
                 .param("rate", terms.rate())
                 .param("opensAt", utc(terms.opensAt()))
                 .param("closesAt", utc(terms.closesAt()))
@@ -255,8 +255,8 @@ public class JdbcPoolRepository {
                         insert into pool_second (pool_id, at, code, count)
                         select pool_id, date_trunc('second', ended_at), code, count(*)
                         from admission
-                        where pool_id = :id and untold_epoch is not null and code <> ''
-                          and state <> 'REFUSED'
+                        where pool_id = :id and unsynced_epoch is not null and code <> ''
+                          and state <> 'REJECTED'
                         group by pool_id, date_trunc('second', ended_at), code
                         on conflict (pool_id, at, code) do update
                         set count = pool_second.count + excluded.count

@@ -102,7 +102,7 @@ public class AdmissionRecoveryService {
                     pools.take(line.itemKey(), line.quantity());
                 }
             } else {
-                lines.forEach(line -> save(line, AdmissionState.REFUSED));
+                lines.forEach(line -> save(line, AdmissionState.REJECTED));
                 toNotify.addAll(lines);
             }
         }
@@ -137,7 +137,7 @@ public class AdmissionRecoveryService {
         admissions.save(
                 List.of(
                         new AdmissionRow(
-                                admission, state, state == AdmissionState.REFUSED ? LOST : null)),
+                                admission, state, state == AdmissionState.REJECTED ? LOST : null)),
                 clock.instant());
     }
 }

@@ -22,7 +22,7 @@ public record PoolAudit(UUID poolId, long quantity, long drift, Side redis, Side
     /// @param sold the number of units sold
     /// @param withdrawn the number of units withdrawn from the pool
     /// @param waiting the waitlist length
-    /// @param underWay the number of units in changes that have not yet reached the other store
+    /// @param inFlight the number of units in changes that have not yet reached the other store
     /// @param epoch the pool's generation, which increases when it is rebuilt
     public record Side(
             long free,
@@ -30,7 +30,7 @@ public record PoolAudit(UUID poolId, long quantity, long drift, Side redis, Side
             long sold,
             long withdrawn,
             long waiting,
-            long underWay,
+            long inFlight,
             int epoch) {
 
         static Side of(RedisPool.Item item, int epoch) {

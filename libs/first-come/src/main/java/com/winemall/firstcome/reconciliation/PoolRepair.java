@@ -66,7 +66,7 @@ public class PoolRepair implements Repair {
             steps.add(
                     owner.admitsAgainAfterLoss()
                             ? RepairStep.of(TEXTS.inAllLanguages("admittedAgain", admitted))
-                            : RepairStep.of(TEXTS.inAllLanguages("winnersTold", admitted)));
+                            : RepairStep.of(TEXTS.inAllLanguages("winnersNotified", admitted)));
         }
         long waiting = lost.size() - admitted;
         if (waiting > 0) {

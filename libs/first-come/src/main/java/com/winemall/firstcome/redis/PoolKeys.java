@@ -9,15 +9,15 @@ public final class PoolKeys {
             List.of(
                     "pool",
                     "people",
-                    "line",
+                    "waitlist",
                     "entries",
                     "ended",
-                    "answers",
+                    "results",
                     "entry-queue",
                     "seconds",
                     "lots",
                     "lot-arrivals",
-                    "untold");
+                    "unreported");
 
     private PoolKeys() {}
 

@@ -135,7 +135,7 @@ public class PoolScriptClient {
         var lines = new StringBuilder();
         backlog.forEach(
                 it -> lines.append(it.person()).append('|').append(it.request()).append('\n'));
-        var reply = run(Script.REFUSE, poolId, lines);
+        var reply = run(Script.REJECT, poolId, lines);
         var flags = reply.isEmpty() ? "" : reply.text(0);
         var rejected = new BitSet();
         for (int i = 0; i < flags.length(); i++) {
@@ -215,11 +215,11 @@ public class PoolScriptClient {
                 switch (end.state()) {
                     case ADMITTED -> "HELD";
                     case SOLD -> "SOLD";
-                    case RELEASED, REFUSED -> "RELEASED";
+                    case RELEASED, REJECTED -> "RELEASED";
                     case WAITLISTED, LEFT ->
                             throw new IllegalArgumentException(end + " has no units");
                 },
-                end.state() == AdmissionState.REFUSED ? "refused" : end.code(),
+                end.state() == AdmissionState.REJECTED ? "rejected" : end.code(),
                 end.epoch(),
                 writer,
                 CHUNK,
@@ -302,7 +302,7 @@ public class PoolScriptClient {
 
     /// Reads the admissions that PostgreSQL has reported as stored, in chunks. Some come twice.
     public void readConfirmed(UUID poolId, Consumer<List<Admission>> chunks) {
-        for (var hash : List.of("people", "answers")) {
+        for (var hash : List.of("people", "results")) {
             var cursor = "0";
             do {
                 var reply = run(Script.CONFIRMED, poolId, hash, cursor, CHUNK);
@@ -328,7 +328,7 @@ public class PoolScriptClient {
                 pool.poolId(),
                 "epoch",
                 pool.epoch(),
-                "line",
+                "hasWaitlist",
                 pool.hasWaitlist() ? 1 : 0,
                 "rate",
                 pool.rate(),
@@ -385,7 +385,7 @@ public class PoolScriptClient {
                     case WAITLISTED -> "W";
                     case ADMITTED -> "H";
                     case SOLD -> "S";
-                    case LEFT, RELEASED, REFUSED ->
+                    case LEFT, RELEASED, REJECTED ->
                             throw new IllegalArgumentException(row.state() + " is not restored");
                 };
         return Stream.of(
@@ -446,7 +446,7 @@ public class PoolScriptClient {
         LEAVE,
         READ,
         REBUILD,
-        REFUSE,
+        REJECT,
         RESTORE,
         RESTORE_LOTS,
         SERVE,

@@ -37,7 +37,7 @@ class ProviderProbeController {
             description =
                     """
                     Checks whether the provider accepts the shop's API key. `state` is `WORKS`,
-                    `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
+                    `NOT_SET_UP`, `KEY_REJECTED` or `NO_RESPONSE`.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/payments")
@@ -51,7 +51,7 @@ class ProviderProbeController {
             return new ProviderStatus(name, State.WORKS, null);
         } catch (LedgerUnavailableException e) {
             return new ProviderStatus(
-                    name, e.isKeyRejected() ? State.KEY_REFUSED : State.NO_ANSWER, e.getMessage());
+                    name, e.isKeyRejected() ? State.KEY_REJECTED : State.NO_RESPONSE, e.getMessage());
         }
     }
 }

@@ -52,6 +52,6 @@ class PoolDriftCheck implements Comparison {
                         counts.held(),
                         counts.sold(),
                         counts.withdrawn(),
-                        counts.underWay());
+                        counts.inFlight());
     }
 }

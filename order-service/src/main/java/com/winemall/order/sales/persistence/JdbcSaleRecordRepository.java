@@ -71,7 +71,7 @@ record JdbcSaleRecordRepository(
         return sql("""
         select customer_id
         from (select person as customer_id from admission join pool_item using (pool_id, item)
-              where item_id = :id and admission.state <> 'REFUSED'
+              where item_id = :id and admission.state <> 'REJECTED'
               union
               select person from lot join sale on offer_id = pool_id and item_position = any(items)
               where id = :id and lot.state = 'UNDRAWN'

@@ -17,15 +17,15 @@ class SaleInvariants {
                 """
                 select pool.pool_id,
                        pool.item_id || ' has ' || pool.quantity || ', counts ' || pool.taken
-                       || ', its admissions have ' || coalesce(sum(admission.quantity - given_back), 0)
+                       || ', its admissions have ' || coalesce(sum(admission.quantity - released_units), 0)
                 from pool_item pool
                 left join admission
                     on admission.pool_id = pool.pool_id and admission.item = pool.item
                        and admission.state in ('ADMITTED', 'SOLD')
                 where (:all or pool.pool_id = any(:ids::uuid[]) or item_id = any(:ids::uuid[]))
                 group by pool.item_id
-                having coalesce(sum(admission.quantity - given_back), 0) > pool.quantity + pool.overdrawn
-                    or coalesce(sum(admission.quantity - given_back), 0) <> pool.taken
+                having coalesce(sum(admission.quantity - released_units), 0) > pool.quantity + pool.overdrawn
+                    or coalesce(sum(admission.quantity - released_units), 0) <> pool.taken
                 """);
     }
 
@@ -103,7 +103,7 @@ class SaleInvariants {
                        || coalesce(admission.state, 'missing')
                 from (select reference, item_id, admission.state
                       from admission join pool_item using (pool_id, item)
-                      where number is not null and admission.state <> 'REFUSED'
+                      where number is not null and admission.state <> 'REJECTED'
                         and (:all or pool_id = any(:ids::uuid[])
                                   or reference = any(:ids::uuid[]))) as admission
                 full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units, sale_id,

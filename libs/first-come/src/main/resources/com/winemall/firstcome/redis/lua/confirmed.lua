@@ -1,7 +1,7 @@
--- Scans PEOPLE or ANSWERS for the admissions that PostgreSQL has reported as stored. Returns the next cursor,
+-- Scans PEOPLE or RESULTS for the admissions that PostgreSQL has reported as stored. Returns the next cursor,
 -- and each admission with its person.
 local of_people, cursor, limit = ARGV[1] == 'people', ARGV[2], ARGV[3]
-local page = redis.call('HSCAN', of_people and PEOPLE or ANSWERS, cursor, 'COUNT', limit)
+local page = redis.call('HSCAN', of_people and PEOPLE or RESULTS, cursor, 'COUNT', limit)
 local found = {}
 for i = 1, #page[2], 2 do
   local person, packed = string.match(page[2][i], '^[^|:]*'), page[2][i + 1]

@@ -10,7 +10,7 @@ local TERMS = { 'minimum', 'accepts_fewer', 'ticket',
   -- This person's opening, only in a pool that opens in waves.
   'opens',
   -- JSON with `item`, `quantity` and `size` for each item. With waves, a line also has this person's limit
-  -- `per_person`, and the units that are `kept` for later waves, as 'until:units' in the order of their times.
+  -- `per_person`, and the `holdbacks`: the units for later waves, as 'until:units' in the order of their times.
   'lines' }
 
 -- Each remaining argument is an arrival: 'terms|person|lot|reference|at|request'. `terms` is an index from 1, and `at`
@@ -50,7 +50,7 @@ local REPORTS_WITHIN = 2000000
 local EPOCH_OF_FIRST_BUILD = 2
 
 local state, run, has_waitlist, rate, opens_of_pool, closes = unpack(redis.call('HMGET',
-    POOL, 'state', 'run', 'line', 'rate', 'opens', 'closes'))
+    POOL, 'state', 'run', 'hasWaitlist', 'rate', 'opens', 'closes'))
 
 -- `now` is set to the time of the arrival that is being decided. `last_arrival` is that of the last ticket or
 -- draw, and never goes back.
@@ -70,7 +70,7 @@ local counts = {}
 
 -- A reply without a result is retried by the caller, so a request is counted with its result. People who
 -- came early are counted when they fetch theirs.
-local function answer(arrival, counter, ...)
+local function counted_reply(arrival, counter, ...)
   if not arrival.is_drawn then
     counts.requests = (counts.requests or 0) + 1
     if counter then
@@ -81,15 +81,15 @@ local function answer(arrival, counter, ...)
 end
 
 -- The units that are kept for later waves, and when the next one opens.
-local function kept_at(line, at)
-  if not line.kept then
+local function holdback_at(line, at)
+  if not line.holdbacks then
     return 0
   end
-  for kept_until, units in string.gmatch(line.kept, '(%d+):(%d+)') do
-    if at < tonumber(kept_until) then
+  for holdback_until, units in string.gmatch(line.holdbacks, '(%d+):(%d+)') do
+    if at < tonumber(holdback_until) then
       -- An item grows and shrinks by the units of its last wave, also between a lot and its draw.
       local growth = line.item_quantity and units ~= '0' and number(of(line.item, 'quantity')) - line.item_quantity
-      return math.max(0, units + (growth or 0)), tonumber(kept_until)
+      return math.max(0, units + (growth or 0)), tonumber(holdback_until)
     end
   end
   return 0
@@ -114,7 +114,7 @@ local function with_item(list, item)
   end
 end
 
-local function is_asked(line)
+local function is_requested(line)
   return line.quantity > 0
 end
 
@@ -127,16 +127,16 @@ local function units_bought(admission)
 end
 
 -- Whether an arrival requests the same units as the request that led to these admissions.
-local function asks_the_same(arrival, asked, admissions)
+local function is_same_request(arrival, requested, admissions)
   local accepts_fewer = arrival.accepts_fewer == '1'
   for _, it in ipairs(admissions) do
-    local line = with_item(asked, it.item)
+    local line = with_item(requested, it.item)
     if not line or accepts_fewer ~= (it.up_to ~= '0')
         or line.quantity ~= tonumber(accepts_fewer and it.up_to or it.quantity) then
       return false
     end
   end
-  return accepts_fewer or #admissions == #asked
+  return accepts_fewer or #admissions == #requested
 end
 
 -- Packs those of these admissions that have the lowest number. The others came from waitlists later.
@@ -160,46 +160,46 @@ local function is_unpaid(admission)
 end
 
 -- The reply to a person who has admissions already, or had some for this request.
-local function reply_again(arrival, asked, own)
+local function reply_to_retry(arrival, requested, existing)
   local person, request = arrival.person, arrival.request
   local before = request ~= '' and admissions_of(person, request) or {}
-  if #own + #before == 0 then
+  if #existing + #before == 0 then
     return nil
   end
-  if #filter(own, is_unwritten) > 0 then
+  if #filter(existing, is_unwritten) > 0 then
     return { 'UNWRITTEN' }
   end
-  local live = filter(own, function(it) return it.request == request and (is_unpaid(it) or waits(it)) end)
-  local is_same = #live > 0 and asks_the_same(arrival, asked, live)
-  if is_same and redis.call('SREM', UNTOLD, person) == 1 then
+  local live = filter(existing, function(it) return it.request == request and (is_unpaid(it) or waits(it)) end)
+  local is_same = #live > 0 and is_same_request(arrival, requested, live)
+  if is_same and redis.call('SREM', UNREPORTED, person) == 1 then
     -- Decided at the opening, and reported now.
     local held = filter(live, is_unpaid)
-    return answer(arrival, nil, #held > 0 and 'ADMITTED_EARLY' or 'JOINED_EARLY', positions(own), pack_first(held))
+    return counted_reply(arrival, nil, #held > 0 and 'ADMITTED_EARLY' or 'JOINED_EARLY', positions(existing), pack_first(held))
   end
   if request ~= '' and #before == 0 and #live > 0 and not is_same then
-    return answer(arrival, 'duplicates', 'KEY_REUSED')
+    return counted_reply(arrival, 'duplicates', 'KEY_REUSED')
   end
-  if #filter(own, function(it) return waits(it) and with_item(asked, it.item) end) == #asked then
-    return answer(arrival, 'duplicates', 'WAITLISTED', positions(own))
+  if #filter(existing, function(it) return waits(it) and with_item(requested, it.item) end) == #requested then
+    return counted_reply(arrival, 'duplicates', 'WAITLISTED', positions(existing))
   end
   if #before > 0 then
-    if not asks_the_same(arrival, asked, before) or not (is_same or #filter(live, waits) == 0) then
-      return answer(arrival, 'duplicates', 'KEY_REUSED')
+    if not is_same_request(arrival, requested, before) or not (is_same or #filter(live, waits) == 0) then
+      return counted_reply(arrival, 'duplicates', 'KEY_REUSED')
     end
-    return answer(arrival, 'duplicates', 'SAME', positions(own), pack_first(before))
+    return counted_reply(arrival, 'duplicates', 'SAME', positions(existing), pack_first(before))
   end
-  for _, it in ipairs(own) do
-    local line = it.state == 'S' and with_item(asked, it.item)
+  for _, it in ipairs(existing) do
+    local line = it.state == 'S' and with_item(requested, it.item)
     if is_unpaid(it) or (line and units_bought(it) + line.quantity > limit_of(line)) then
-      return answer(arrival, 'duplicates', 'ALREADY', pack(it))
+      return counted_reply(arrival, 'duplicates', 'ALREADY', pack(it))
     end
   end
 end
 
-local function reply_over_limit(arrival, asked)
-  for _, line in ipairs(asked) do
+local function reply_over_limit(arrival, requested)
+  for _, line in ipairs(requested) do
     if line.quantity > limit_of(line) then
-      return answer(arrival, nil, 'TOO_MANY', limit_of(line))
+      return counted_reply(arrival, nil, 'TOO_MANY', limit_of(line))
     end
   end
 end
@@ -207,15 +207,15 @@ end
 -- The minimum yields to what the person could get at the time `at` if all unpaid units came back, so holding units
 -- from a second account does not lower it. Neither do the person's own purchases, which could be cancelled
 -- afterwards. Only the units that the person gets now count towards it. A lot was checked when it was taken.
-local function reply_below_minimum(arrival, own, at)
+local function reply_below_minimum(arrival, existing, at)
   if arrival.minimum == '0' or arrival.is_drawn then
     return nil
   end
   local possible, counted = 0, 0
   for _, line in ipairs(arrival.lines) do
     local item = line.item
-    local bought = units_bought(with_item(own, item))
-    local free = number(of(item, 'free')) - kept_at(line, at)
+    local bought = units_bought(with_item(existing, item))
+    local free = number(of(item, 'free')) - holdback_at(line, at)
     local unsold = is_open(item) and free + number(of(item, 'held')) or 0
     possible = possible + (bought + math.max(0, math.min(unsold, limit_of(line) - bought))) * line.size
     if at > now or waitlist_length(item) == 0 then
@@ -223,7 +223,7 @@ local function reply_below_minimum(arrival, own, at)
     end
   end
   local minimum = math.min(arrival.minimum, possible)
-  return counted < minimum and answer(arrival, nil, 'BELOW_MINIMUM', minimum)
+  return counted < minimum and counted_reply(arrival, nil, 'BELOW_MINIMUM', minimum)
 end
 
 -- The entry queue admits one arrival every 1/rate seconds, and up to `rate` at once after a pause.
@@ -232,7 +232,7 @@ local function reply_of_entry_queue(arrival)
   local person, ticket = arrival.person, arrival.ticket
   local slot = rate ~= '0' and slot_of(person)
   if ticket ~= '' and (not slot or ticket ~= slot.ticket) then
-    return answer(arrival, nil, 'UNKNOWN_TICKET')
+    return counted_reply(arrival, nil, 'UNKNOWN_TICKET')
   end
   if rate == '0' then
     return nil
@@ -252,7 +252,7 @@ local function reply_of_entry_queue(arrival)
     end
   end
   if slot and slot.at - clock >= CALLED_AHEAD then
-    return answer(arrival, nil, queued(slot, clock))
+    return counted_reply(arrival, nil, queued(slot, clock))
   end
   if slot and slot.at > clock then
     return { 'SOON', math.ceil((slot.at - clock) / 1000) }
@@ -264,17 +264,17 @@ local next_lot = first_lot()
 
 -- A person has one lot. The first arrival counts. A later one stores that lot once more, so that no reply
 -- confirms a lot whose commit is still in progress.
-local function join_lottery(arrival, own, opens)
+local function join_lottery(arrival, existing, opens)
   local first = arrival_of(arrival.lot)
   if not first then
-    local refusal = reply_below_minimum(arrival, own, opens)
-    if refusal then
-      return refusal
+    local rejection = reply_below_minimum(arrival, existing, opens)
+    if rejection then
+      return rejection
     end
     first = arrival
     first.draw_at = digits(opens)
     for _, line in ipairs(first.lines) do
-      line.item_quantity = line.item_quantity or line.kept and field(of(line.item, 'quantity'))
+      line.item_quantity = line.item_quantity or line.holdbacks and field(of(line.item, 'quantity'))
     end
     save_lot(first)
     next_lot = first_lot()
@@ -289,25 +289,25 @@ end
 
 -- Returns the units that are kept for later waves, the next opening, and whether its lottery takes entries.
 local function next_wave_of(arrival, line)
-  local kept, opens = kept_at(line, now)
-  return kept, opens, kept > 0 and opens - now <= tonumber(arrival.window) and is_open(line.item)
+  local holdback, opens = holdback_at(line, now)
+  return holdback, opens, holdback > 0 and opens - now <= tonumber(arrival.window) and is_open(line.item)
 end
 
 -- What one line could get: 'UNITS' and how many, 'LOT' and the opening, 'WAITLIST', or nothing.
 local function chance_of(arrival, line)
   local item, window = line.item, tonumber(arrival.window)
-  local kept, next_wave, is_next_lottery_open = next_wave_of(arrival, line)
-  local free = number(of(item, 'free')) - kept
+  local holdback, next_wave, is_next_lottery_open = next_wave_of(arrival, line)
+  local free = number(of(item, 'free')) - holdback
   local units = needed(line.quantity, arrival.accepts_fewer == '1', free)
-  -- Units can come back between two parts of a draw. No lot gets what a better one was rejected.
-  local refusal = arrival.is_drawn and of(item, 'refused:' .. arrival.draw_at)
-  local refused = refusal and tonumber(field(refusal)) or math.huge
-  local fits = state == 'OPEN' and free >= units and units < refused and waitlist_length(item) == 0
+  -- Units can come back between two parts of a draw. No lot gets what a better one was denied.
+  local rejection = arrival.is_drawn and of(item, 'rejected:' .. arrival.draw_at)
+  local rejected = rejection and tonumber(field(rejection)) or math.huge
+  local fits = state == 'OPEN' and free >= units and units < rejected and waitlist_length(item) == 0
   local is_wide_draw = arrival.is_drawn and window > JUST_BEFORE
-  if not fits and refusal and units < refused then
-    set(refusal, units)
+  if not fits and rejection and units < rejected then
+    set(rejection, units)
   end
-  if not fits and is_wide_draw and kept > 0 then
+  if not fits and is_wide_draw and holdback > 0 then
     line.waitlist_ends = digits(next_wave - window)
     limit_waitlist(line)
   end
@@ -321,12 +321,12 @@ local function chance_of(arrival, line)
   end
   -- The item's own waitlist begins when nothing is kept any more. The lots of a wide lottery wait in any case, so that
   -- a unit that a winner does not take goes to the next lot.
-  local may_wait = (has_waitlist == '1' and kept == 0) or is_wide_draw
+  local may_wait = (has_waitlist == '1' and holdback == 0) or is_wide_draw
   return may_wait and is_open(item) and not wants_too_much(item, units, free) and 'WAITLIST'
 end
 
-local function new_admission(arrival, own, line, units)
-  local last = with_item(own, line.item)
+local function new_admission(arrival, existing, line, units)
+  local last = with_item(existing, line.item)
   return { item = line.item, state = 'w', ticket = digits(add('tickets', 1)), number = '0',
     quantity = units, up_to = arrival.accepts_fewer == '1' and line.quantity or '0',
     sold = units_bought(last), arrived = digits(now), admitted = '0',
@@ -334,25 +334,25 @@ local function new_admission(arrival, own, line, units)
 end
 
 -- Admits the person to the `granted` units, and to the waitlists of the lines `to_waitlist`.
-local function admit_or_waitlist(arrival, own, granted, to_waitlist)
+local function admit_or_waitlist(arrival, existing, granted, to_waitlist)
   local person, admissions = arrival.person, {}
   newcomers[person] = nil
-  redis.call('SREM', UNTOLD, person)
+  redis.call('SREM', UNREPORTED, person)
   last_arrival = math.max(last_arrival, now)
   for i, grant in ipairs(granted) do
-    admissions[i] = new_admission(arrival, own, grant.line, grant.units)
+    admissions[i] = new_admission(arrival, existing, grant.line, grant.units)
   end
   if #granted > 0 then
     admit(person, admissions)
   end
   for _, line in ipairs(to_waitlist) do
-    local it, kept = new_admission(arrival, own, line, line.quantity), kept_at(line, now)
+    local it, holdback = new_admission(arrival, existing, line, line.quantity), holdback_at(line, now)
     if #admissions > 0 then
       -- A position on a waitlist is admitted on its own, so it needs a UUID of its own.
       it.reference = string.sub(it.reference, 1, 24) .. string.sub(redis.sha1hex(of(it.item, it.reference)), 1, 12)
     end
-    if kept > 0 then
-      line.waitlist_units = digits(number(of(it.item, 'quantity')) - kept)
+    if holdback > 0 then
+      line.waitlist_units = digits(number(of(it.item, 'quantity')) - holdback)
       limit_waitlist(line)
     end
     save(person, it)
@@ -361,14 +361,14 @@ local function admit_or_waitlist(arrival, own, granted, to_waitlist)
     table.insert(admissions, it)
   end
   local entry = append(writer, person, admissions)
-  return answer(arrival, #granted == 0 and 'waiting', #granted > 0 and 'ADMITTED' or 'JOINED', entry, positions(own))
+  return counted_reply(arrival, #granted == 0 and 'waiting', #granted > 0 and 'ADMITTED' or 'JOINED', entry, positions(existing))
 end
 
-local function decide_lines(arrival, asked, own)
+local function decide_lines(arrival, requested, existing)
   local granted, to_waitlist, next_wave, is_waiting = {}, {}, nil, false
-  for _, line in ipairs(asked) do
+  for _, line in ipairs(requested) do
     local chance, value = chance_of(arrival, line)
-    if waits(with_item(own, line.item)) then
+    if waits(with_item(existing, line.item)) then
       is_waiting = true
     elseif chance == 'UNITS' then
       table.insert(granted, { line = line, units = value })
@@ -379,47 +379,47 @@ local function decide_lines(arrival, asked, own)
     end
   end
   -- Waitlists are served one by one, so they cannot give several items together.
-  if arrival.accepts_fewer ~= '1' and #asked > 1 and #granted < #asked then
+  if arrival.accepts_fewer ~= '1' and #requested > 1 and #granted < #requested then
     granted, to_waitlist, is_waiting = {}, {}, false
   end
   if #granted == 0 and next_wave then
-    return join_lottery(arrival, own, next_wave)
+    return join_lottery(arrival, existing, next_wave)
   end
   if state == 'PAUSED' then
-    return answer(arrival, nil, 'PAUSED')
+    return counted_reply(arrival, nil, 'PAUSED')
   end
   if #granted + #to_waitlist == 0 then
-    return is_waiting and answer(arrival, 'duplicates', 'WAITLISTED', positions(own))
-      or answer(arrival, 'soldOut', 'SOLD_OUT')
+    return is_waiting and counted_reply(arrival, 'duplicates', 'WAITLISTED', positions(existing))
+      or counted_reply(arrival, 'soldOut', 'SOLD_OUT')
   end
-  return #granted > 0 and reply_below_minimum(arrival, own, now)
+  return #granted > 0 and reply_below_minimum(arrival, existing, now)
     or not arrival.is_drawn and reply_of_entry_queue(arrival)
-    or admit_or_waitlist(arrival, own, granted, to_waitlist)
+    or admit_or_waitlist(arrival, existing, granted, to_waitlist)
 end
 
 -- A paused pool still takes lots for its next wave.
-local function reply_of_pause(arrival, asked)
+local function reply_of_pause(arrival, requested)
   return state == 'PAUSED'
-    and #filter(asked, function(line) return select(3, next_wave_of(arrival, line)) end) == 0
-    and answer(arrival, nil, 'PAUSED')
+    and #filter(requested, function(line) return select(3, next_wave_of(arrival, line)) end) == 0
+    and counted_reply(arrival, nil, 'PAUSED')
 end
 
 local function decide(arrival)
   local opens = tonumber(arrival.opens) or tonumber(opens_of_pool)
   if closes ~= '' and now >= tonumber(closes) then
-    return answer(arrival, nil, 'CLOSED')
+    return counted_reply(arrival, nil, 'CLOSED')
   end
   if opens - now > tonumber(arrival.window) then
-    return answer(arrival, nil, 'NOT_OPEN')
+    return counted_reply(arrival, nil, 'NOT_OPEN')
   end
-  local asked = filter(arrival.lines, is_asked)
+  local requested = filter(arrival.lines, is_requested)
   if opens > now then
-    return reply_over_limit(arrival, asked) or join_lottery(arrival, {}, opens)
+    return reply_over_limit(arrival, requested) or join_lottery(arrival, {}, opens)
   end
   local is_known = not newcomers[arrival.person]
-  local own = is_known and admissions_of(arrival.person) or {}
-  return is_known and reply_again(arrival, asked, own) or reply_of_pause(arrival, asked)
-    or reply_over_limit(arrival, asked) or decide_lines(arrival, asked, own)
+  local existing = is_known and admissions_of(arrival.person) or {}
+  return is_known and reply_to_retry(arrival, requested, existing) or reply_of_pause(arrival, requested)
+    or reply_over_limit(arrival, requested) or decide_lines(arrival, requested, existing)
 end
 
 local entries_of_draw = {}
@@ -437,7 +437,7 @@ local function draw_next_lot()
     table.insert(entries_of_draw, reply[2])
   end
   if reply[1] == 'ADMITTED' or reply[1] == 'JOINED' then
-    redis.call('SADD', UNTOLD, arrival.person)
+    redis.call('SADD', UNREPORTED, arrival.person)
   end
   if reply[1] == 'JOINED' then
     count('waiting')
@@ -494,7 +494,7 @@ local function awaits_gateways(arrival)
   local function is_between(opens)
     return from < tonumber(opens) and tonumber(opens) <= now
   end
-  for opens in string.gmatch(arrival.lines[1].kept or '', '(%d+):') do
+  for opens in string.gmatch(arrival.lines[1].holdbacks or '', '(%d+):') do
     if is_between(opens) then
       return true
     end

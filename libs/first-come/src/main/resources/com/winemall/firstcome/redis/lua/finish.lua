@@ -4,5 +4,5 @@ local current_state, current_epoch = unpack(redis.call('HMGET', POOL, 'state', '
 if current_state ~= 'REBUILDING' or current_epoch ~= epoch then
   return { 'DONE', {} }
 end
-follow_items(5)
-return { 'DONE', follow_state(state, writer, limit) }
+sync_items(5)
+return { 'DONE', sync_state(state, writer, limit) }

@@ -2,11 +2,11 @@
 -- since the last call, or if that was less than an interval ago.
 local limit, interval_millis = tonumber(ARGV[1]), tonumber(ARGV[2])
 local moves = number('moves')
-if moves == number('movesTold') or now < number('movesToldAt') + interval_millis * 1000 then
+if moves == number('movesPublished') or now < number('movesPublishedAt') + interval_millis * 1000 then
   return {}
 end
-set('movesTold', moves)
-set('movesToldAt', digits(now))
+set('movesPublished', moves)
+set('movesPublishedAt', digits(now))
 local heads = {}
 for _, item in ipairs(items()) do
   for position, person in ipairs(waitlist_head(item, limit)) do

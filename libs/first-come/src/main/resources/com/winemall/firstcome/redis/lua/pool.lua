@@ -1,20 +1,20 @@
 -- Shared functions. This file precedes each of the other scripts.
 --
 -- All keys of a pool have its id as their hash tag. Every script gets them in this order:
-local POOL, PEOPLE, WAITLIST, ENTRIES, ENDED, ANSWERS, ENTRY_QUEUE, SECONDS, LOTS, LOT_ARRIVALS, UNTOLD = unpack(KEYS)
+local POOL, PEOPLE, WAITLIST, ENTRIES, ENDED, RESULTS, ENTRY_QUEUE, SECONDS, LOTS, LOT_ARRIVALS, UNREPORTED = unpack(KEYS)
 -- POOL     hash: state, epoch, run, items, …, and for each item quantity, free, held, sold, withdrawn, …
 -- PEOPLE   hash: person → last admission to an item, as `pack` writes it
 -- WAITLIST sorted set: waiting people by item and ticket
 -- ENTRIES  stream: decisions that PostgreSQL has not stored yet
--- ENDED    hash: ticket → SOLD or RELEASED, so that each is applied once; 'ticket|back' → the units released
--- ANSWERS  hash: 'person|request' → the admission that a retried request returns
+-- ENDED    hash: ticket → SOLD or RELEASED, so that each is applied once; 'ticket|released' → the units released
+-- RESULTS  hash: 'person|request' → the admission that a retried request returns
 -- ENTRY_QUEUE     hash: person → slot in the entry queue, 'time|ticket'
 -- SECONDS  hash: 'second:code' → counter
 -- LOTS     sorted set: the lots that have yet to be drawn, by their opening
 -- LOT_ARRIVALS  hash: lot → the arrival that its draw will decide, as JSON
--- UNTOLD   set: the people who were admitted in a draw, and have not fetched the result yet
+-- UNREPORTED  set: the people who were admitted in a draw, and have not fetched the result yet
 --
--- An item is its position, from 0. Its counters in POOL, and its people in PEOPLE, WAITLIST and ANSWERS, have the
+-- An item is its position, from 0. Its counters in POOL, and its people in PEOPLE, WAITLIST and RESULTS, have the
 -- names that `of` makes.
 
 local GROUP = 'writers'
@@ -208,7 +208,7 @@ local function admissions_of(person, request)
   for i, item in ipairs(items()) do
     names[i] = person .. suffixes[item] .. (request and '|' .. request or '')
   end
-  for _, packed in ipairs(redis.call('HMGET', request and ANSWERS or PEOPLE, unpack(names))) do
+  for _, packed in ipairs(redis.call('HMGET', request and RESULTS or PEOPLE, unpack(names))) do
     if packed then
       found[#found + 1] = unpack_admission(packed)
     end
@@ -232,7 +232,7 @@ local function newcomers_among(arrivals)
         people[i] = of(item, arrivals[offset + i].person)
         requests[i] = people[i] .. '|' .. arrivals[offset + i].request
       end
-      local last, earlier = redis.call('HMGET', PEOPLE, unpack(people)), redis.call('HMGET', ANSWERS, unpack(requests))
+      local last, earlier = redis.call('HMGET', PEOPLE, unpack(people)), redis.call('HMGET', RESULTS, unpack(requests))
       for i = 1, #people do
         if last[i] or earlier[i] then
           newcomers[arrivals[offset + i].person] = nil
@@ -331,9 +331,9 @@ local function append(writer, person, admissions)
   return append_entry(writer, entry)
 end
 
-local function save_answer(person, admission)
+local function save_result(person, admission)
   if admission.request ~= '' then
-    redis.call('HSET', ANSWERS, of(admission.item, person) .. '|' .. admission.request, pack(admission))
+    redis.call('HSET', RESULTS, of(admission.item, person) .. '|' .. admission.request, pack(admission))
   end
 end
 
@@ -346,7 +346,7 @@ local function admit(person, admissions)
     add(of(it.item, 'held'), it.quantity)
     add(of(it.item, 'unwritten'), it.quantity)
     save(person, it)
-    save_answer(person, it)
+    save_result(person, it)
   end
   count('admitted')
 end
@@ -417,7 +417,7 @@ end
 
 -- Applies the items that the pool has in PostgreSQL, from ARGV[from] on, with four arguments each. After an
 -- item has shrunk, `free` is negative until Redis has ended the admissions that PostgreSQL has released or rejected.
-local function follow_items(from)
+local function sync_items(from)
   for i = from, #ARGV, 4 do
     local item, quantity, per_person, stays_open = tonumber(ARGV[i]), ARGV[i + 1], ARGV[i + 2], ARGV[i + 3] == '1'
     if not field(of(item, 'open')) then
@@ -437,7 +437,7 @@ local function follow_items(from)
 end
 
 -- Sets the pool's state, and returns the entries that follow from it.
-local function follow_state(state, writer, limit)
+local function sync_state(state, writer, limit)
   set('state', state)
   if state ~= 'CLOSED' then
     return serve_waitlists(writer, limit)

@@ -15,4 +15,4 @@ local next_lot = first_lot()
 local is_draw_due = state == 'OPEN' and (next_lot and next_lot.opens <= now or item_with_waitlist_over(now))
 return { state, field('epoch'), counts, redis.call('XLEN', ENTRIES), is_outdated(field('run')) and 0 or 1,
   state == 'REBUILDING' and now - number('since') or 0, redis.call('HLEN', SECONDS),
-  field('moves') ~= field('movesTold') and 1 or 0, field('closes') or '', is_draw_due and 1 or 0 }
+  field('moves') ~= field('movesPublished') and 1 or 0, field('closes') or '', is_draw_due and 1 or 0 }

@@ -6,7 +6,7 @@ for i = 1, #ARGV, 12 do
   local admission = { item = item, state = ARGV[i + 1], ticket = ARGV[i + 2], number = ARGV[i + 3],
     quantity = quantity, sold = 0, arrived = ARGV[i + 5], admitted = ARGV[i + 6],
     reference = ARGV[i + 7], bought = '', request = ARGV[i + 8], up_to = ARGV[i + 9] }
-  local given_back = tonumber(ARGV[i + 10])
+  local released_units = tonumber(ARGV[i + 10])
   if previous then
     admission.sold, admission.bought =
         tonumber(previous.sold) + tonumber(previous.quantity), previous.reference
@@ -15,11 +15,11 @@ for i = 1, #ARGV, 12 do
   if admission.state == 'W' then
     add_to_waitlist(person, admission)
   else
-    save_answer(person, admission)
-    add(of(item, admission.state == 'S' and 'sold' or 'held'), quantity - given_back)
-    add(of(item, 'free'), given_back - quantity)
-    if given_back > 0 then
-      redis.call('HSET', ENDED, admission.ticket .. '|back', given_back)
+    save_result(person, admission)
+    add(of(item, admission.state == 'S' and 'sold' or 'held'), quantity - released_units)
+    add(of(item, 'free'), released_units - quantity)
+    if released_units > 0 then
+      redis.call('HSET', ENDED, admission.ticket .. '|released', released_units)
     end
     if math.floor(admission.admitted / 1000000) == tonumber(second) and field('recounted') ~= admission.number then
       set('recounted', admission.number)

@@ -4,9 +4,9 @@ local current_state, current_epoch = unpack(redis.call('HMGET', POOL, 'state', '
 if not current_state or current_state == 'REBUILDING' or current_epoch ~= epoch then
   return { 'NOT_READY' }
 end
-follow_items(6)
+sync_items(6)
 if current_state == 'CLOSED' then
   return { 'DONE', {} }
 end
 set('closes', closes)
-return { 'DONE', follow_state(state, writer, limit) }
+return { 'DONE', sync_state(state, writer, limit) }

@@ -22,7 +22,7 @@ public interface DirectoryApi {
 
     /// Unknown IDs are omitted.
     @PostExchange("/api/users/directory/entries")
-    List<DirectoryEntry> directoryEntries(@Valid @RequestBody WantedEntries body);
+    List<DirectoryEntry> directoryEntries(@Valid @RequestBody DirectoryLookup body);
 
     /// The customer directory filters.
     ///
@@ -54,7 +54,7 @@ public interface DirectoryApi {
     /// A request for customer directory entries.
     ///
     /// @param ids the user IDs
-    record WantedEntries(@NotNull @Size(max = 100) List<@NotNull UUID> ids) {}
+    record DirectoryLookup(@NotNull @Size(max = 100) List<@NotNull UUID> ids) {}
 
     /// A customer directory entry.
     ///

@@ -37,7 +37,7 @@ final class DeadLetterRepository implements RetentionPolicyProvider {
             """
             id, topic, consumer, record_partition as partition, record_offset as "offset",
             record_sent_at as sent_at, message_key as key, headers, payload as value, error,
-            attempts, given_up_at as at, status,
+            attempts, dead_lettered_at as at, status,
             (select coalesce(json_agg(json_build_object('kind', kind, 'by', actor, 'at', at,
                                                         'reason', reason, 'error', action.error)
                                       order by action.id), '[]')
@@ -61,7 +61,7 @@ final class DeadLetterRepository implements RetentionPolicyProvider {
                         insert into dead_letter (id, topic, consumer, record_partition,
                                                  record_offset, record_sent_at, message_key,
                                                  message_id, type, headers, payload, error,
-                                                 attempts, given_up_at, status)
+                                                 attempts, dead_lettered_at, status)
                         select *, 'WAITING'
                         from unnest(:ids::uuid[], :topics::text[], :consumers::text[],
                                     :partitions::integer[], :offsets::bigint[],
@@ -94,7 +94,7 @@ final class DeadLetterRepository implements RetentionPolicyProvider {
                         select %s
                         from dead_letter
                         where %%s
-                        order by given_up_at desc, id desc
+                        order by dead_lettered_at desc, id desc
                         offset :offset
                         limit :limit
                         """
@@ -166,7 +166,7 @@ final class DeadLetterRepository implements RetentionPolicyProvider {
                 RetentionPolicy.forTable(
                         "dead_letter",
 """
-status <> 'WAITING' and given_up_at < :before
+status <> 'WAITING' and dead_lettered_at < :before
 and not exists (select from dead_letter_action
                 where dead_letter_id = dead_letter.id and at >= :before)
 """,
@@ -177,7 +177,7 @@ and not exists (select from dead_letter_action
     List<Waiting> waiting() {
         return jdbc.sql(
                         """
-                        select topic, consumer, count(*) as waiting, min(given_up_at) as oldest_at
+                        select topic, consumer, count(*) as waiting, min(dead_lettered_at) as oldest_at
                         from dead_letter
                         where status = 'WAITING'
                         group by topic, consumer

@@ -47,7 +47,7 @@ class DeadLetterRetentionIT {
                         """
                         with added as (
                             insert into dead_letter (id, topic, consumer, record_partition, record_offset,
-                                                     record_sent_at, headers, error, attempts, given_up_at, status)
+                                                     record_sent_at, headers, error, attempts, dead_lettered_at, status)
                             select gen_random_uuid(), 'topic', :status || :days, 0, number, now(), '{}', 'failed', 1,
                                    now() - interval '1 year', :status
                             from generate_series(1, :count) as number

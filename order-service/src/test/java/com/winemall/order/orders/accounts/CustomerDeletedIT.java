@@ -29,13 +29,13 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 
 @OrderServiceTest
-class CustomerLeftIT {
+class CustomerDeletedIT {
 
     private final JdbcClient jdbc;
     private final FormerCustomerCleanupJob customers;
     @AutoClose private final Shop shop;
 
-    CustomerLeftIT(JdbcClient jdbc, FormerCustomerCleanupJob customers, @LocalServerPort int port) {
+    CustomerDeletedIT(JdbcClient jdbc, FormerCustomerCleanupJob customers, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.customers = customers;
         this.shop = new Shop(port);
