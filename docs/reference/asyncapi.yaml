@@ -7603,7 +7603,7 @@ components:
       type: string
       enum:
         - RECEIVED
-        - GIVEN_BACK
+        - REPAID
         - WITHDRAWN
       description: The kind of entry that staff made in the order's account.
     LocalizedText:

@@ -72,7 +72,7 @@ paths:
         Returns the last 10 distinct delivery addresses from the caller's orders.
 
         **Roles:** `CUSTOMER`.
-      operationId: addressEarlier
+      operationId: addressRecent
       responses:
         "200":
           content:
@@ -187,7 +187,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 404 `NOT_FOUND`.
-      operationId: addressForget
+      operationId: addressRemove
       parameters:
       - description: The ID from the list of recent addresses.
         in: path
@@ -4963,7 +4963,7 @@ paths:
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
-      operationId: orderOne
+      operationId: orderFind
       parameters:
       - description: The order ID.
         in: path
@@ -5368,7 +5368,7 @@ paths:
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `CUSTOMER_NOT_CONFIRMED`, `EXTENSION_LIMIT_REACHED`, `OTHERS_WAIT`, `WRONG_STATUS`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `CUSTOMER_NOT_CONFIRMED`, `EXTENSION_LIMIT_REACHED`, `OTHERS_WAITING`, `WRONG_STATUS`.
       operationId: paymentExtensionMoveDeadline
       parameters:
       - description: The order ID.
@@ -5402,7 +5402,7 @@ paths:
       - 404 ORDER_NOT_FOUND
       - 409 CUSTOMER_NOT_CONFIRMED
       - 409 EXTENSION_LIMIT_REACHED
-      - 409 OTHERS_WAIT
+      - 409 OTHERS_WAITING
       - 409 WRONG_STATUS
       x-roles:
       - CELLAR
@@ -5784,14 +5784,14 @@ paths:
 
         - `PAYMENT_DECLINED`: includes `noMoneyMoved: true` if the provider confirmed that nothing was charged.
         - `PAYMENT_ACTION_REQUIRED`: the customer must first confirm the payment at `url`.
-        - `TOTAL_ROSE`: the total exceeds `shownTotal`. Nothing is changed.
+        - `TOTAL_INCREASED`: the total exceeds `shownTotal`. Nothing is changed.
         - `FULFILMENT_MISSING`: the shop offers only delivery, and the order has no address.
         - `PAYMENTS_NOT_SET_UP`: no payment provider is configured.
         - `SERVICE_UNAVAILABLE`: includes `behindOtherPayments: true` if the request queued behind other payments for 5 s, or another order in its box is `PAYING`.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 402 `PAYMENT_ACTION_REQUIRED`, `PAYMENT_DECLINED`; 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `PAYMENT_METHOD_NOT_OFFERED`, `TOTAL_ROSE`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 402 `PAYMENT_ACTION_REQUIRED`, `PAYMENT_DECLINED`; 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `PAYMENT_METHOD_NOT_OFFERED`, `TOTAL_INCREASED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentPay
       parameters:
       - description: The order ID.
@@ -5864,7 +5864,7 @@ paths:
       - 409 NOT_PAYABLE
       - 409 PAYMENTS_NOT_SET_UP
       - 409 PAYMENT_METHOD_NOT_OFFERED
-      - 409 TOTAL_ROSE
+      - 409 TOTAL_INCREASED
       - 410 PAYMENT_WINDOW_CLOSED
       - 503 PAYMENT_UNAVAILABLE
       - 503 SELLING_STOPPED
@@ -5873,11 +5873,11 @@ paths:
   /api/orders/{id}/payment-extensions:
     post:
       description: |-
-        Extends `paymentDueAt` on the caller's order by one payment window, even if the new deadline falls at night. Allowed ten times per order, and requires a confirmed email address. Fails with `OTHERS_WAIT` if the wine has backorders or the order belongs to a sale. Returns 503 if product-service does not respond within 5 s; the deadline is then extended when it does.
+        Extends `paymentDueAt` on the caller's order by one payment window, even if the new deadline falls at night. Allowed ten times per order, and requires a confirmed email address. Fails with `OTHERS_WAITING` if the wine has backorders or the order belongs to a sale. Returns 503 if product-service does not respond within 5 s; the deadline is then extended when it does.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `EXTENSION_LIMIT_REACHED`, `OTHERS_WAIT`, `WRONG_STATUS`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `EXTENSION_LIMIT_REACHED`, `OTHERS_WAITING`, `WRONG_STATUS`.
       operationId: paymentExtensionExtend
       parameters:
       - description: The order ID.
@@ -5904,7 +5904,7 @@ paths:
       - 403 EMAIL_NOT_CONFIRMED
       - 404 ORDER_NOT_FOUND
       - 409 EXTENSION_LIMIT_REACHED
-      - 409 OTHERS_WAIT
+      - 409 OTHERS_WAITING
       - 409 WRONG_STATUS
       x-roles:
       - CUSTOMER
@@ -5917,7 +5917,7 @@ paths:
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `PAYMENT_METHOD_NOT_OFFERED`, `SHOP_ON_HOLIDAY`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `PAYMENT_METHOD_NOT_OFFERED`, `SHOP_ON_HOLIDAY`, `TOTAL_INCREASED`, `UNPAID_LIMIT_REACHED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: offlinePaymentChoose
       parameters:
       - description: The order ID.
@@ -5958,7 +5958,7 @@ paths:
       - 409 ORDERING_PAUSED
       - 409 PAYMENT_METHOD_NOT_OFFERED
       - 409 SHOP_ON_HOLIDAY
-      - 409 TOTAL_ROSE
+      - 409 TOTAL_INCREASED
       - 409 UNPAID_LIMIT_REACHED
       - 410 PAYMENT_WINDOW_CLOSED
       - 503 PAYMENT_UNAVAILABLE
@@ -6012,7 +6012,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `PAYMENT_METHOD_NOT_OFFERED`, `TOTAL_ROSE`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `PAYMENT_METHOD_NOT_OFFERED`, `TOTAL_INCREASED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentStart
       parameters:
       - description: The order ID.
@@ -6048,7 +6048,7 @@ paths:
       - 409 NOT_PAYABLE
       - 409 PAYMENTS_NOT_SET_UP
       - 409 PAYMENT_METHOD_NOT_OFFERED
-      - 409 TOTAL_ROSE
+      - 409 TOTAL_INCREASED
       - 410 PAYMENT_WINDOW_CLOSED
       - 503 PAYMENT_UNAVAILABLE
       - 503 SELLING_STOPPED
@@ -6515,7 +6515,7 @@ paths:
         - `CONTENTS_CHANGED`: items were cancelled or refunded after payment, and the order has not been packed since.
         - `BOX_NOT_PACKED`: the box is not packed, or one of its orders is `PAYING`.
         - `REPLACEMENT_NOT_PAID_FOR`: the items being replaced have since been refunded, or their payment is disputed.
-        - `TRACKING_NUMBER_IN_USE` (only with `refuseUsedNumbers: true`): order `orderId`, for another customer or address, used one of the numbers in the last 90 days.
+        - `TRACKING_NUMBER_IN_USE` (only with `rejectUsedNumbers: true`): order `orderId`, for another customer or address, used one of the numbers in the last 90 days.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
@@ -7177,7 +7177,7 @@ paths:
         Returns matching orders that are `READY` or payable at pick-up. Rate limited to 60 codes in 10 minutes (429).
 
         **Roles:** `CELLAR`, `ADMIN`.
-      operationId: fulfilmentUnder
+      operationId: fulfilmentFindByPickupCode
       parameters:
       - description: The pick-up code presented by the customer.
         in: query
@@ -16299,7 +16299,7 @@ paths:
         Lists all customers' returns, oldest first.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: withdrawalAll
+      operationId: withdrawalList
       parameters:
       - description: The return status to filter by.
         in: query
@@ -16414,7 +16414,7 @@ paths:
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
-      operationId: withdrawalTakeBack
+      operationId: withdrawalReceive
       parameters:
       - description: The return ID.
         in: path
@@ -16449,7 +16449,7 @@ paths:
       - CELLAR
       - SUPPORT
       - ADMIN
-  /api/withdrawals/{id}/refusal:
+  /api/withdrawals/{id}/rejection:
     post:
       description: |-
         Closes the return without a refund. The customer sees `message` in an email and in the order timeline.
@@ -16457,7 +16457,7 @@ paths:
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
-      operationId: withdrawalRefuse
+      operationId: withdrawalReject
       parameters:
       - description: The return ID.
         in: path
@@ -22943,7 +22943,7 @@ components:
           description: Whether the money was received or paid back.
           enum:
           - RECEIVED
-          - GIVEN_BACK
+          - REPAID
         means:
           type: string
           description: How the money was paid.
@@ -23303,7 +23303,7 @@ components:
           description: Whether the money was received or paid back.
           enum:
           - RECEIVED
-          - GIVEN_BACK
+          - REPAID
         means:
           type: string
           description: How the money was paid.
@@ -23993,7 +23993,7 @@ components:
           maxItems: 49
           minItems: 0
           x-nullable: true
-        refuseUsedNumbers:
+        rejectUsedNumbers:
           type: boolean
           description: True to reject a tracking number already used for another customer
             or address.

@@ -4,7 +4,7 @@ export interface paths {
         get: operations["keyPublished"];
     };
     "/api/addresses": {
-        get: operations["addressEarlier"];
+        get: operations["addressRecent"];
     };
     "/api/addresses/quotes": {
         post: operations["addressQuote"];
@@ -16,7 +16,7 @@ export interface paths {
         post: operations["addressFind"];
     };
     "/api/addresses/{id}": {
-        delete: operations["addressForget"];
+        delete: operations["addressRemove"];
     };
     "/api/allocations": {
         get: operations["allocationList"];
@@ -330,7 +330,7 @@ export interface paths {
         get: operations["orderDiagnosticsPending"];
     };
     "/api/orders/{id}": {
-        get: operations["orderOne"];
+        get: operations["orderFind"];
     };
     "/api/orders/{id}/actions": {
         get: operations["staffActionActions"];
@@ -458,7 +458,7 @@ export interface paths {
         get: operations["statementStatement"];
     };
     "/api/pickups": {
-        get: operations["fulfilmentUnder"];
+        get: operations["fulfilmentFindByPickupCode"];
     };
     "/api/price-changes": {
         get: operations["priceChangeList"];
@@ -1021,16 +1021,16 @@ export interface paths {
         post: operations["webhookEndpointTest"];
     };
     "/api/withdrawals": {
-        get: operations["withdrawalAll"];
+        get: operations["withdrawalList"];
     };
     "/api/withdrawals/{id}": {
         delete: operations["withdrawalEnd"];
     };
     "/api/withdrawals/{id}/receipt": {
-        post: operations["withdrawalTakeBack"];
+        post: operations["withdrawalReceive"];
     };
-    "/api/withdrawals/{id}/refusal": {
-        post: operations["withdrawalRefuse"];
+    "/api/withdrawals/{id}/rejection": {
+        post: operations["withdrawalReject"];
     };
 }
 export interface webhooks {
@@ -2528,7 +2528,7 @@ export interface components {
             bookedOn?: string;
             by: string;
             id: string;
-            kind: "RECEIVED" | "GIVEN_BACK";
+            kind: "RECEIVED" | "REPAID";
             means: "CASH" | "CARD" | "TRANSFER";
             reversedOn?: string;
             withdrawnAt?: string;
@@ -2608,7 +2608,7 @@ export interface components {
             acceptDifference?: boolean;
             amount: number;
             id: string;
-            kind: "RECEIVED" | "GIVEN_BACK";
+            kind: "RECEIVED" | "REPAID";
             means: "CASH" | "CARD" | "TRANSFER";
         };
         NewOrder: {
@@ -2736,7 +2736,7 @@ export interface components {
         NewShipment: {
             carrier: string;
             moreTrackingNumbers?: string[];
-            refuseUsedNumbers?: boolean;
+            rejectUsedNumbers?: boolean;
             trackingNumber: string;
         };
         NewTerm: {
@@ -4509,7 +4509,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    addressEarlier: {
+    addressRecent: {
         responses: {
             200: {
                 content: {
@@ -4559,7 +4559,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    addressForget: {
+    addressRemove: {
         parameters: {
             path: {
                 id: string;
@@ -6443,7 +6443,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    orderOne: {
+    orderFind: {
         parameters: {
             path: {
                 id: string;
@@ -7295,7 +7295,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    fulfilmentUnder: {
+    fulfilmentFindByPickupCode: {
         parameters: {
             query: {
                 code: string;
@@ -10732,7 +10732,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    withdrawalAll: {
+    withdrawalList: {
         parameters: {
             query?: {
                 status?: "REQUESTED" | "REFUNDED" | "ENDED";
@@ -10764,7 +10764,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    withdrawalTakeBack: {
+    withdrawalReceive: {
         parameters: {
             path: {
                 id: string;
@@ -10784,7 +10784,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    withdrawalRefuse: {
+    withdrawalReject: {
         parameters: {
             path: {
                 id: string;

@@ -47,7 +47,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
   }: Fields<"carrier" | "trackingNumber" | "more" | "isShared">) =>
     post("shipment", {
       ...first,
-      refuseUsedNumbers: !isShared,
+      rejectUsedNumbers: !isShared,
       moreTrackingNumbers: more.split("\n").filter((it) => it.trim()),
     });
   const undo = (step: Exclude<Step[0], "cancellation">) => async () => {

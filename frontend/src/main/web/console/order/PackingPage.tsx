@@ -84,7 +84,7 @@ export function PackingPage() {
     void run(async () => {
       let shipped = 0;
       for (const [id, [trackingNumber = "", ...moreTrackingNumbers]] of parcels) {
-        const body = { carrier, trackingNumber, moreTrackingNumbers, refuseUsedNumbers: true };
+        const body = { carrier, trackingNumber, moreTrackingNumbers, rejectUsedNumbers: true };
         if (await attempt(id, () => retryWhenLimited(() => post(id, "shipment", body)))) {
           setNumbers(({ [id]: _, ...rest }) => rest);
           shipped++;

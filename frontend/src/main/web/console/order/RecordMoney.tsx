@@ -59,7 +59,7 @@ export function RecordMoney({ order, onChange, isMain = false }: Props) {
 
 /** Records that staff have returned money which was paid too much, twice or too late. */
 export function RecordRefund({ order, onChange }: Props) {
-  const record = useEntry("GIVEN_BACK", { order, onChange });
+  const record = useEntry("REPAID", { order, onChange });
   const surplus = order.offlinePayment?.surplus;
   if (!surplus) return null;
   if (order.offlinePayment?.entries?.some((it) => it.reversedOn && !it.withdrawnBy)) {

@@ -14,7 +14,7 @@ export const RejectWithdrawal = ({ of: { id }, onDone }: Props) => (
     title={text.rejectWithdrawalTitle}
     cancelLabel={text.keep}
     action={async (body: Fields<"message">) =>
-      onDone(await call("POST", apiPath("/api/withdrawals/{id}/refusal", { id }), { body }))
+      onDone(await call("POST", apiPath("/api/withdrawals/{id}/rejection", { id }), { body }))
     }
   >
     <Field

@@ -191,7 +191,7 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
     const { carrier } = fieldsOf<"carrier">(event);
     const [trackingNumber = "", ...moreTrackingNumbers] = enteredNumbers;
     localStorage.setItem("carrier", carrier);
-    post("shipment", { carrier, trackingNumber, moreTrackingNumbers, refuseUsedNumbers: true });
+    post("shipment", { carrier, trackingNumber, moreTrackingNumbers, rejectUsedNumbers: true });
   };
   const onEnter = (event: KeyboardEvent & { currentTarget: HTMLInputElement }) => {
     if (event.key !== "Enter" || !event.currentTarget.value) return;

@@ -55,7 +55,7 @@ create table customer_order (
     payment_due_at       timestamptz,
     is_at_provider       boolean     not null default false, -- see GracePeriod
     grace_ends_at        timestamptz,
-    told_at              timestamptz, -- when the winner of a ballot was emailed
+    notified_at          timestamptz, -- when the winner of a ballot was emailed
     offline_payment       jsonb,      -- if it is paid at pick-up or by transfer; see OfflinePayment
     money_balance        bigint      not null default 0, -- of that payment: a surplus, or missing if negative
     is_reopened          boolean     not null default false, -- its payment was withdrawn, and its stock stays committed
@@ -98,7 +98,7 @@ create table customer_order (
         check (discount between 0 and subtotal and delivery_cost >= 0
                and total = subtotal - discount + delivery_cost),
     constraint order_shipment_is_whole check ((carrier is null) = (parcels is null)),
-    constraint order_on_its_way_has_a_shipment
+    constraint order_shipped_has_a_shipment
         check (status not in ('SHIPPING', 'DELIVERED') or carrier is not null),
     constraint order_received_has_its_time
         check (status not in ('DELIVERED', 'COLLECTED') or received_at is not null),
@@ -184,10 +184,10 @@ create table payment (
     constraint payment_captured_has_its_time check (status <> 'CAPTURED' or captured_at is not null),
     -- An offline payment is due only to close an earlier attempt at the provider. An authorised payment
     -- keeps its lease (ADR 118).
-    constraint payment_under_way_is_due
+    constraint payment_in_flight_is_due
         check (method <> 'PROVIDER' or status = 'AUTHORIZED'
                or (status in ('AUTHORIZING', 'CAPTURING', 'RETURNING')) = (due_at is not null)),
-    constraint payment_refunds_what_it_has check (refunded between 0 and amount)
+    constraint payment_refunded_within_amount check (refunded between 0 and amount)
 ) with (fillfactor = 50);
 
 create index payment_due_at on payment (due_at) where due_at is not null;
@@ -205,7 +205,7 @@ create table payment_extension (
     payment_due_at timestamptz not null, -- the deadline in the last request
     constraint payment_extension_pk primary key (order_id),
     constraint payment_extension_of_order foreign key (order_id) references customer_order (id),
-    constraint payment_extension_status_known check (status in ('REQUESTED', 'GRANTED', 'REFUSED')),
+    constraint payment_extension_status_known check (status in ('REQUESTED', 'GRANTED', 'REJECTED')),
     constraint payment_extension_granted_were_requested check (granted between 0 and number)
 );
 
@@ -246,9 +246,9 @@ create table refund (
     due_at       timestamptz,
     change_number bigint      not null, -- see number_change
     constraint refund_amount_is_positive check (amount > 0),
-    constraint refund_under_way_is_due
+    constraint refund_in_flight_is_due
         check (state not in ('REQUESTED', 'ACCEPTED', 'HELD') or due_at is not null),
-    constraint refund_settled_says_how check ((state = 'SETTLED') = (settlement is not null))
+    constraint refund_settled_has_a_settlement check ((state = 'SETTLED') = (settlement is not null))
 );
 
 create index refund_order on refund (order_id);
@@ -409,7 +409,7 @@ create index destination_change_at on destination_change (at);
 create table second_payment (
     order_id uuid        primary key references customer_order (id),
     amount   bigint      not null,
-    is_left  boolean     not null, -- the provider cannot refund it
+    is_unrefunded boolean     not null, -- the provider cannot refund it
     found_at timestamptz not null
 );
 
@@ -441,7 +441,7 @@ create index withdrawal_refunded_in_advance on withdrawal (id) where refunded_in
 -- Customers who deleted their accounts. Their contact is kept only while the shop may owe them money.
 create table former_customer (
     customer_id uuid        primary key,
-    left_at     timestamptz not null,
+    deleted_at  timestamptz not null,
     email       text,
     name        text,
     locale      text,
@@ -677,8 +677,8 @@ create view sale_order as
 select id, item.sale_id, customer_order.sale_id as offer_id, customer_id, status, payment_due_at,
        (line ->> 'quantity')::integer as quantity,
        status = 'PENDING' as is_undecided,
-       case when origin = 'BALLOT' and status = 'NOTPAYED' and told_at is null
-            then placed_at end as untold_since,
+       case when origin = 'BALLOT' and status = 'NOTPAYED' and notified_at is null
+            then placed_at end as unnotified_since,
        status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING') as is_unpaid,
        status in ('SHIPPING', 'DELIVERED', 'COLLECTED') as has_left,
        status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') as is_ended,
@@ -1084,12 +1084,12 @@ create index billing_address_customer on billing_address (customer_id, changed_a
 -- Module fulfilment
 
 -- The orders whose addresses are no longer offered for new orders.
-create table forgotten_address (
+create table hidden_address (
     order_id    uuid primary key references customer_order (id) on delete cascade,
     customer_id uuid not null
 );
 
-create index forgotten_address_customer on forgotten_address (customer_id);
+create index hidden_address_customer on hidden_address (customer_id);
 
 -- Module shop
 

@@ -46,7 +46,7 @@ class OrderAndList {
         System.out.println("after the newest: " + bottles(orders, 0, newest.getId()));
 
         try {
-            orders.orderOne(UUID.randomUUID());
+            orders.orderFind(UUID.randomUUID());
         } catch (ApiException e) {
             var problem = client.getObjectMapper().readValue(e.getResponseBody(), Problem.class);
             System.out.println("unknown: " + problem.getCode());

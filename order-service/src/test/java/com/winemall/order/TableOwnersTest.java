@@ -78,7 +78,7 @@ class TableOwnersTest {
                     "payments",
                     List.of("payment_difference", "payment_reconciliation", "lost_period"),
                     "fulfilment",
-                    List.of("forgotten_address"),
+                    List.of("hidden_address"),
                     "invoices",
                     List.of(
                             "invoice",

@@ -199,7 +199,7 @@ final class OrderEmailFactory {
         var email =
                 new OrderEmail.MoneyRecorded(
                         money.orderId(),
-                        money.kind() == OrderEvent.MoneyRecorded.Kind.GIVEN_BACK,
+                        money.kind() == OrderEvent.MoneyRecorded.Kind.REPAID,
                         money.kind() == OrderEvent.MoneyRecorded.Kind.WITHDRAWN,
                         new Amount(money.amount()),
                         money.missing() > 0 ? new Amount(money.missing()) : null,

@@ -315,7 +315,7 @@ class OrderEmailFactoryTest {
         assertThat(recorded(MoneyRecorded.Kind.RECEIVED, 0, 0)).isNull();
         assertThat(recorded(MoneyRecorded.Kind.RECEIVED, 5, 0)).isNotNull();
         assertThat(recorded(MoneyRecorded.Kind.RECEIVED, 0, 5)).isNotNull();
-        assertThat(recorded(MoneyRecorded.Kind.GIVEN_BACK, 0, 0)).isNotNull();
+        assertThat(recorded(MoneyRecorded.Kind.REPAID, 0, 0)).isNotNull();
         assertThat(recorded(MoneyRecorded.Kind.WITHDRAWN, 0, 0)).isNotNull();
     }
 

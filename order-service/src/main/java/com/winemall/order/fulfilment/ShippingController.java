@@ -126,7 +126,7 @@ class ShippingController {
                     - `BOX_NOT_PACKED`: the box is not packed, or one of its orders is `PAYING`.
                     - `REPLACEMENT_NOT_PAID_FOR`: the items being replaced have since been refunded,
                       or their payment is disputed.
-                    - `TRACKING_NUMBER_IN_USE` (only with `refuseUsedNumbers: true`): order
+                    - `TRACKING_NUMBER_IN_USE` (only with `rejectUsedNumbers: true`): order
                       `orderId`, for another customer or address, used one of the numbers in the
                       last 90 days.
                     """)
@@ -151,7 +151,7 @@ class ShippingController {
         return changeAsStaff(
                 id,
                 it -> {
-                    if (Boolean.TRUE.equals(body.refuseUsedNumbers())) {
+                    if (Boolean.TRUE.equals(body.rejectUsedNumbers())) {
                         requireUnused(it.order(), shipment.trackingNumbers());
                     }
                     return it.box().ship(shipment);
@@ -230,14 +230,14 @@ class ShippingController {
     /// @param carrier the carrier name
     /// @param trackingNumber the first parcel's tracking number
     /// @param moreTrackingNumbers the tracking numbers of additional parcels
-    /// @param refuseUsedNumbers true to reject a tracking number already used for another customer
+    /// @param rejectUsedNumbers true to reject a tracking number already used for another customer
     ///   or address
     record NewShipment(
             @NotBlank @Size(max = NewShipment.TEXT_MAX) String carrier,
             @NotBlank @Size(max = NewShipment.TEXT_MAX) String trackingNumber,
             @Nullable @Size(max = NewShipment.PARCELS_MAX - 1)
                     List<@NotBlank @Size(max = NewShipment.TEXT_MAX) String> moreTrackingNumbers,
-            @Nullable Boolean refuseUsedNumbers)
+            @Nullable Boolean rejectUsedNumbers)
             implements StrictBody {
 
         static final int TEXT_MAX = 100;

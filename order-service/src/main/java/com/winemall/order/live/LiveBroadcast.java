@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class LiveBroadcast implements ChannelListener {
 
-    private static final String CHANNEL = "news";
+    private static final String CHANNEL = "live_update";
 
     private final PostgresPubSub notifications;
     private final FeedRegistry feeds;

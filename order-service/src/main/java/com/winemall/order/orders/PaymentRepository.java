@@ -37,9 +37,9 @@ public interface PaymentRepository extends PaymentSteps.Attempts {
     void retryNow(OrderId order, Instant now);
 
     /// Counts the payments that await a provider request, by status.
-    List<UnderWay> countInFlight();
+    List<InFlightPayments> countInFlight();
 
-    /// @param unanswered the number of payments whose last provider request got no response
+    /// @param retrying the number of payments whose last provider request got no response
     /// @param oldest the earliest time at which one of them last changed
-    record UnderWay(PaymentStatus status, long payments, long unanswered, Instant oldest) {}
+    record InFlightPayments(PaymentStatus status, long payments, long retrying, Instant oldest) {}
 }

@@ -1,7 +1,7 @@
 package com.winemall.order.payments;
 
 import com.winemall.order.orders.PaymentRepository;
-import com.winemall.order.orders.PaymentRepository.UnderWay;
+import com.winemall.order.orders.PaymentRepository.InFlightPayments;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
@@ -25,18 +25,18 @@ class PaymentGauges {
 
     private final Clock clock;
 
-    private final Supplier<List<UnderWay>> latest;
+    private final Supplier<List<InFlightPayments>> latest;
 
     PaymentGauges(
             PaymentRepository payments, Clock clock, GaugePoller gauges, MeterRegistry meters) {
         this.latest = gauges.poll(Duration.ofSeconds(5), List.of(), payments::countInFlight);
         this.clock = clock;
         for (var status : AT_THE_PROVIDER) {
-            Gauge.builder("winemall.payment.under.way", () -> of(status, UnderWay::payments))
+            Gauge.builder("winemall.payment.under.way", () -> of(status, InFlightPayments::payments))
                     .description("payments with a pending provider request")
                     .tag("status", status.name())
                     .register(meters);
-            Gauge.builder("winemall.payment.unanswered", () -> of(status, UnderWay::unanswered))
+            Gauge.builder("winemall.payment.unanswered", () -> of(status, InFlightPayments::retrying))
                     .description("payments whose last provider request got no response")
                     .tag("status", status.name())
                     .register(meters);
@@ -48,11 +48,11 @@ class PaymentGauges {
         }
     }
 
-    private double of(PaymentStatus status, ToDoubleFunction<UnderWay> value) {
+    private double of(PaymentStatus status, ToDoubleFunction<InFlightPayments> value) {
         return latest.get().stream().filter(it -> it.status() == status).mapToDouble(value).sum();
     }
 
-    private double age(UnderWay inFlight) {
+    private double age(InFlightPayments inFlight) {
         return Duration.between(inFlight.oldest(), clock.instant()).toMillis() / 1000.0;
     }
 }

@@ -203,7 +203,7 @@ class BankStatementIT {
         var entry =
                 "{\"id\":\"%s\",\"kind\":\"%s\",\"means\":\"TRANSFER\",\"amount\":%d,\"acceptDifference\":true}";
         var overpayment = entry.formatted(UUID.randomUUID(), "RECEIVED", 500);
-        var repayment = entry.formatted(UUID.randomUUID(), "GIVEN_BACK", 500);
+        var repayment = entry.formatted(UUID.randomUUID(), "REPAID", 500);
         upload(clerk, statement().credit(paying(order)).inVersion("02"));
         confirm(clerk, listed("MATCHED"), false);
         awaitPaid(order);

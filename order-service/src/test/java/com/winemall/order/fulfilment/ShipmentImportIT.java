@@ -104,7 +104,7 @@ class ShipmentImportIT {
             assertThat(upload(twice.getBytes(KOREAN), "CJ").values("result"))
                     .containsExactly("NUMBER_IN_USE", "NUMBER_IN_USE");
             var label =
-                    "{\"carrier\":\"CJ\",\"trackingNumber\":\"72-02\",\"refuseUsedNumbers\":true}";
+                    "{\"carrier\":\"CJ\",\"trackingNumber\":\"72-02\",\"rejectUsedNumbers\":true}";
             shop.admin.post(otherCustomersOrder, "shipment", label).expect(200);
 
             assertThat(resultOf(order, "CJ", "7202")).isEqualTo("NUMBER_IN_USE");

@@ -178,7 +178,7 @@ class PaymentIT {
                         path + "/payment",
                         "{\"method\":\"CARD\",\"token\":\"tok_ok\",\"shownTotal\":%d}"
                                 .formatted(TOTAL - 1))
-                .assertProblem(409, "TOTAL_ROSE");
+                .assertProblem(409, "TOTAL_INCREASED");
 
         assertThat(customer.get(path).text("status")).isEqualTo("NOTPAYED");
     }

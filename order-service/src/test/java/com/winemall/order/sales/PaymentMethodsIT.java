@@ -116,7 +116,7 @@ class PaymentMethodsIT {
         var slip = record(order, "RECEIVED", 7_900);
         withdraw(order, slip);
         pay(order, 80_000);
-        record(order, "GIVEN_BACK", 1_000);
+        record(order, "REPAID", 1_000);
         var refund = shop.refund(shop.deliver(order), 5_000).text("id");
         shop.admin
                 .post(
@@ -133,7 +133,7 @@ class PaymentMethodsIT {
                         "Received|Bank transfer|7,900",
                         "Correction|Bank transfer|-7,900",
                         "Received|Bank transfer|80,000",
-                        "Given back|Bank transfer|-1,000",
+                        "Repaid|Bank transfer|-1,000",
                         "Refund|in cash|-5,000");
         assertThat(
                         shop.admin

@@ -1152,7 +1152,7 @@ class ReleaseSaleIT {
 
         request(sale, guests.getFirst(), 3);
         withdraw(sale, guests.get(1)).expect(204);
-        jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, now())")
+        jdbc.sql("insert into former_customer (customer_id, deleted_at) values (:id, now())")
                 .param("id", guests.get(2).id().value())
                 .update();
 

@@ -69,7 +69,7 @@ class SafeguardsIT {
         var lotReceipt = enter(sale, customers.getFirst()).text("lotReceipt");
         assertThat(shop.visitor.get("/api/sales/" + sale + "/lots").status()).isEqualTo(409);
         assertThat(merchant.change(sale, "{\"safeguards\":null}").status()).isEqualTo(409);
-        jdbc.sql("insert into former_customer (customer_id, left_at) values (?, now())")
+        jdbc.sql("insert into former_customer (customer_id, deleted_at) values (?, now())")
                 .param(former.id().value())
                 .update();
         TestClock.RUNNING.advanceTo(start);

@@ -257,7 +257,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     @Test
     void money_for_an_order_that_lapses_while_the_form_is_open_is_owed_to_the_customer() {
         var order = unpaid("TRANSFER");
-        merchant.afterTest(() -> record(order, "GIVEN_BACK", 450_000));
+        merchant.afterTest(() -> record(order, "REPAID", 450_000));
         openAsAdministrator("/console/transfers");
         var form = enterInList(order, "450000");
 
@@ -430,7 +430,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         button("Release hold").click();
         button("Confirm and release").click();
         assertThat(page.getByText("Disputed: do not ship")).isHidden();
-        record(order, "GIVEN_BACK", 1_000);
+        record(order, "REPAID", 1_000);
     }
 
     @Test

@@ -152,7 +152,7 @@ final class MoneyActions {
 
     private static void returnMoney(ActionContext context) {
         long amount = context.order().offline().surplus() + context.oneOf(List.of(0, 0, -1_000, 1_000));
-        var entry = anEntry(context, MoneyEntry.Kind.GIVEN_BACK, amount);
+        var entry = anEntry(context, MoneyEntry.Kind.REPAID, amount);
         if (enter(context, entry, it -> it.offlinePayment().record(entry, true))) {
             context.log("Staff give %,d back for %s.", amount, context.notes());
             context.invariants().requireCash(context.notes());

@@ -494,7 +494,7 @@ final class World {
         for (var id : cash.keySet()) {
             long surplus = orders.get(id).offline().surplus();
             if (surplus > 0) {
-                return orders.change(id, it -> record(it, MoneyEntry.Kind.GIVEN_BACK, surplus));
+                return orders.change(id, it -> record(it, MoneyEntry.Kind.REPAID, surplus));
             }
             for (var refund : orders.refundsOf(id)) {
                 if (refund.state() == RefundState.DUE) {

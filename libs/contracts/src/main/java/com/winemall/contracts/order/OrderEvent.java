@@ -183,7 +183,7 @@ public sealed interface OrderEvent extends Message {
         /// The kind of entry that staff made in the order's account.
         public enum Kind {
             RECEIVED,
-            GIVEN_BACK,
+            REPAID,
             WITHDRAWN
         }
     }

@@ -321,7 +321,7 @@ final class Timeline {
         var code =
                 switch (money.kind()) {
                     case RECEIVED -> TimelineCode.MONEY_RECEIVED;
-                    case GIVEN_BACK -> TimelineCode.MONEY_GIVEN_BACK;
+                    case REPAID -> TimelineCode.MONEY_GIVEN_BACK;
                     case WITHDRAWN -> TimelineCode.MONEY_CORRECTED;
                 };
         var movedTo = money.movedTo() == null ? null : money.movedTo().number();

@@ -22,7 +22,7 @@ record RecordedMoney(
 
     enum Kind {
         RECEIVED,
-        GIVEN_BACK,
+        REPAID,
         /// Reverses an entry that was a mistake, on the day on which staff withdrew it.
         CORRECTION,
         REFUND

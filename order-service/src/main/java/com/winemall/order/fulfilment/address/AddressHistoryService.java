@@ -20,9 +20,9 @@ class AddressHistoryService {
     private static final int MAX = 10;
 
     private final OrderRepository orders;
-    private final ForgottenAddressRepository hiddenAddresses;
+    private final HiddenAddressRepository hiddenAddresses;
 
-    AddressHistoryService(OrderRepository orders, ForgottenAddressRepository hiddenAddresses) {
+    AddressHistoryService(OrderRepository orders, HiddenAddressRepository hiddenAddresses) {
         this.orders = orders;
         this.hiddenAddresses = hiddenAddresses;
     }
@@ -31,7 +31,7 @@ class AddressHistoryService {
     List<RecentAddress> of(CustomerId customer) {
         var hidden =
                 hiddenAddresses.findByCustomerId(customer.value()).stream()
-                        .map(ForgottenAddress::orderId)
+                        .map(HiddenAddress::orderId)
                         .collect(Collectors.toSet());
         Map<Fulfilment.Address, RecentAddress> newest = new LinkedHashMap<>();
         for (var delivery : orders.deliveriesOf(customer)) {

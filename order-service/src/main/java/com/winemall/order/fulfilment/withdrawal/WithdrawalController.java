@@ -180,7 +180,7 @@ class WithdrawalController {
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
-    @PostMapping("/api/withdrawals/{id}/refusal")
+    @PostMapping("/api/withdrawals/{id}/rejection")
     Withdrawal reject(@PathVariable UUID id, @Valid @RequestBody WithdrawalRejection body) {
         return withdrawalOrThrow(changeAsStaff(id, it -> it.reject(id, body.message().strip())));
     }

@@ -118,7 +118,7 @@ class FormerCustomerCleanupJob {
     private void add(List<CustomerDeleted> deletedAccounts) {
         jdbc.sql(
                         """
-                        insert into former_customer (customer_id, left_at, email, name, locale)
+                        insert into former_customer (customer_id, deleted_at, email, name, locale)
                         select id, at, email, name, locale
                         from unnest(:ids::uuid[], :ats::timestamptz[], :emails::text[], :names::text[], :locales::text[])
                              as former (id, at, email, name, locale)
@@ -162,7 +162,7 @@ class FormerCustomerCleanupJob {
                 jdbc.sql(
                                 """
                                 select customer_id from former_customer
-                                where left_at > :now - interval '30 minutes'
+                                where deleted_at > :now - interval '30 minutes'
                                 """)
                         .param("now", utc(clock.instant()))
                         .query((row, _) -> new CustomerId(row.getObject(1, UUID.class)))

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 class UserEventListener extends BatchListener<UserEvent> {
 
     /// Names the consumer group and the dead letter topic.
-    private static final String NAME = "leaving";
+    private static final String NAME = "accounts";
 
     private final AccountBlockRepository blocks;
     private final StaffInvolvementRepository involvement;

@@ -49,7 +49,7 @@ class PaymentExtensionController {
                     """
                     Extends `paymentDueAt` on the caller's order by one payment window, even if the
                     new deadline falls at night. Allowed ten times per order, and requires a
-                    confirmed email address. Fails with `OTHERS_WAIT` if the wine has backorders or
+                    confirmed email address. Fails with `OTHERS_WAITING` if the wine has backorders or
                     the order belongs to a sale. Returns 503 if product-service does not respond
                     within 5 s; the deadline is then extended when it does.
                     """)
@@ -60,7 +60,7 @@ class PaymentExtensionController {
         "403 EMAIL_NOT_CONFIRMED",
         "404 ORDER_NOT_FOUND",
         "409 EXTENSION_LIMIT_REACHED",
-        "409 OTHERS_WAIT",
+        "409 OTHERS_WAITING",
         "409 WRONG_STATUS"
     })
     @PostMapping("/api/orders/{id}/payment-extensions")
@@ -87,7 +87,7 @@ class PaymentExtensionController {
         "404 ORDER_NOT_FOUND",
         "409 CUSTOMER_NOT_CONFIRMED",
         "409 EXTENSION_LIMIT_REACHED",
-        "409 OTHERS_WAIT",
+        "409 OTHERS_WAITING",
         "409 WRONG_STATUS"
     })
     @PutMapping("/api/orders/{id}/deadline")
@@ -109,7 +109,7 @@ class PaymentExtensionController {
                             "until", "must be between " + earliest + " and " + latest);
             case Outcome.OthersWaiting(var order) ->
                     throw rejected(
-                            OrderProblem.OTHERS_WAIT,
+                            OrderProblem.OTHERS_WAITING,
                             "Other customers are waiting for this wine. Pay by " + order.paymentDueAt(),
                             order);
             case Outcome.LimitReached(var order) ->

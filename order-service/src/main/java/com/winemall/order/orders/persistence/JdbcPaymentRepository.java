@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.PaymentRepository;
-import com.winemall.order.orders.PaymentRepository.UnderWay;
+import com.winemall.order.orders.PaymentRepository.InFlightPayments;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -114,18 +114,18 @@ select exists (select 1 from payment
 
     /// An offline payment that closes an earlier attempt counts as RETURNING.
     @Override
-    public List<UnderWay> countInFlight() {
+    public List<InFlightPayments> countInFlight() {
         return jdbc.sql(
                         """
                         select case method when 'PROVIDER' then status else 'RETURNING' end as status,
                                count(*) as payments,
-                               count(*) filter (where failures > 0) as unanswered,
+                               count(*) filter (where failures > 0) as retrying,
                                min(updated_at) as oldest
                         from payment
                         where due_at is not null
                         group by 1
                         """)
-                .query(RecordMapper.of(UnderWay.class))
+                .query(RecordMapper.of(InFlightPayments.class))
                 .list();
     }
 

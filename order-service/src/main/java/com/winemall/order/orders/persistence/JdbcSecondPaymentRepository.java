@@ -16,7 +16,7 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
     /// If the offline payment is withdrawn before the refund, the charge is no longer a second
     /// payment, but the order's own attempt.
     private static final String LISTED =
-            "from second_payment join payment using (order_id) where method <> 'PROVIDER' or not is_left";
+            "from second_payment join payment using (order_id) where method <> 'PROVIDER' or not is_unrefunded";
 
     private final JdbcClient jdbc;
 
@@ -29,14 +29,14 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
         for (var payment : batch.secondPayments()) {
             jdbc.sql(
                             """
-                            insert into second_payment (order_id, amount, is_left, found_at)
-                            values (:order, :amount, :left, :at)
+                            insert into second_payment (order_id, amount, is_unrefunded, found_at)
+                            values (:order, :amount, :unrefunded, :at)
                             on conflict (order_id) do update
-                            set amount = excluded.amount, is_left = excluded.is_left
+                            set amount = excluded.amount, is_unrefunded = excluded.is_unrefunded
                             """)
                     .param("order", payment.orderId().value())
                     .param("amount", payment.amount())
-                    .param("left", payment.isUnrefunded())
+                    .param("unrefunded", payment.isUnrefunded())
                     .param("at", utc(payment.foundAt()))
                     .update();
         }
@@ -49,9 +49,9 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
                         """
                         select order_id, second_payment.amount, found_at,
                                case when due_at is not null then 'REFUNDING'
-                                    when is_left then 'FAILED' else 'REFUNDED' end as state
+                                    when is_unrefunded then 'FAILED' else 'REFUNDED' end as state
                         %s
-                        order by due_at is null and not is_left, found_at desc, order_id
+                        order by due_at is null and not is_unrefunded, found_at desc, order_id
                         offset :offset limit :size
                         """
                                 .formatted(LISTED))

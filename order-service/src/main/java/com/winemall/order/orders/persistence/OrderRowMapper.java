@@ -119,7 +119,7 @@ final class OrderRowMapper {
                             column("vat_zone", "text", it -> it.conditions().vat().zone()),
                             column("is_export", "boolean", it -> it.conditions().vat().isExport()),
                             column("total", "bigint", Order::total),
-                            column("told_at", "timestamptz", Order::notifiedAt),
+                            column("notified_at", "timestamptz", Order::notifiedAt),
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
                             column("is_at_provider", "boolean", it -> it.grace().isAtProvider()),
                             column("grace_ends_at", "timestamptz", it -> it.grace().endsAt()),
@@ -226,7 +226,7 @@ final class OrderRowMapper {
                 .reason(convert(row.getString("reason"), CancelReason::valueOf))
                 .conditions(conditions(row))
                 .position(row.getObject("position", Integer.class))
-                .notifiedAt(instantOrNull(row, "told_at"))
+                .notifiedAt(instantOrNull(row, "notified_at"))
                 .paymentDueAt(instantOrNull(row, "payment_due_at"))
                 .grace(row.getBoolean("is_at_provider"), instantOrNull(row, "grace_ends_at"))
                 .offlinePayment(

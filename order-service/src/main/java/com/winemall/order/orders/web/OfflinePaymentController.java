@@ -114,7 +114,7 @@ class OfflinePaymentController {
         "409 ORDERING_PAUSED",
         "409 BACKORDER_LIMIT_REACHED",
         "409 SHOP_ON_HOLIDAY",
-        "409 TOTAL_ROSE",
+        "409 TOTAL_INCREASED",
         "409 UNPAID_LIMIT_REACHED",
         "409 PAYMENT_METHOD_NOT_OFFERED",
         "410 PAYMENT_WINDOW_CLOSED",

@@ -28,7 +28,7 @@ public interface OrderProblem {
     Problem PAYMENT_ACTION_REQUIRED =
             new Problem("PAYMENT_ACTION_REQUIRED", 402, "The payment needs one more step");
     Problem NOT_PAYABLE = new Problem("NOT_PAYABLE", 409, "The order cannot be paid");
-    Problem TOTAL_ROSE = new Problem("TOTAL_ROSE", 409, "The order costs more than was shown");
+    Problem TOTAL_INCREASED = new Problem("TOTAL_INCREASED", 409, "The order costs more than was shown");
     Problem PAYMENT_WINDOW_CLOSED =
             new Problem("PAYMENT_WINDOW_CLOSED", 410, "The payment deadline has passed");
     Problem PAYMENT_UNAVAILABLE =
@@ -83,8 +83,8 @@ public interface OrderProblem {
     Problem UNPAID_LIMIT_REACHED =
             new Problem("UNPAID_LIMIT_REACHED", 409, "Too many bottles are unpaid");
     Problem ORDERING_PAUSED = new Problem("ORDERING_PAUSED", 409, "Orders are paused");
-    Problem OTHERS_WAIT =
-            new Problem("OTHERS_WAIT", 409, "Other customers are waiting for this wine");
+    Problem OTHERS_WAITING =
+            new Problem("OTHERS_WAITING", 409, "Other customers are waiting for this wine");
     Problem EXTENSION_LIMIT_REACHED =
             new Problem("EXTENSION_LIMIT_REACHED", 409, "The deadline cannot be extended again");
 
@@ -136,7 +136,7 @@ public interface OrderProblem {
                             "Set the delivery address first: PUT /api/orders/{id}/fulfilment",
                             order);
             case PayOrder.Outcome.TotalIncreased _ ->
-                    rejected(TOTAL_ROSE, "The total is now " + order.total(), order);
+                    rejected(TOTAL_INCREASED, "The total is now " + order.total(), order);
             case PayOrder.Outcome.PickupRequired _ ->
                     rejected(
                             FULFILMENT_NOT_POSSIBLE,

@@ -115,7 +115,7 @@ class PaymentController {
         "409 FULFILMENT_NOT_POSSIBLE",
         "409 NOT_PAYABLE",
         "409 PAYMENTS_NOT_SET_UP",
-        "409 TOTAL_ROSE",
+        "409 TOTAL_INCREASED",
         "409 PAYMENT_METHOD_NOT_OFFERED",
         "410 PAYMENT_WINDOW_CLOSED",
         "503 PAYMENT_UNAVAILABLE",
@@ -189,7 +189,7 @@ class PaymentController {
                       that nothing was charged.
                     - `PAYMENT_ACTION_REQUIRED`: the customer must first confirm the payment at
                       `url`.
-                    - `TOTAL_ROSE`: the total exceeds `shownTotal`. Nothing is changed.
+                    - `TOTAL_INCREASED`: the total exceeds `shownTotal`. Nothing is changed.
                     - `FULFILMENT_MISSING`: the shop offers only delivery, and the order has no
                       address.
                     - `PAYMENTS_NOT_SET_UP`: no payment provider is configured.
@@ -207,7 +207,7 @@ class PaymentController {
         "409 FULFILMENT_NOT_POSSIBLE",
         "409 NOT_PAYABLE",
         "409 PAYMENTS_NOT_SET_UP",
-        "409 TOTAL_ROSE",
+        "409 TOTAL_INCREASED",
         "409 PAYMENT_METHOD_NOT_OFFERED",
         "410 PAYMENT_WINDOW_CLOSED",
         "503 PAYMENT_UNAVAILABLE",

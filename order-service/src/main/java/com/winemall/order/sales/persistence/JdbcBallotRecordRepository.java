@@ -59,7 +59,7 @@ record JdbcBallotRecordRepository(
 
     @Override
     public boolean hasUnnotifiedWinners(Instant since) {
-        return sql("select exists (select from sale_order where offer_id = :offer and untold_since > :since)")
+        return sql("select exists (select from sale_order where offer_id = :offer and unnotified_since > :since)")
                 .param("since", utc(since))
                 .query(Boolean.class)
                 .single();

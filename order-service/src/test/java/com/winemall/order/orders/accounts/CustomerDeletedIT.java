@@ -82,7 +82,7 @@ class CustomerDeletedIT {
     void the_orders_of_customers_deleted_earlier_are_read_by_the_job_only(
             @Autowired TransactionOperations transaction) {
         var order = orderToAddress();
-        jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, :now)")
+        jdbc.sql("insert into former_customer (customer_id, deleted_at) values (:id, :now)")
                 .param("now", utc(TestClock.now()))
                 .param("id", shop.customer.id().value())
                 .update();
@@ -132,7 +132,7 @@ class CustomerDeletedIT {
                         "{\"reason\":\"Kim called\",\"message\":\"Dear Kim\",\"amount\":1000,\"restock\":false}")
                 .expect(201);
         shop.awaitRefunds(order, "REFUNDED");
-        jdbc.sql("insert into former_customer (customer_id, left_at) values (?, ?)")
+        jdbc.sql("insert into former_customer (customer_id, deleted_at) values (?, ?)")
                 .params(shop.customer.id().value(), utc(TestClock.now()))
                 .update();
         var refunds = "/api/orders/" + order + "/refunds";

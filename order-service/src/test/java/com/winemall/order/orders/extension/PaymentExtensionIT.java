@@ -72,7 +72,7 @@ class PaymentExtensionIT {
 
         replies.send(new HoldNotExtended(command(order, 1).commandId(), order));
 
-        response.join().assertProblem(409, "OTHERS_WAIT");
+        response.join().assertProblem(409, "OTHERS_WAITING");
         assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(before);
     }
 

@@ -65,7 +65,7 @@ public record MoneyEntry(
 
     public enum Kind {
         RECEIVED,
-        GIVEN_BACK
+        REPAID
     }
 
     public enum Means {

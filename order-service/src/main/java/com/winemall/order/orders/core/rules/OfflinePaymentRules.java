@@ -187,7 +187,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         }
         store(
                 entry.at(batch.now),
-                isReceived ? MoneyRecorded.Kind.RECEIVED : MoneyRecorded.Kind.GIVEN_BACK,
+                isReceived ? MoneyRecorded.Kind.RECEIVED : MoneyRecorded.Kind.REPAID,
                 entry.by());
         return new Outcome.Done(order);
     }

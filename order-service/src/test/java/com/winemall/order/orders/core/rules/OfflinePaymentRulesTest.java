@@ -258,8 +258,8 @@ class OfflinePaymentRulesTest {
         assertMoney(PREPARING, 0, 1_000);
         assertThat(stored.payment.amount()).isEqualTo(TOTAL);
 
-        record(entry(Kind.GIVEN_BACK, 1_001), true).assertUnchanged();
-        record(entry(Kind.GIVEN_BACK, 1_000), false);
+        record(entry(Kind.REPAID, 1_001), true).assertUnchanged();
+        record(entry(Kind.REPAID, 1_000), false);
         assertMoney(PREPARING, 0, 0);
     }
 
@@ -705,7 +705,7 @@ class OfflinePaymentRulesTest {
     void a_surplus_that_may_be_reversed_is_repaid_only_after_its_hold_is_released() {
         paid();
         var extra = receive(1_000);
-        var repayment = entry(Kind.GIVEN_BACK, 1_000);
+        var repayment = entry(Kind.REPAID, 1_000);
         stored.then(it -> it.offlinePayment().holdForReversal(extra.id(), LocalDate.EPOCH));
 
         Outcome rejected = stored.change(it -> it.offlinePayment().record(repayment, true));
@@ -777,7 +777,7 @@ class OfflinePaymentRulesTest {
         stored.cancelled().then(it -> it.holds().setInDoubt(true));
         assertThat(OrderView.forStaff(stored.order).offlinePayment().inDoubt()).isTrue();
 
-        record(entry(Kind.GIVEN_BACK, 1_000), false);
+        record(entry(Kind.REPAID, 1_000), false);
         stored.then(it -> it.refunds().settle(ID.value(), "in cash", "Mina"));
 
         assertThat(stored.refunds.values()).map(Refund::state).containsExactly(RefundState.SETTLED);
@@ -897,8 +897,8 @@ class OfflinePaymentRulesTest {
 
         receive(1_000);
         assertThat(stored.event(MoneyRecorded.class).kind()).isEqualTo(MoneyRecorded.Kind.RECEIVED);
-        assertThat(record(entry(Kind.GIVEN_BACK, 1_000), false).event(MoneyRecorded.class).kind())
-                .isEqualTo(MoneyRecorded.Kind.GIVEN_BACK);
+        assertThat(record(entry(Kind.REPAID, 1_000), false).event(MoneyRecorded.class).kind())
+                .isEqualTo(MoneyRecorded.Kind.REPAID);
     }
 
     @Test

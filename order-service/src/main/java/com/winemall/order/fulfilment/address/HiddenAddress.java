@@ -7,7 +7,7 @@ import java.util.UUID;
 
 /// Marks an order whose address the customer no longer wants to be offered.
 @Entity
-public final class ForgottenAddress {
+public final class HiddenAddress {
 
     @Id private UUID orderId;
 
@@ -16,7 +16,7 @@ public final class ForgottenAddress {
 
     /// For JPA, which sets the fields afterwards.
     @SuppressWarnings("NullAway.Init")
-    private ForgottenAddress() {}
+    private HiddenAddress() {}
 
     OrderId orderId() {
         return new OrderId(orderId);

@@ -6,14 +6,14 @@ import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
-/// Loads and adds the marks of [ForgottenAddress]es.
-public interface ForgottenAddressRepository extends Repository<ForgottenAddress, UUID> {
+/// Loads and adds the marks of [HiddenAddress]es.
+public interface HiddenAddressRepository extends Repository<HiddenAddress, UUID> {
 
-    List<ForgottenAddress> findByCustomerId(UUID customerId);
+    List<HiddenAddress> findByCustomerId(UUID customerId);
 
     /// Ignores a mark that exists, so that both requests of a double click succeed.
     @Modifying
     @Query(
-            "insert into ForgottenAddress (orderId, customerId) values (:orderId, :customerId) on conflict do nothing")
+            "insert into HiddenAddress (orderId, customerId) values (:orderId, :customerId) on conflict do nothing")
     void add(UUID orderId, UUID customerId);
 }
