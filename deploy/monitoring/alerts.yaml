@@ -273,7 +273,7 @@ groups:
   - name: payments
     rules:
       - alert: PaymentsUnanswered
-        expr: sum(max by (status) (winemall_payment_unanswered)) > 0
+        expr: sum(max by (status) (winemall_payment_retrying)) > 0
         for: 1m
         labels:
           severity: page
@@ -296,7 +296,7 @@ groups:
           summary: "A payment has been in status {{ $labels.status }} for {{ $value | humanizeDuration }}"
           runbook_url: docs/operations/runbook.md#stuck-payments
       - alert: PaymentKeyRefused
-        expr: sum(increase(winemall_payment_key_refused_total[5m])) > 0
+        expr: sum(increase(winemall_payment_key_rejected_total[5m])) > 0
         labels:
           severity: page
         annotations:

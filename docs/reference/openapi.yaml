@@ -1375,7 +1375,7 @@ paths:
       description: |-
         Matches a statement's credits to orders. The body is a camt.052, camt.053 or camt.054 document, a ZIP archive of them, or a spreadsheet, with up to 5,000 credits. A spreadsheet requires the fields `date`, `amount` and `remittance`, and can include `time`, `debit`, `direction`, `status`, `type`, `currency`, `payer`, `moreRemittance` and `account`. It is rejected with the `fileFault` `UNCONFIRMED_ROW` if a possible credit has an open question; see `POST /api/bank-statements/questions`.
 
-        The import records no payments. It stores new credits and reversals for review at `GET /api/bank-transfers`, and returns row counts. A reversal of a recorded payment puts its order on hold. Previously imported transfers count as `known`, even across file formats. Debits, pending credits, credits older than 90 days, and credits to another account that reference no order are skipped.
+        The import records no payments. It stores new credits and reversals for review at `GET /api/bank-transfers`, and returns row counts. A reversal of a recorded payment puts its order on hold. Previously imported transfers count as `duplicates`, even across file formats. Debits, pending credits, credits older than 90 days, and credits to another account that reference no order are skipped.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
@@ -1540,7 +1540,7 @@ paths:
       description: |-
         Returns imported transfers, which are retained for about three months.
 
-        A matched transfer's `effect` assumes that its order's earlier transfers are recorded first. `sure` is true if the transfer references its order and equals the outstanding balance. A `NAME_AND_AMOUNT` match is only a suggestion. A transfer with an `obstacle` can only be dismissed.
+        A matched transfer's `effect` assumes that its order's earlier transfers are recorded first. `sure` is true if the transfer references its order and equals the outstanding balance. A `NAME_AND_AMOUNT` match is only a suggestion. A transfer with a `notCountedReason` can only be dismissed.
 
         A transfer that references several orders and equals their balances is listed once per order, with `wholeAmount`. If two files have different texts for a transfer, it has a `secondText` and the effect `TEXTS_DIFFER`.
 
@@ -4612,7 +4612,7 @@ paths:
         Checks whether the provider accepts the shop's API key. `state` is `WORKS`, `NOT_SET_UP`, `KEY_REJECTED` or `NO_RESPONSE`.
 
         **Roles:** `ADMIN`.
-      operationId: openingAskProvider
+      operationId: openingTestProvider
       responses:
         "200":
           content:
@@ -5809,7 +5809,7 @@ paths:
               token: tok_ok
               shownTotal: 81000
             schema:
-              $ref: "#/components/schemas/PaymentRequest"
+              $ref: "#/components/schemas/NewPayment"
         required: true
       responses:
         "200":
@@ -11639,7 +11639,7 @@ paths:
   /api/sales/{id}/allocations/preview:
     post:
       description: |-
-        Takes the same file as `PUT /api/sales/{id}/allocations`, and returns each row's customer or `fault`, plus `quantities` for multiple wines. The list is not saved, but the column mapping is remembered.
+        Takes the same file as `PUT /api/sales/{id}/allocations`, and returns each row's customer or `error`, plus `quantities` for multiple wines. The list is not saved, but the column mapping is remembered.
 
         **Roles:** `ADMIN`.
 
@@ -17660,7 +17660,7 @@ components:
           format: int64
           description: "The order's outstanding balance before this transfer, in minor\
             \ units of the shop's currency."
-        obstacle:
+        notCountedReason:
           type: string
           description: Why the transfer cannot be recorded. `BATCH` is a batch booking
             whose individual amounts are missing or do not add up.
@@ -18434,7 +18434,7 @@ components:
         email:
           type: string
           description: The customer's email address.
-        fault:
+        error:
           type: string
           description: The validation error; absent if the row is valid.
           enum:
@@ -23200,7 +23200,7 @@ components:
           type: array
           description: The requested wines; use instead of `quantity`.
           items:
-            $ref: "#/components/schemas/WantedItem"
+            $ref: "#/components/schemas/NewEntryItem"
           x-nullable: true
         quantity:
           type: integer
@@ -26026,7 +26026,7 @@ components:
       required:
       - amount
       - image
-    PaymentRequest:
+    NewPayment:
       type: object
       description: A request to pay an order online.
       properties:
@@ -28508,7 +28508,7 @@ components:
           items:
             type: string
             format: uuid
-        told:
+        notified:
           type: integer
           format: int32
           description: The number of customers notified.
@@ -28519,7 +28519,7 @@ components:
       - open
       - requestedAt
       - sent
-      - told
+      - notified
     SaleEarnings:
       type: object
       description: "The revenue of one release, ballot or allocation."
@@ -31024,7 +31024,7 @@ components:
           type: integer
           format: int32
           description: The number of orders put on hold because of a reversal.
-        known:
+        duplicates:
           type: integer
           format: int32
           description: The number of transfers already imported from this or another
@@ -31074,7 +31074,7 @@ components:
       required:
       - debits
       - heldOrders
-      - known
+      - duplicates
       - matched
       - notCounted
       - onOtherAccounts
@@ -31257,7 +31257,7 @@ components:
           minItems: 0
       required:
       - ids
-    WantedItem:
+    NewEntryItem:
       type: object
       description: A wine requested in a sale entry.
       properties:

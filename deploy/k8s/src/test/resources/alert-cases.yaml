@@ -365,9 +365,9 @@ tests:
   - name: "PaymentsUnanswered: statuses add up, and instances do not"
     interval: 1m
     input_series:
-      - {series: 'winemall_payment_unanswered{status="AUTHORIZING",instance="a"}', values: 0 2x3}
-      - {series: 'winemall_payment_unanswered{status="AUTHORIZING",instance="b"}', values: 0 2x3}
-      - {series: 'winemall_payment_unanswered{status="CAPTURING",instance="a"}', values: 0 1x3}
+      - {series: 'winemall_payment_retrying{status="AUTHORIZING",instance="a"}', values: 0 2x3}
+      - {series: 'winemall_payment_retrying{status="AUTHORIZING",instance="b"}', values: 0 2x3}
+      - {series: 'winemall_payment_retrying{status="CAPTURING",instance="a"}', values: 0 1x3}
     alert_rule_test:
       - {alertname: PaymentsUnanswered, eval_time: 1m}
       - alertname: PaymentsUnanswered
@@ -403,7 +403,7 @@ tests:
   - name: "PaymentKeyRefused: one rejection is enough"
     interval: 1m
     input_series:
-      - {series: 'winemall_payment_key_refused_total', values: 0 0 0 1}
+      - {series: 'winemall_payment_key_rejected_total', values: 0 0 0 1}
     alert_rule_test:
       - {alertname: PaymentKeyRefused, eval_time: 2m}
       - alertname: PaymentKeyRefused

@@ -317,7 +317,7 @@ export interface paths {
         get: operations["openingAskAgency"];
     };
     "/api/opening/payments": {
-        get: operations["openingAskProvider"];
+        get: operations["openingTestProvider"];
     };
     "/api/orders": {
         get: operations["orderList"];
@@ -1323,7 +1323,7 @@ export interface components {
             id: string;
             matchedBy?: "REFERENCE" | "ORDER_NUMBER" | "NAME_AND_AMOUNT" | "STAFF";
             missing?: number;
-            obstacle?: "OTHER_ACCOUNT" | "REVERSAL" | "OTHER_CURRENCY" | "BATCH";
+            notCountedReason?: "OTHER_ACCOUNT" | "REVERSAL" | "OTHER_CURRENCY" | "BATCH";
             orderId?: string;
             ownOrder: boolean;
             payer: string;
@@ -1486,7 +1486,7 @@ export interface components {
         CheckedRow: {
             customerId?: string;
             email: string;
-            fault?: "NO_ADDRESS" | "NO_USER" | "NOT_CONFIRMED" | "REPEATED" | "NO_QUANTITY";
+            error?: "NO_ADDRESS" | "NO_USER" | "NOT_CONFIRMED" | "REPEATED" | "NO_QUANTITY";
             name?: string;
             quantities?: number[];
             quantity?: number;
@@ -2583,7 +2583,7 @@ export interface components {
         };
         NewEntry: {
             acceptsFewer?: boolean;
-            items?: components["schemas"]["WantedItem"][];
+            items?: components["schemas"]["NewEntryItem"][];
             quantity?: number;
         };
         NewExclusion: {
@@ -3210,7 +3210,7 @@ export interface components {
             amount: number;
             image: string;
         };
-        PaymentRequest: {
+        NewPayment: {
             method: "CARD";
             shownTotal?: number;
             token: string;
@@ -3747,7 +3747,7 @@ export interface components {
             open: number;
             requestedAt: string;
             sent: string[];
-            told: number;
+            notified: number;
         };
         SaleEarnings: {
             figures: components["schemas"]["SalesFigures"];
@@ -4293,7 +4293,7 @@ export interface components {
         UploadedStatement: {
             debits: number;
             heldOrders: number;
-            known: number;
+            duplicates: number;
             matched: number;
             notCounted: number;
             onOtherAccounts: number;
@@ -4345,7 +4345,7 @@ export interface components {
         DirectoryLookup: {
             ids: string[];
         };
-        WantedItem: {
+        NewEntryItem: {
             productId: string;
             quantity: number;
         };
@@ -6361,7 +6361,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    openingAskProvider: {
+    openingTestProvider: {
         responses: {
             200: {
                 content: {
@@ -6782,7 +6782,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["PaymentRequest"];
+                "application/json": components["schemas"]["NewPayment"];
             };
         };
         responses: {

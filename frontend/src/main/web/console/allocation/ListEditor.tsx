@@ -177,8 +177,8 @@ function useChecked(id: string, list: string, round: number) {
 function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow[] }) {
   const { isBusy, problem, run } = useAction();
   const words = text.allocation;
-  const good = rows.filter(({ fault }) => !fault);
-  const invalid = rows.filter(({ fault }) => fault);
+  const good = rows.filter(({ error }) => !error);
+  const invalid = rows.filter(({ error }) => error);
   const items = itemsOf(allocation);
   const sums = items.flatMap((item, index) =>
     isRunning(item)
@@ -238,11 +238,11 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
           </tr>
         </thead>
         <tbody>
-          {[...invalid, ...good].map(({ row, email, name, quantities, fault }) => (
+          {[...invalid, ...good].map(({ row, email, name, quantities, error }) => (
             <tr key={row}>
               <td class="amount">{row}</td>
               <td>{email}</td>
-              <td>{fault ? <span class="badge danger">{words.faults[fault]}</span> : name}</td>
+              <td>{error ? <span class="badge danger">{words.faults[error]}</span> : name}</td>
               {items.map((_, index) => (
                 <td class="amount">{quantities?.[index]}</td>
               ))}

@@ -53,7 +53,7 @@ export function CreateAccounts({
 }) {
   const { isBusy, problem, run } = useAction();
   const [report, setReport] = useState<Api["ImportedCustomers"]>();
-  const missing = rows.filter(({ fault }) => fault === "NO_USER");
+  const missing = rows.filter(({ error }) => error === "NO_USER");
   if (missing.length === 0) return null;
   const words = text.customerImport;
   const create = async () => {

@@ -82,7 +82,7 @@ function Upload({ hasMatches, reload }: { hasMatches: boolean; reload: () => Pro
 
 const COUNTS = [
   "heldOrders",
-  "known",
+  "duplicates",
   "secondTexts",
   "pending",
   "tooOld",

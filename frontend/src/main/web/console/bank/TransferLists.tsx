@@ -140,7 +140,7 @@ function List({ title, detail, none, loaded, reload, tick, children }: ListProps
                   <td>
                     {mayDecide() && !transfer.ownOrder && (
                       <div class="row">
-                        {!transfer.obstacle && (
+                        {!transfer.notCountedReason && (
                           <AssignTransfer transfer={transfer} reload={reload} />
                         )}
                         <Step
@@ -208,9 +208,9 @@ const Match = ({ of: { orderId, customerId, matchedBy } }: { of: Transfer }) => 
 );
 
 function remarkOn(transfer: Transfer) {
-  const { obstacle, effect, missing, ownOrder, amount } = transfer;
-  if (obstacle === "REVERSAL" && amount > 0) return words.cameBack;
-  if (obstacle) return words.obstacles[obstacle];
+  const { notCountedReason, effect, missing, ownOrder, amount } = transfer;
+  if (notCountedReason === "REVERSAL" && amount > 0) return words.cameBack;
+  if (notCountedReason) return words.obstacles[notCountedReason];
   if (ownOrder) return text.problems.OWN_ORDER;
   if (!effect && transfer.secondText) return words.effects.TEXTS_DIFFER;
   return effect ? effectText(effect, transfer, missing!) : words.noOrder;

@@ -58,7 +58,7 @@ export function CancellationProgress({ of, productId }: Pick<Props, "of" | "prod
     <Section title={text.saleCancelled}>
       <p class="notice">{data.message}</p>
       <p role="status">
-        {text.cancelSaleCounts({ cancelled: data.cancelled, told: data.told })}{" "}
+        {text.cancelSaleCounts({ cancelled: data.cancelled, notified: data.notified })}{" "}
         {!data.finished && text.cancelSaleGoesOn({ open: data.open })}
       </p>
       {data.sent.length > 0 && (

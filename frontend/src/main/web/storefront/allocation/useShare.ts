@@ -9,7 +9,7 @@ import { useAction } from "../../common/useAction";
 export function useShare(id: string, reload: () => Promise<void>) {
   const { isBusy, problem, run } = useAction();
   const path = apiPath("/api/sales/{id}/entries", { id });
-  const take = (items: Api["WantedItem"][]) =>
+  const take = (items: Api["NewEntryItem"][]) =>
     void run(async () => {
       try {
         const entry = await postOnce(path, { items });

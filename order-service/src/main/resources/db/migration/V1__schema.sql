@@ -607,7 +607,7 @@ create table sale (
     requests               integer     not null, -- how often it has requested its units
     available              integer,    -- the units that there were when it last requested too many
     grows_to               integer,    -- a larger quantity that was requested
-    given_back             integer     not null default 0, -- see Shrinkage
+    returned               integer     not null default 0, -- see Shrinkage
     written_off            integer     not null default 0,
     written_off_at         timestamptz, -- of the last write-off, which a stock count may precede (ADR 88)
     write_off_reason       text,
@@ -618,8 +618,8 @@ create table sale (
     -- Its cancellation.
     cancelled_at           timestamptz,
     cancellation_message   text,
-    told_until             uuid,       -- customers are notified in the order of their ids
-    told                   integer     not null default 0,
+    notified_until             uuid,       -- customers are notified in the order of their ids
+    notified               integer     not null default 0,
     cancellation_due_at    timestamptz, -- null once the cancellation is finished
 
     constraint sale_pkey primary key (id),
@@ -629,8 +629,8 @@ create table sale (
         check (status in ('SCHEDULED', 'ALLOTTING', 'RETURNING', 'CLOSED') or price is not null),
     -- A sale whose last bottles have broken has none left.
     constraint sale_has_had_units
-        check (quantity >= 0 and given_back >= 0 and written_off >= 0 and pos_taken >= 0
-               and quantity + given_back + written_off + pos_taken > 0),
+        check (quantity >= 0 and returned >= 0 and written_off >= 0 and pos_taken >= 0
+               and quantity + returned + written_off + pos_taken > 0),
     constraint sale_kind_is_known check (kind in ('RELEASE', 'ALLOCATION', 'BALLOT')),
     constraint sale_status_is_known check (status in
         ('SCHEDULED', 'ALLOTTING', 'OPEN', 'CLOSING', 'SETTLED', 'KEPT', 'RETURNING', 'CLOSED')),
@@ -943,7 +943,7 @@ create table bank_transfer (
     text_hash          text        not null, -- of payer and remittance, which can be erased
     bank_reference     text,
     order_numbers      text        not null, -- those that the text names
-    obstacle           text,
+    not_counted_reason text,
     state              text        not null,
     order_id           uuid,
     matched_by         text,
@@ -962,8 +962,8 @@ create table bank_transfer (
     constraint bank_transfer_has_one_entry unique (entry_id),
     constraint bank_transfer_is_recorded_with_its_entry
         check ((state = 'RECORDED') = (entry_id is not null)),
-    constraint bank_transfer_with_obstacle_is_not_counted
-        check (entry_id is null or obstacle is null and amount > 0),
+    constraint bank_transfer_not_counted_has_no_entry
+        check (entry_id is null or not_counted_reason is null and amount > 0),
     constraint bank_transfer_second_text_has_uploader
         check ((second_text is null) = (second_uploaded_by is null)),
     constraint bank_transfer_part_has_whole

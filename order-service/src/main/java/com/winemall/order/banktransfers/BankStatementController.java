@@ -121,7 +121,7 @@ class BankStatementController {
 
                     The import records no payments. It stores new credits and reversals for review
                     at `GET /api/bank-transfers`, and returns row counts. A reversal of a recorded
-                    payment puts its order on hold. Previously imported transfers count as `known`,
+                    payment puts its order on hold. Previously imported transfers count as `duplicates`,
                     even across file formats. Debits, pending credits, credits older than 90 days,
                     and credits to another account that reference no order are skipped.
                     """)
@@ -147,7 +147,7 @@ class BankStatementController {
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("matched", uploaded.matched())
                 .addKeyValue("unmatched", uploaded.unmatched())
-                .addKeyValue("known", uploaded.known())
+                .addKeyValue("duplicates", uploaded.duplicates())
                 .log("bank statement uploaded");
         return uploaded;
     }

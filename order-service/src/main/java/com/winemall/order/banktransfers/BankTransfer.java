@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param textHash the hash of the uploaded line, retained after its text is erased
 /// @param orderNumbers the numbers of the shop's orders that the line names; may be empty
-/// @param obstacle why it can never be counted as money
+/// @param notCountedReason why it can never be counted as money
 /// @param customerId the customer whose name the line probably contains; retained if the match is
 ///   dropped
 /// @param decision the staff decision, or null while the transfer is open
@@ -24,7 +24,7 @@ record BankTransfer(
         StatementLine line,
         String textHash,
         String orderNumbers,
-        @Nullable Obstacle obstacle,
+        @Nullable NotCountedReason notCountedReason,
         @Nullable Match match,
         @Nullable CustomerId customerId,
         Upload upload,
@@ -37,7 +37,7 @@ record BankTransfer(
             UUID id,
             StatementLine line,
             String orderNumbers,
-            @Nullable Obstacle obstacle,
+            @Nullable NotCountedReason notCountedReason,
             @Nullable Match match,
             @Nullable CustomerId customerId,
             Upload upload) {
@@ -46,7 +46,7 @@ record BankTransfer(
                 line,
                 line.textHash(),
                 orderNumbers,
-                obstacle,
+                notCountedReason,
                 match,
                 customerId,
                 upload,
@@ -87,7 +87,7 @@ record BankTransfer(
         if (decision != null) {
             return decision.entryId() == null ? State.DISMISSED : State.RECORDED;
         }
-        if (obstacle != null) {
+        if (notCountedReason != null) {
             return State.NOT_COUNTED;
         }
         return match == null ? State.UNMATCHED : State.MATCHED;
@@ -96,7 +96,7 @@ record BankTransfer(
     /// Returns whether this is a reversal that may apply to the credit.
     boolean mayReverse(BankTransfer credit) {
         boolean bothNameOrders = !orderNumbers.isEmpty() && !credit.orderNumbers.isEmpty();
-        return obstacle == Obstacle.REVERSAL
+        return notCountedReason == NotCountedReason.REVERSAL
                 && line.offsets(credit.wholeAmount(), credit.line.bookedOn())
                 && (bothNameOrders
                         ? Stream.of(orderNumbers.split(" ", -1))
@@ -125,21 +125,21 @@ record BankTransfer(
         if (isLessSpecificThan(duplicate)) {
             return withSecondText(duplicate);
         }
-        boolean isFreed = obstacle == Obstacle.OTHER_ACCOUNT && isOnShopAccount;
+        boolean isFreed = notCountedReason == NotCountedReason.OTHER_ACCOUNT && isOnShopAccount;
         boolean hasSameText =
                 secondText == null
                         ? textHash.equals(duplicate.textHash)
                         : secondText.text().equals(duplicate.line.allText().strip());
         boolean isVouchedFor =
                 orderNumbers.equals(duplicate.orderNumbers)
-                        && duplicate.obstacle == null
+                        && duplicate.notCountedReason == null
                         && (!orderNumbers.isEmpty() || hasSameText);
         return new BankTransfer(
                 id,
                 line.completedBy(duplicate.line),
                 textHash,
                 orderNumbers,
-                isFreed ? duplicate.obstacle : obstacle,
+                isFreed ? duplicate.notCountedReason : notCountedReason,
                 match,
                 customerId,
                 isFreed ? duplicate.upload : isVouchedFor ? upload.and(duplicate.upload) : upload,
@@ -171,7 +171,7 @@ record BankTransfer(
     /// Returns whether this open transfer names no order, and the later line leads to one. A mere
     /// proposal needs a new text, and never replaces another or brings a withdrawn one back.
     private boolean isLessSpecificThan(BankTransfer duplicate) {
-        if (decision != null || obstacle != null || duplicate.obstacle != null) {
+        if (decision != null || notCountedReason != null || duplicate.notCountedReason != null) {
             return false;
         }
         boolean isFirstProposal = customerId == null && duplicate.match != null;
@@ -187,7 +187,7 @@ record BankTransfer(
                 line,
                 textHash,
                 orderNumbers,
-                obstacle,
+                notCountedReason,
                 nextMatch,
                 customer,
                 upload,
@@ -235,7 +235,7 @@ record BankTransfer(
         STAFF
     }
 
-    enum Obstacle {
+    enum NotCountedReason {
         OTHER_ACCOUNT,
         REVERSAL,
         OTHER_CURRENCY,

@@ -66,7 +66,7 @@ class BankTransferController {
                     A matched transfer's `effect` assumes that its order's earlier transfers are
                     recorded first. `sure` is true if the transfer references its order and equals
                     the outstanding balance. A `NAME_AND_AMOUNT` match is only a suggestion. A
-                    transfer with an `obstacle` can only be dismissed.
+                    transfer with a `notCountedReason` can only be dismissed.
 
                     A transfer that references several orders and equals their balances is listed
                     once per order, with `wholeAmount`. If two files have different texts for a

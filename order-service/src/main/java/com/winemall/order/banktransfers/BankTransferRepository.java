@@ -9,7 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankTransfer.Decision;
 import com.winemall.order.banktransfers.BankTransfer.Match;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
-import com.winemall.order.banktransfers.BankTransfer.Obstacle;
+import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
 import com.winemall.order.banktransfers.BankTransfer.Part;
 import com.winemall.order.banktransfers.BankTransfer.SecondText;
 import com.winemall.order.banktransfers.BankTransfer.State;
@@ -58,7 +58,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
                             column("text_hash", "text", BankTransfer::textHash),
                             column("bank_reference", "text", it -> it.line().bankReference()),
                             column("order_numbers", "text", BankTransfer::orderNumbers),
-                            column("obstacle", "text", BankTransfer::obstacle),
+                            column("not_counted_reason", "text", BankTransfer::notCountedReason),
                             column("state", "text", BankTransfer::state),
                             column("order_id", "uuid", it -> part(it.match(), Match::orderId)),
                             column("matched_by", "text", it -> part(it.match(), Match::by)),
@@ -219,7 +219,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
 
     private static BankTransfer transfer(ResultSet row, int number) throws SQLException {
         var order = row.getObject("order_id", UUID.class);
-        var obstacle = row.getString("obstacle");
+        var notCountedReason = row.getString("not_counted_reason");
         var decidedBy = row.getString("decided_by");
         var secondText = row.getString("second_text");
         var firstPart = row.getObject("first_part_id", UUID.class);
@@ -228,7 +228,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
                 RecordMapper.read(row, StatementLine.class),
                 row.getString("text_hash"),
                 row.getString("order_numbers"),
-                obstacle == null ? null : Obstacle.valueOf(obstacle),
+                notCountedReason == null ? null : NotCountedReason.valueOf(notCountedReason),
                 order == null
                         ? null
                         : new Match(

@@ -3,7 +3,7 @@ package com.winemall.order.banktransfers;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
-import com.winemall.order.banktransfers.BankTransfer.Obstacle;
+import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
 import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.Order;
@@ -97,7 +97,7 @@ class BankTransferViewAssembler {
                 second == null ? null : second.text(),
                 second == null ? null : second.uploadedBy(),
                 transfer.part() == null ? null : transfer.wholeAmount(),
-                transfer.obstacle(),
+                transfer.notCountedReason(),
                 order == null ? null : order.id(),
                 order == null ? null : order.customerId(),
                 match == null ? null : match.by(),
@@ -129,7 +129,7 @@ class BankTransferViewAssembler {
     /// @param secondUploadedBy the staff member who uploaded that later file
     /// @param wholeAmount the booked amount, in minor units of `currency`, if `amount` is only this
     ///   order's part of it
-    /// @param obstacle why the transfer cannot be recorded. `BATCH` is a batch booking whose
+    /// @param notCountedReason why the transfer cannot be recorded. `BATCH` is a batch booking whose
     ///   individual amounts are missing or do not add up
     /// @param orderId the matched order's ID
     /// @param customerId the matched order's customer ID
@@ -157,7 +157,7 @@ class BankTransferViewAssembler {
             @Nullable String secondText,
             @Nullable String secondUploadedBy,
             @Nullable Long wholeAmount,
-            @Nullable Obstacle obstacle,
+            @Nullable NotCountedReason notCountedReason,
             @Nullable OrderId orderId,
             @Nullable CustomerId customerId,
             @Nullable MatchedBy matchedBy,

@@ -235,7 +235,7 @@ class DecideTransfersHandler {
         if (transfer.state() == State.RECORDED) {
             return Result.UNCHANGED;
         }
-        if (transfer.obstacle() != null) {
+        if (transfer.notCountedReason() != null) {
             return Result.NOT_COUNTED;
         }
         if (transfer.decision() != null || order.offline().reinstatedAs() != null) {

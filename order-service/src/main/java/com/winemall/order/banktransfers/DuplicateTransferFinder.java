@@ -104,7 +104,7 @@ final class DuplicateTransferFinder {
         }
 
         private boolean isOnOtherAccount() {
-            return transfer.obstacle() == BankTransfer.Obstacle.OTHER_ACCOUNT;
+            return transfer.notCountedReason() == BankTransfer.NotCountedReason.OTHER_ACCOUNT;
         }
 
         private boolean hasSameText(Compared other) {

@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankStatement.Item;
 import com.winemall.order.banktransfers.BankTransfer.Match;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
-import com.winemall.order.banktransfers.BankTransfer.Obstacle;
+import com.winemall.order.banktransfers.BankTransfer.NotCountedReason;
 import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.banktransfers.BankTransfer.Upload;
 import com.winemall.order.banktransfers.OrderMatcher.Named;
@@ -84,7 +84,7 @@ class UploadStatementHandler {
                                 new Line(
                                         recent.get(i),
                                         named.get(i),
-                                        obstacleOf(recent.get(i), account)))
+                                        notCountedReasonOf(recent.get(i), account)))
                         .toList();
 
         var upload =
@@ -110,22 +110,22 @@ class UploadStatementHandler {
                 all.size() - recent.size(),
                 lines.size() - relevant.size(),
                 lines.stream()
-                        .filter(it -> it.obstacle() == Obstacle.OTHER_ACCOUNT)
+                        .filter(it -> it.notCountedReason() == NotCountedReason.OTHER_ACCOUNT)
                         .map(it -> it.item().account())
                         .distinct()
                         .limit(UploadedStatement.ACCOUNTS_MAX)
                         .toList());
     }
 
-    private @Nullable Obstacle obstacleOf(Item item, BankAccount account) {
+    private @Nullable NotCountedReason notCountedReasonOf(Item item, BankAccount account) {
         if (!item.account().isEmpty() && !isSameAccount(item.account(), account.number())) {
-            return Obstacle.OTHER_ACCOUNT;
+            return NotCountedReason.OTHER_ACCOUNT;
         }
         boolean isForeign = !item.line().currency().equals(settings.get().region().currency());
         return switch (item.kind()) {
-            case REVERSAL -> Obstacle.REVERSAL;
-            case BATCH -> Obstacle.BATCH;
-            case CREDIT -> isForeign ? Obstacle.OTHER_CURRENCY : null;
+            case REVERSAL -> NotCountedReason.REVERSAL;
+            case BATCH -> NotCountedReason.BATCH;
+            case CREDIT -> isForeign ? NotCountedReason.OTHER_CURRENCY : null;
         };
     }
 
@@ -151,7 +151,7 @@ class UploadStatementHandler {
         Set<OrderId> matchedOrders = new HashSet<>();
         for (var line : lines) {
             var order = line.named().order();
-            if (order != null && line.obstacle() == null) {
+            if (order != null && line.notCountedReason() == null) {
                 matchedOrders.add(order.id());
             }
             line.paidTogether().forEach(it -> matchedOrders.add(it.id()));
@@ -182,7 +182,7 @@ class UploadStatementHandler {
                 ids.next(),
                 line.item().line(),
                 line.named().numbers(),
-                line.obstacle(),
+                line.notCountedReason(),
                 order == null ? null : new Match(order.id(), by),
                 order == null ? null : order.customerId(),
                 upload);
@@ -281,13 +281,13 @@ class UploadStatementHandler {
             if (!Objects.equals(after.secondText(), before.secondText())) {
                 secondTexts++;
             }
-            if (after.obstacle() != before.obstacle()) {
+            if (after.notCountedReason() != before.notCountedReason()) {
                 addIfReversal(after);
             }
         }
 
         private void addIfReversal(BankTransfer transfer) {
-            if (transfer.obstacle() == Obstacle.REVERSAL) {
+            if (transfer.notCountedReason() == NotCountedReason.REVERSAL) {
                 reversals.add(transfer);
             }
         }
@@ -296,23 +296,23 @@ class UploadStatementHandler {
     /// @param added the new transfers; of a split one, only its first part
     private record Stored(List<BankTransfer> added, int secondTexts, int heldOrders) {}
 
-    private record Line(Item item, Named named, @Nullable Obstacle obstacle) {
+    private record Line(Item item, Named named, @Nullable NotCountedReason notCountedReason) {
 
         /// Another account may be a private one, whose payers are none of the shop's business.
         boolean concernsShop() {
-            return obstacle != Obstacle.OTHER_ACCOUNT || !named.numbers().isEmpty();
+            return notCountedReason != NotCountedReason.OTHER_ACCOUNT || !named.numbers().isEmpty();
         }
 
         boolean namesShopAccount() {
-            return obstacle != Obstacle.OTHER_ACCOUNT && !item.account().isEmpty();
+            return notCountedReason != NotCountedReason.OTHER_ACCOUNT && !item.account().isEmpty();
         }
 
         List<Order> paidTogether() {
-            return obstacle == null ? named.paidTogetherBy(item.line().amount()) : List.of();
+            return notCountedReason == null ? named.paidTogetherBy(item.line().amount()) : List.of();
         }
 
         boolean needsProposal() {
-            return obstacle == null && named.numbers().isEmpty();
+            return notCountedReason == null && named.numbers().isEmpty();
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 /// @param matched the number of new transfers matched to an order
 /// @param unmatched the number of new transfers without a matching order
 /// @param notCounted the number of new transfers that cannot be recorded as payments
-/// @param known the number of transfers already imported from this or another file
+/// @param duplicates the number of transfers already imported from this or another file
 /// @param secondTexts the number of already imported transfers for which this file has a different
 ///   text, which staff must review
 /// @param heldOrders the number of orders put on hold because of a reversal
@@ -23,7 +23,7 @@ record UploadedStatement(
         int matched,
         int unmatched,
         int notCounted,
-        int known,
+        int duplicates,
         int secondTexts,
         int heldOrders,
         int debits,

@@ -32,11 +32,11 @@ class PaymentGauges {
         this.latest = gauges.poll(Duration.ofSeconds(5), List.of(), payments::countInFlight);
         this.clock = clock;
         for (var status : AT_THE_PROVIDER) {
-            Gauge.builder("winemall.payment.under.way", () -> of(status, InFlightPayments::payments))
+            Gauge.builder("winemall.payment.in.flight", () -> of(status, InFlightPayments::payments))
                     .description("payments with a pending provider request")
                     .tag("status", status.name())
                     .register(meters);
-            Gauge.builder("winemall.payment.unanswered", () -> of(status, InFlightPayments::retrying))
+            Gauge.builder("winemall.payment.retrying", () -> of(status, InFlightPayments::retrying))
                     .description("payments whose last provider request got no response")
                     .tag("status", status.name())
                     .register(meters);

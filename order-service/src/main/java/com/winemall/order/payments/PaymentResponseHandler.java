@@ -45,7 +45,7 @@ class PaymentResponseHandler {
                     .log("stale payment result ignored");
             return Optional.empty();
         }
-        meters.counter("winemall.payment.answers", "answer", response.getClass().getSimpleName())
+        meters.counter("winemall.payment.responses", "response", response.getClass().getSimpleName())
                 .increment();
         boolean needsAttention =
                 response instanceof Unknown

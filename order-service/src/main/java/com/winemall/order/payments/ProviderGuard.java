@@ -44,7 +44,7 @@ public class ProviderGuard {
         this.bulkhead = bulkheads.bulkhead(NAME);
         this.breaker = breakers.circuitBreaker(NAME);
         this.keyRejected =
-                Counter.builder("winemall.payment.key.refused")
+                Counter.builder("winemall.payment.key.rejected")
                         .description("requests that the provider rejected because of the API key")
                         .register(meters);
     }

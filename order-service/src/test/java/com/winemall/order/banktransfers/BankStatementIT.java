@@ -125,7 +125,7 @@ class BankStatementIT {
         assertThat(confirm(clerk, listed("MATCHED"), false))
                 .containsExactly("DONE", "DONE", "DONE");
         List.of(first, second, third).forEach(this::awaitPaid);
-        assertThat(counts(upload(clerk, file))).isEqualTo("known 4, debits 1, pending 1");
+        assertThat(counts(upload(clerk, file))).isEqualTo("duplicates 4, debits 1, pending 1");
         assertThat(listed("OPEN"))
                 .extracting(it -> fields(it, "payer"))
                 .containsExactly("Card settlement");
@@ -148,7 +148,7 @@ class BankStatementIT {
         var answers = "?answers=%s:CREDIT,%s:DEBIT".formatted(ids.getFirst(), ids.getLast());
         assertThat(counts(send(clerk, answers, file))).isEqualTo("matched 1, debits 1");
 
-        assertThat(counts(upload(clerk, dutchSheet(debit, credit)))).isEqualTo("known 1, debits 1");
+        assertThat(counts(upload(clerk, dutchSheet(debit, credit)))).isEqualTo("duplicates 1, debits 1");
         assertThat(upload(clerk, dutchSheet("Park;Wacht;5;wijn")).text("fileFault"))
                 .isEqualTo("UNCONFIRMED_ROW");
         assertThat(listed("OPEN"))
@@ -170,11 +170,11 @@ class BankStatementIT {
         assertThat(confirm(clerk, listed("MATCHED"), false)).containsExactly("DONE", "DONE");
         orders.forEach(this::awaitPaid);
         assertThat(counts(upload(clerk, sheet("KIM " + text + ";" + 2 * TOTAL))))
-                .isEqualTo("known 1");
+                .isEqualTo("duplicates 1");
         assertThat(orders).extracting(this::received).containsOnly(List.of(TOTAL));
 
         assertThat(counts(upload(clerk, file.add(Kind.REVERSAL, "KRW", sum).inVersion("08"))))
-                .isEqualTo("notCounted 1, known 2, heldOrders 2");
+                .isEqualTo("notCounted 1, duplicates 2, heldOrders 2");
         assertThat(orders).extracting(this::holdOf).containsOnly("DISPUTE");
     }
 
@@ -235,7 +235,7 @@ class BankStatementIT {
         assertThat(holdOf(order)).isEqualTo("DISPUTE");
         colleague.delete(hold).expect(200);
 
-        assertThat(counts(upload(colleague, file))).isEqualTo("known 1");
+        assertThat(counts(upload(colleague, file))).isEqualTo("duplicates 1");
         assertThat(holdOf(order)).isEmpty();
     }
 
@@ -245,8 +245,8 @@ class BankStatementIT {
         upload(clerk, statement().credit(withText("Eva Lang", TOTAL, "Rent")).inVersion("08"));
         var second = sheet("Eva Lang " + reference(order) + ";" + TOTAL);
 
-        assertThat(counts(upload(clerk, second))).isEqualTo("known 1, secondTexts 1");
-        assertThat(counts(upload(clerk, second))).isEqualTo("known 1");
+        assertThat(counts(upload(clerk, second))).isEqualTo("duplicates 1, secondTexts 1");
+        assertThat(counts(upload(clerk, second))).isEqualTo("duplicates 1");
 
         var shown = listed("OPEN");
         assertThat(shown)
@@ -271,7 +271,7 @@ class BankStatementIT {
         upload(clerk, statement().credit(paying(order)).credit(paying(order)).inVersion("08"));
         var row = "VIR SEPA KIM %s;%d".formatted(reference(order), TOTAL);
 
-        assertThat(counts(upload(clerk, sheet(row, row)))).isEqualTo("known 2");
+        assertThat(counts(upload(clerk, sheet(row, row)))).isEqualTo("duplicates 2");
         var both = listed("MATCHED");
         assertThat(both)
                 .extracting(it -> fields(it, "effect", "sure"))
@@ -279,7 +279,7 @@ class BankStatementIT {
         assertThat(confirm(clerk, both, true)).containsExactly("DONE", "DONE");
         assertThat(received(order)).containsExactly(TOTAL, TOTAL);
         assertThat(shop.admin.get(order).number("/offlinePayment/surplus")).isEqualTo(TOTAL);
-        assertThat(counts(upload(clerk, sheet(row, row, row)))).isEqualTo("matched 1, known 2");
+        assertThat(counts(upload(clerk, sheet(row, row, row)))).isEqualTo("matched 1, duplicates 2");
     }
 
     @Test
@@ -398,7 +398,7 @@ class BankStatementIT {
         assertThat(uploaded.text("/otherAccounts/0")).isEqualTo(OTHER_IBAN);
         var shown = listed("NOT_COUNTED");
         assertThat(shown)
-                .extracting(it -> fields(it, "obstacle", "decimalAmount"))
+                .extracting(it -> fields(it, "notCountedReason", "decimalAmount"))
                 .containsExactlyInAnyOrder(
                         "REVERSAL -79000", "OTHER_CURRENCY 790.00", "OTHER_ACCOUNT 5000");
         assertThat(confirm(clerk, shown, false)).containsOnly("NOT_COUNTED");
@@ -508,7 +508,7 @@ class BankStatementIT {
         var order = awaiting(shop.customer);
         var file = statement().credit(paying(order)).credit(withText("Lee", 5)).inVersion("02");
         upload(clerk, sheet("Kim;" + TOTAL));
-        assertThat(counts(upload(clerk, file))).isEqualTo("unmatched 1, known 1, secondTexts 1");
+        assertThat(counts(upload(clerk, file))).isEqualTo("unmatched 1, duplicates 1, secondTexts 1");
         try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
             users.send(new CustomerDeleted(shop.customer.id(), 3, TestClock.now()));
         }
@@ -519,7 +519,7 @@ class BankStatementIT {
                     .extracting(it -> fields(it, "payer", "remittance", "secondText").strip())
                     .containsExactlyInAnyOrder("", "Lee");
         });
-        assertThat(counts(upload(clerk, file))).isEqualTo("known 2");
+        assertThat(counts(upload(clerk, file))).isEqualTo("duplicates 2");
 
         jdbc.sql(
                         """

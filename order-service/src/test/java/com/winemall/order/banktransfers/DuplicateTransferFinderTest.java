@@ -96,7 +96,7 @@ class DuplicateTransferFinderTest {
                 it.id(),
                 it.line(),
                 it.orderNumbers(),
-                BankTransfer.Obstacle.OTHER_ACCOUNT,
+                BankTransfer.NotCountedReason.OTHER_ACCOUNT,
                 it.match(),
                 it.customerId(),
                 it.upload());

@@ -477,7 +477,7 @@ class AllocationIT {
 
         wrong.expect(400);
         assertThat(wrong.values("row")).containsExactly("3", "4", "5", "6");
-        assertThat(preview.values("fault"))
+        assertThat(preview.values("error"))
                 .containsExactly("NO_USER", "NOT_CONFIRMED", "REPEATED", "NO_QUANTITY");
         assertThat(tooMany.code()).isEqualTo("OVER_ALLOCATED");
         assertThat(lessThanTaken.number("/errors/0/row")).isEqualTo(2);

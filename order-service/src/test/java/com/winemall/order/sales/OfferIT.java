@@ -94,7 +94,7 @@ class OfferIT {
             var all = cancelledSale(sale, "", "Flooded.");
 
             assertThat(all.number("cancelled")).isEqualTo(3);
-            assertThat(all.number("told")).isEqualTo(2);
+            assertThat(all.number("notified")).isEqualTo(2);
             assertThat(merchant.view(sale).text("cancellationMessage")).isEqualTo("Flooded.");
             assertThat(
                             notices.await(

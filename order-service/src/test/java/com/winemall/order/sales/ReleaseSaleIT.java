@@ -916,7 +916,7 @@ class ReleaseSaleIT {
                 awaitAsTimePasses()
                         .until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
         assertThat(done.number("cancelled")).isEqualTo(4);
-        assertThat(done.number("told")).isEqualTo(5);
+        assertThat(done.number("notified")).isEqualTo(5);
         notices.await(
                 5,
                 it ->
@@ -947,8 +947,8 @@ class ReleaseSaleIT {
         jdbc.sql("create sequence crashes").update();
         jdbc.sql(
                         """
-                        create trigger crash before update of told on sale for each row
-                        when (1 / (case when old.told = 120 and old.cancellation_due_at
+                        create trigger crash before update of notified on sale for each row
+                        when (1 / (case when old.notified = 120 and old.cancellation_due_at
                                              <> new.cancellation_due_at then nextval('crashes') * 0 end) = 0)
                         execute function suppress_redundant_updates_trigger()
                         """)
@@ -968,7 +968,7 @@ class ReleaseSaleIT {
                 awaitAsTimePasses()
                         .until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
         assertThat(done.number("cancelled")).isEqualTo(120);
-        assertThat(done.number("told")).isEqualTo(120);
+        assertThat(done.number("notified")).isEqualTo(120);
     }
 
     @Test
@@ -986,12 +986,12 @@ class ReleaseSaleIT {
         admin.post(path, "{\"message\":\"Corked.\"}");
 
         guest.awaitStatus(order, "CANCELLED");
-        assertThat(admin.get(path).number("told")).isZero();
+        assertThat(admin.get(path).number("notified")).isZero();
         assertThat(admin.get(path).at("/finished").asBoolean()).isFalse();
         jdbc.sql(move).params("OPEN", sale.value()).update();
         merchant.command(sale, "close");
         awaitAsTimePasses().until(() -> admin.get(path).at("/finished").asBoolean());
-        assertThat(admin.get(path).number("told")).isEqualTo(1);
+        assertThat(admin.get(path).number("notified")).isEqualTo(1);
     }
 
     // More units.

@@ -154,7 +154,7 @@ class SafeguardsIT {
 
         awaitAsTimePasses()
                 .untilAsserted(() ->
-                        assertThat(shop.admin.get(cancellation).at("told").asInt()).isEqualTo(2));
+                        assertThat(shop.admin.get(cancellation).at("notified").asInt()).isEqualTo(2));
     }
 
     @Test

@@ -217,7 +217,7 @@ class PaymentController {
     @ApiResponse(responseCode = "200", description = "PREPARING", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "202", description = "Still PAYING", useReturnTypeSchema = true)
     ResponseEntity<OrderView> pay(
-            Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentRequest body) {
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody NewPayment body) {
         requireProvider(caller, id);
         dataLossGate.requireSelling();
         var command =
@@ -324,7 +324,7 @@ class PaymentController {
     /// @param token the payment token issued by the provider
     /// @param shownTotal the total that the customer agreed to, in minor units of the shop's
     ///   currency
-    record PaymentRequest(
+    record NewPayment(
             @NotNull Method method,
             @NotBlank @Size(max = 2000) String token,
             @Nullable Long shownTotal)

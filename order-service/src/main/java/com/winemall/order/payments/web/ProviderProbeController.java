@@ -41,7 +41,7 @@ class ProviderProbeController {
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/payments")
-    ProviderStatus askProvider() {
+    ProviderStatus testProvider() {
         if (!provider.isConfigured()) {
             return new ProviderStatus(name, State.NOT_SET_UP, null);
         }

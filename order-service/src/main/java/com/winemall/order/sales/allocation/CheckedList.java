@@ -56,7 +56,7 @@ record CheckedList(List<CheckedRow> rows) {
                             row.quantities().isEmpty() ? null : row.quantities(),
                             user == null ? null : user.id(),
                             user == null ? null : user.name(),
-                            fault(row, user, seen.add(key(row.email())))));
+                            error(row, user, seen.add(key(row.email())))));
         }
         return new CheckedList(checked);
     }
@@ -65,23 +65,23 @@ record CheckedList(List<CheckedRow> rows) {
         return email.toLowerCase(Locale.ROOT);
     }
 
-    private static @Nullable Fault fault(ListFile.Row row, @Nullable User user, boolean isNew) {
+    private static @Nullable RowError error(ListFile.Row row, @Nullable User user, boolean isNew) {
         if (!ADDRESS.matcher(row.email()).matches()) {
-            return Fault.NO_ADDRESS;
+            return RowError.NO_ADDRESS;
         }
         if (user == null) {
-            return Fault.NO_USER;
+            return RowError.NO_USER;
         }
         if (!user.belongsToAddress()) {
-            return Fault.NOT_CONFIRMED;
+            return RowError.NOT_CONFIRMED;
         }
         if (!isNew) {
-            return Fault.REPEATED;
+            return RowError.REPEATED;
         }
         var units = row.quantities();
         return units.isEmpty()
                         || units.stream().anyMatch(it -> it < 0 || it > SalePlan.PER_CUSTOMER_MAX)
-                ? Fault.NO_QUANTITY
+                ? RowError.NO_QUANTITY
                 : null;
     }
 
@@ -90,13 +90,13 @@ record CheckedList(List<CheckedRow> rows) {
         List<InvalidRow> errors = new ArrayList<>();
         SequencedMap<CustomerId, List<Integer>> quantities = new LinkedHashMap<>();
         for (var row : rows) {
-            var fault = row.fault();
-            if (fault == null) {
+            var error = row.error();
+            if (error == null) {
                 quantities.put(
                         Objects.requireNonNull(row.customerId()),
                         Objects.requireNonNull(row.quantities()));
             } else {
-                errors.add(new InvalidRow(row.row(), fault.field, fault.message));
+                errors.add(new InvalidRow(row.row(), error.field, error.message));
             }
         }
         if (!errors.isEmpty()) {
@@ -131,7 +131,7 @@ record CheckedList(List<CheckedRow> rows) {
     /// @param quantities the units of each wine, in sale item order
     /// @param customerId the matched customer's ID
     /// @param name the matched customer's name
-    /// @param fault the validation error; absent if the row is valid
+    /// @param error the validation error; absent if the row is valid
     record CheckedRow(
             int row,
             String email,
@@ -139,9 +139,9 @@ record CheckedList(List<CheckedRow> rows) {
             @Nullable List<Integer> quantities,
             @Nullable CustomerId customerId,
             @Nullable String name,
-            @Nullable Fault fault) {}
+            @Nullable RowError error) {}
 
-    enum Fault {
+    enum RowError {
         NO_ADDRESS("email", "must be an email address"),
         NO_USER("email", "must be the address of a user"),
         NOT_CONFIRMED("email", "must have been confirmed by the user"),
@@ -151,7 +151,7 @@ record CheckedList(List<CheckedRow> rows) {
         final String field;
         final String message;
 
-        Fault(String field, String message) {
+        RowError(String field, String message) {
             this.field = field;
             this.message = message;
         }

@@ -157,7 +157,7 @@ class NewListController {
             description =
                     """
                     Takes the same file as `PUT /api/sales/{id}/allocations`, and returns each
-                    row's customer or `fault`, plus `quantities` for multiple wines. The list is not
+                    row's customer or `error`, plus `quantities` for multiple wines. The list is not
                     saved, but the column mapping is remembered.
                     """)
     @RolesAllowed("ADMIN")

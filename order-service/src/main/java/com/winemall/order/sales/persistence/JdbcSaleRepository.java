@@ -124,7 +124,7 @@ class JdbcSaleRepository implements SaleRepository {
                             column("grows_to", "integer", Sale::growsTo),
                             column("unit_ml", "integer", Sale::unitMl),
                             column("available", "integer", Sale::available),
-                            column("given_back", "integer", it -> it.shrinkage().returned()),
+                            column("returned", "integer", it -> it.shrinkage().returned()),
                             column("written_off", "integer", it -> it.shrinkage().writtenOff()),
                             column("pos_taken", "integer", it -> it.shrinkage().taken()),
                             column("pos_lacking", "integer", it -> it.shrinkage().lacking()),
@@ -150,13 +150,13 @@ class JdbcSaleRepository implements SaleRepository {
                                     "timestamptz",
                                     ofCancellation(SaleCancellation::requestedAt)),
                             column(
-                                    "told_until",
+                                    "notified_until",
                                     "uuid",
-                                    ofCancellation(SaleCancellation::toldUntil)),
+                                    ofCancellation(SaleCancellation::notifiedUntil)),
                             column(
-                                    "told",
+                                    "notified",
                                     "integer",
-                                    it -> it.cancellation() == null ? 0 : it.cancellation().told()),
+                                    it -> it.cancellation() == null ? 0 : it.cancellation().notified()),
                             column(
                                     "cancellation_due_at",
                                     "timestamptz",
@@ -407,8 +407,8 @@ class JdbcSaleRepository implements SaleRepository {
                 : new SaleCancellation(
                         message,
                         instant(row, "cancelled_at"),
-                        row.getObject("told_until", UUID.class),
-                        row.getInt("told"),
+                        row.getObject("notified_until", UUID.class),
+                        row.getInt("notified"),
                         instantOrNull(row, "cancellation_due_at"));
     }
 
@@ -455,7 +455,7 @@ class JdbcSaleRepository implements SaleRepository {
                 row.getObject("grows_to", Integer.class),
                 row.getObject("available", Integer.class),
                 new Shrinkage(
-                        row.getInt("given_back"),
+                        row.getInt("returned"),
                         row.getInt("written_off"),
                         row.getString("write_off_reason"),
                         instantOrNull(row, "written_off_at"),

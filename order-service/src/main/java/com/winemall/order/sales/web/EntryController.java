@@ -245,7 +245,7 @@ class EntryController {
     /// @param quantity the units of the sale's first wine; defaults to 1
     /// @param acceptsFewer true to accept fewer units if not enough remain
     record NewEntry(
-            @Nullable List<@Nullable WantedItem> items,
+            @Nullable List<@Nullable NewEntryItem> items,
             @Nullable @Min(1) Integer quantity,
             @Nullable Boolean acceptsFewer) {}
 
@@ -253,5 +253,5 @@ class EntryController {
     ///
     /// @param productId the product ID
     /// @param quantity the number of units; 0 is equivalent to omitting the wine
-    record WantedItem(ProductId productId, Integer quantity) {}
+    record NewEntryItem(ProductId productId, Integer quantity) {}
 }

@@ -114,7 +114,7 @@ class SaleCancellationController {
                 items.stream()
                         .map(Sale::cancellation)
                         .allMatch(it -> it != null && it.isFinished()),
-                cancellation.told(),
+                cancellation.notified(),
                 orders.open(),
                 orders.cancelled(),
                 orders.sent());
@@ -137,7 +137,7 @@ class SaleCancellationController {
     /// @param message the cancellation message sent to customers
     /// @param requestedAt when the cancellation was requested
     /// @param finished whether the cancellation is complete
-    /// @param told the number of customers notified
+    /// @param notified the number of customers notified
     /// @param open the number of orders still to cancel
     /// @param cancelled the number of orders cancelled, or from which the wine was removed
     /// @param sent the IDs of orders that were already shipped or collected, and are not cancelled
@@ -145,7 +145,7 @@ class SaleCancellationController {
             String message,
             Instant requestedAt,
             boolean finished,
-            int told,
+            int notified,
             int open,
             int cancelled,
             List<OrderId> sent) {}

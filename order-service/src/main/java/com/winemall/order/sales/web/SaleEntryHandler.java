@@ -16,7 +16,7 @@ import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.entry.EnterReleaseHandler;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.web.EntryController.NewEntry;
-import com.winemall.order.sales.web.EntryController.WantedItem;
+import com.winemall.order.sales.web.EntryController.NewEntryItem;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.HolidayCache;
 import com.winemall.order.shop.OpeningGate;
@@ -149,7 +149,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
                 arrivedAt);
     }
 
-    private static Map<SaleId, Integer> quantities(Offer offer, List<@Nullable WantedItem> items) {
+    private static Map<SaleId, Integer> quantities(Offer offer, List<@Nullable NewEntryItem> items) {
         Map<SaleId, Integer> quantities = new HashMap<>();
         for (int i = 0; i < items.size(); i++) {
             var requested = items.get(i);

@@ -194,7 +194,7 @@ class PortOneProviderTest {
 
         assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new NotProcessed("UNAUTHORIZED"));
 
-        assertThat(meters.get("winemall.payment.key.refused").counter().count()).isEqualTo(1);
+        assertThat(meters.get("winemall.payment.key.rejected").counter().count()).isEqualTo(1);
     }
 
     @Test

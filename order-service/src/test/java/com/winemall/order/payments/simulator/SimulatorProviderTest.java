@@ -162,7 +162,7 @@ class SimulatorProviderTest {
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new NotProcessed("UNAUTHORIZED"));
         assertThat(provider.capture(CHARGE)).isEqualTo(new Unknown("UNAUTHORIZED"));
 
-        assertThat(meters.get("winemall.payment.key.refused").counter().count()).isEqualTo(2);
+        assertThat(meters.get("winemall.payment.key.rejected").counter().count()).isEqualTo(2);
     }
 
     @Test

@@ -72,7 +72,7 @@ public record Ballot(
         /// The winners get their orders.
         ORDERING,
         /// The other entrants are notified. From now on, units that come back go to the next lots.
-        TELLING,
+        NOTIFYING,
         SERVING,
         DONE
     }

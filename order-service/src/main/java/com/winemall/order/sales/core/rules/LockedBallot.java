@@ -98,7 +98,7 @@ public final class LockedBallot {
             case LISTED -> announceList();
             case SCORING -> score();
             case RANKING -> rank();
-            case ORDERING, TELLING, SERVING -> serve();
+            case ORDERING, NOTIFYING, SERVING -> serve();
             case DONE -> {}
         }
         return store();
@@ -244,8 +244,8 @@ public final class LockedBallot {
             return;
         }
         if (step == Step.ORDERING) {
-            begin(Step.TELLING);
-        } else if (step == Step.TELLING) {
+            begin(Step.NOTIFYING);
+        } else if (step == Step.NOTIFYING) {
             notifyEntrants();
         } else if (hasEnded()) {
             begin(Step.DONE);

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /// steps of one transaction each, so that any instance can go on after a crash.
 ///
 /// @param message the merchant's message to the customers
-/// @param toldUntil the id of the last customer who was notified
-/// @param told how many customers were notified
+/// @param notifiedUntil the id of the last customer who was notified
+/// @param notified how many customers were notified
 /// @param dueAt when the next step is due; absent once the cancellation is finished
 public record SaleCancellation(
         String message,
         Instant requestedAt,
-        @Nullable UUID toldUntil,
-        int told,
+        @Nullable UUID notifiedUntil,
+        int notified,
         @Nullable Instant dueAt) {
 
     public boolean isFinished() {
@@ -26,7 +26,7 @@ public record SaleCancellation(
 
     /// @param customers the customers notified in this step
     public SaleCancellation after(List<CustomerId> customers, @Nullable Instant next) {
-        var last = customers.isEmpty() ? toldUntil : customers.getLast().value();
-        return new SaleCancellation(message, requestedAt, last, told + customers.size(), next);
+        var last = customers.isEmpty() ? notifiedUntil : customers.getLast().value();
+        return new SaleCancellation(message, requestedAt, last, notified + customers.size(), next);
     }
 }

@@ -631,7 +631,7 @@ class BallotTest {
     void the_others_are_notified_after_the_winners_and_one_page_at_a_time() {
         open(1);
         IntStream.range(0, 5).forEach(i -> enter(i, false, 2));
-        runTo(Step.TELLING);
+        runTo(Step.NOTIFYING);
         records.hasUndecidedOrders = true;
         step();
         records.hasUndecidedOrders = false;
@@ -668,7 +668,7 @@ class BallotTest {
         assertThat(offer.first().plan().endsAt()).isEqualTo(END.plusSeconds(3_300));
         runTo(Step.ORDERING);
         assertThat(stage()).isEqualTo(BallotStage.DRAWING);
-        runTo(Step.TELLING);
+        runTo(Step.NOTIFYING);
         assertThat(stage()).isEqualTo(BallotStage.DRAWN);
         assertThat(ordered()).containsExactly("0:[1]");
     }
@@ -728,7 +728,7 @@ class BallotTest {
         open(1);
         records.participants.add(people.getFirst());
         assertThat(command(OfferRules::close)).isPresent();
-        runTo(Step.TELLING);
+        runTo(Step.NOTIFYING);
         assertThat(command(OfferRules::close)).isEmpty();
     }
 
