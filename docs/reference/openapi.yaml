@@ -1373,7 +1373,7 @@ paths:
   /api/bank-statements:
     post:
       description: |-
-        Matches a statement's credits to orders. The body is a camt.052, camt.053 or camt.054 document, a ZIP archive of them, or a spreadsheet, with up to 5,000 credits. A spreadsheet requires the fields `date`, `amount` and `remittance`, and can include `time`, `debit`, `direction`, `status`, `type`, `currency`, `payer`, `moreRemittance` and `account`. It is rejected with the `fileFault` `UNCONFIRMED_ROW` if a possible credit has an open question; see `POST /api/bank-statements/questions`.
+        Matches a statement's credits to orders. The body is a camt.052, camt.053 or camt.054 document, a ZIP archive of them, or a spreadsheet, with up to 5,000 credits. A spreadsheet requires the fields `date`, `amount` and `remittance`, and can include `time`, `debit`, `direction`, `status`, `type`, `currency`, `payer`, `moreRemittance` and `account`. It is rejected with the `fileError` `UNCONFIRMED_ROW` if a possible credit has an open question; see `POST /api/bank-statements/questions`.
 
         The import records no payments. It stores new credits and reversals for review at `GET /api/bank-transfers`, and returns row counts. A reversal of a recorded payment puts its order on hold. Previously imported transfers count as `duplicates`, even across file formats. Debits, pending credits, credits older than 90 days, and credits to another account that reference no order are skipped.
 
@@ -2343,7 +2343,7 @@ paths:
   /api/coupon-campaigns/{campaignId}/statistics:
     get:
       description: |-
-        Returns total and per-second counts of `requests`, `admitted`, `waiting`, `duplicates` and `givenBack`. After the campaign ends, `series` covers only the last 90 days.
+        Returns total and per-second counts of `requests`, `admitted`, `waiting`, `duplicates` and `returned`. After the campaign ends, `series` covers only the last 90 days.
 
         **Roles:** none; no authentication is required.
 
@@ -2442,7 +2442,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 404 `COUPON_NOT_FOUND`; 409 `COUPON_IN_USE`.
-      operationId: giveBackGiveBack
+      operationId: couponReturnCreate
       parameters:
       - description: The coupon code.
         in: path
@@ -2457,7 +2457,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Return a coupon
       tags:
-      - GiveBack
+      - CouponReturn
       x-problem-codes:
       - 404 COUPON_NOT_FOUND
       - 409 COUPON_IN_USE
@@ -8188,7 +8188,7 @@ paths:
   /api/products/imports/drafts:
     get:
       description: |-
-        Returns up to 10,000 incomplete rows from imports with `guided=true`. These drafts are not products until completed, so other endpoints do not return them. Entries in `remarks` with `fault` identify the missing fields.
+        Returns up to 10,000 incomplete rows from imports with `guided=true`. These drafts are not products until completed, so other endpoints do not return them. Entries in `remarks` with `error` identify the missing fields.
 
         **Roles:** `ADMIN`.
       operationId: importDraftAll
@@ -8559,7 +8559,7 @@ paths:
 
         - `NOT_AN_ADDRESS`, `ADDRESS_NOT_ALLOWED`: the value is not a URL, or it or its redirect is not a public HTTPS URL.
         - `UNREACHABLE`, `TIMED_OUT`: the host did not send a complete response within 20 seconds in any of four attempts.
-        - `REFUSED`: the host responded with `httpStatus`. The statuses 408, 429 and 5xx get four attempts.
+        - `REJECTED`: the host responded with `httpStatus`. The statuses 408, 429 and 5xx get four attempts.
         - `TOO_LARGE`, `UNREADABLE`: the file exceeds 8 MB, or is not a JPEG or PNG file of at most 17 megapixels, or a WebP file of at most 9.
         - `TOO_MANY_PHOTOS`: this and the following photos exceed the product's limit.
         - `INTERRUPTED`: the shop stopped or crashed during the last attempt.
@@ -20440,7 +20440,7 @@ components:
         httpStatus:
           type: integer
           format: int32
-          description: The host's HTTP status; present for `REFUSED`.
+          description: The host's HTTP status; present for `REJECTED`.
         productId:
           type: string
           format: uuid
@@ -20453,7 +20453,7 @@ components:
           - ADDRESS_NOT_ALLOWED
           - UNREACHABLE
           - TIMED_OUT
-          - REFUSED
+          - REJECTED
           - TOO_LARGE
           - UNREADABLE
           - TOO_MANY_PHOTOS
@@ -21261,7 +21261,7 @@ components:
           - NEW_NUMBER
           - STOCK_KEPT
           - EXTRA_CELLS
-        fault:
+        error:
           type: boolean
           description: "True for an error, false for a warning."
         field:
@@ -21275,7 +21275,7 @@ components:
           description: "The original cell value, unless the code specifies otherwise."
       required:
       - code
-      - fault
+      - error
       - field
       - message
       - value
@@ -32281,7 +32281,7 @@ x-tagGroups:
   - CampaignReport
   - Claim
   - OwnCoupon
-  - GiveBack
+  - CouponReturn
   - DiscountCode
 - name: Authentication
   tags:

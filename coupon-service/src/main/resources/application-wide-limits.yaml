@@ -1,2 +1,2 @@
 # Load tests send the requests of thousands of customers from one address.
-winemall.codes.wrong-per-address-max: 1000000
+winemall.codes.invalid-per-address-max: 1000000

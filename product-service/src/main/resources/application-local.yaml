@@ -2,7 +2,7 @@
 winemall:
   replenishment:
     retry-delays: [500ms, 1s, 3s, 9s]
-    rest-after-failure: 1m
+    failure-cooldown: 1m
     deliveries.secret: whsec_dGhlc2UgZGVsaXZlcmllcyBhcmUgZm9yIHRoZSBsb2NhbCBtYWxsIG9ubHk=
-  advertisement.back-for-good: 5s
+  advertisement.resume-after: 5s
   photos.private-networks: ["127.0.0.0/8", "::1/128"]

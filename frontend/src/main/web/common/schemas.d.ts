@@ -175,7 +175,7 @@ export interface paths {
         get: operations["ownCouponOwn"];
     };
     "/api/coupons/{code}": {
-        delete: operations["giveBackGiveBack"];
+        delete: operations["couponReturnCreate"];
     };
     "/api/customer-groups": {
         get: operations["customerGroupCustomerGroups"];
@@ -1965,7 +1965,7 @@ export interface components {
             address: string;
             httpStatus?: number;
             productId: string;
-            reason: "NOT_AN_ADDRESS" | "ADDRESS_NOT_ALLOWED" | "UNREACHABLE" | "TIMED_OUT" | "REFUSED" | "TOO_LARGE" | "UNREADABLE" | "TOO_MANY_PHOTOS" | "INTERRUPTED";
+            reason: "NOT_AN_ADDRESS" | "ADDRESS_NOT_ALLOWED" | "UNREACHABLE" | "TIMED_OUT" | "REJECTED" | "TOO_LARGE" | "UNREADABLE" | "TOO_MANY_PHOTOS" | "INTERRUPTED";
             title: string;
         };
         FileColumn: {
@@ -2153,7 +2153,7 @@ export interface components {
         };
         ImportRemark: {
             code: "MISSING" | "INVALID" | "OTHER_CURRENCY" | "LOST_LETTERS" | "UNKNOWN_ID" | "DUPLICATE" | "AMBIGUOUS" | "OTHER_WINE" | "WINE_IN_USE" | "CHANGED_MEANWHILE" | "OPEN_QUESTION" | "SKIPPED" | "UNLIKELY" | "CHECK_DIGIT" | "CONTRADICTED" | "INFERRED" | "IGNORED" | "UNKNOWN_COUNTRY" | "NO_PRODUCER" | "NEW_NUMBER" | "STOCK_KEPT" | "EXTRA_CELLS";
-            fault: boolean;
+            error: boolean;
             field: string;
             message: string;
             value: string;
@@ -5509,7 +5509,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    giveBackGiveBack: {
+    couponReturnCreate: {
         parameters: {
             path: {
                 code: string;

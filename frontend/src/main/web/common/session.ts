@@ -10,7 +10,7 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   /** `row` is set for errors in an uploaded file. */
   errors?: { row?: number; field: string; message: string }[];
   /** Why an uploaded file cannot be read at all, and in which row. */
-  fileFault?: string;
+  fileError?: string;
   fileRow?: number;
   /** The name of a bank statement's unsupported format, such as `MT940`. */
   fileFormat?: string;

@@ -5,7 +5,7 @@ import { text } from "./text";
 /** Shows why a file or a list was rejected, and lists each invalid cell. */
 export function FileFailure({ of: problem }: { of: Problem | undefined }) {
   const faults: Record<string, string> = text.files.faults;
-  const fault = faults[problem?.status === 413 ? "TOO_LARGE" : (problem?.fileFault ?? "")];
+  const fault = faults[problem?.status === 413 ? "TOO_LARGE" : (problem?.fileError ?? "")];
   if (fault) {
     return (
       <p class="notice danger" role="alert">

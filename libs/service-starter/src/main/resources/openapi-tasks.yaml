@@ -18,7 +18,7 @@
 - name: Allocations
   tags: [Allocation, List]
 - name: Coupons
-  tags: [Campaign, CampaignReport, Claim, OwnCoupon, GiveBack, DiscountCode]
+  tags: [Campaign, CampaignReport, Claim, OwnCoupon, CouponReturn, DiscountCode]
 - name: Authentication
   tags: [Auth, Session, Provider, Passkey, ResetPassword, ClaimAccount, Key]
 - name: Accounts

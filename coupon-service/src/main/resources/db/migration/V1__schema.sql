@@ -45,11 +45,11 @@ create table coupon (
     claim_id      uuid        not null,
     state         text        not null,
     assigned_at   timestamptz not null,
-    given_back_at timestamptz,
+    returned_at   timestamptz,
     constraint coupon_once_for_a_code primary key (code_hash),
-    constraint coupon_state_is_known check (state in ('ASSIGNED', 'GIVEN_BACK')),
-    constraint coupon_given_back_at_some_time
-        check ((state = 'GIVEN_BACK') = (given_back_at is not null))
+    constraint coupon_state_is_known check (state in ('ASSIGNED', 'RETURNED')),
+    constraint coupon_returned_at_some_time
+        check ((state = 'RETURNED') = (returned_at is not null))
 );
 
 create unique index coupon_one_per_person_and_campaign on coupon (campaign_id, customer_id)
@@ -60,7 +60,7 @@ create index coupon_customer on coupon (customer_id, assigned_at, code) where st
 -- no cost to a write.
 create index coupon_assigned_at on coupon using brin (assigned_at)
     with (pages_per_range = 32, autosummarize = on);
-create index coupon_given_back_at on coupon (given_back_at) where given_back_at is not null;
+create index coupon_returned_at on coupon (returned_at) where returned_at is not null;
 
 -- A campaign with one code that any customer can enter (ADR 112). It has no usage counter: its uses
 -- are its REDEEMED rows in redemption.
@@ -105,12 +105,12 @@ create table redemption (
     redeemed_at      timestamptz,
     updated_at       timestamptz not null,
     constraint redemption_once_per_order primary key (order_id),
-    constraint redemption_state_is_known check (state in ('REDEEMED', 'RETURNED', 'REFUSED')),
+    constraint redemption_state_is_known check (state in ('REDEEMED', 'RETURNED', 'REJECTED')),
     constraint redemption_redeemed_has_a_discount
         check (state <> 'REDEEMED'
                or (num_nonnulls(coupon_code, discount_code_id) = 1
                    and discount is not null and redeemed_at is not null)),
-    constraint redemption_refused_has_a_problem check ((state = 'REFUSED') = (problem is not null)),
+    constraint redemption_rejected_has_a_problem check ((state = 'REJECTED') = (problem is not null)),
     constraint redemption_discount_not_negative check (discount >= 0),
     constraint redemption_of_discount_code_has_a_customer
         check ((discount_code_id is null) = (redeemed_by is null))
@@ -128,7 +128,7 @@ create index redemption_updated_at on redemption using brin (updated_at)
 create table code_guess (
     -- A customer's id, or the address that the requests came from.
     guesser text        not null,
-    wrong   integer     not null,
+    failures integer     not null,
     since   timestamptz not null,
     constraint code_guess_of_one_guesser primary key (guesser)
 );

@@ -25,7 +25,7 @@ type Draft = Api["ImportDraft"];
 const BATCH = 200;
 
 const lacks = ({ remarks }: Draft, field: string) =>
-  remarks.some((it) => it.field === field && (it.fault || it.code === "NO_PRODUCER"));
+  remarks.some((it) => it.field === field && (it.error || it.code === "NO_PRODUCER"));
 
 const nameOf = ({ wine }: Draft) =>
   [wine.producer !== wine.name && wine.producer, wine.name, cellOf(wine, "vintage")]

@@ -14,7 +14,7 @@ type Remark = Api["ImportRemark"];
 /** Lists the rows that are left out, those that become drafts, and those that are imported with a warning. */
 export function ImportRemarks({ of: rows }: { of: Row[] }) {
   const words = text.wineImport;
-  const hasFault = (row: Row) => row.remarks.some(({ fault }) => fault);
+  const hasFault = (row: Row) => row.remarks.some(({ error }) => error);
   return (
     <>
       <Remarks

@@ -402,7 +402,7 @@ create table stock_hold (
     reason             text,       -- of a rejection
     available          integer,    -- at the time of a rejection
     -- Units that were removed from a paid order: restocked, or written off.
-    given_back         integer     not null default 0,
+    restocked          integer     not null default 0,
     written_off        integer     not null default 0,
     -- Whether the order was sent or collected, and the version of the order that says so.
     sent               boolean     not null default false,
@@ -412,10 +412,10 @@ create table stock_hold (
     updated_at         timestamptz not null,
     constraint stock_hold_once_per_order_and_product primary key (order_id, product_id),
     constraint stock_hold_quantity_is_positive check (quantity > 0),
-    constraint stock_hold_gives_back_what_it_has
-        check (given_back >= 0 and written_off >= 0 and given_back + written_off <= quantity),
+    constraint stock_hold_removed_within_quantity
+        check (restocked >= 0 and written_off >= 0 and restocked + written_off <= quantity),
     constraint stock_hold_state_is_known
-        check (state in ('HELD', 'BACKORDERED', 'REFUSED', 'COMMITTED', 'RELEASED', 'EXPIRED',
+        check (state in ('HELD', 'BACKORDERED', 'REJECTED', 'COMMITTED', 'RELEASED', 'EXPIRED',
                          'RETURNED', 'TAKEN')),
     constraint stock_hold_held_has_an_end check (state <> 'HELD' or expires_at is not null),
     constraint stock_hold_backorder_has_a_sequence check (state <> 'BACKORDERED' or backorder_seq is not null)
@@ -490,13 +490,13 @@ create table stock_allotment (
     sale_id    uuid        not null,
     command_id  text        not null, -- of AllotStock; for FORGONE, of ReturnAllotment
     state       text        not null,
-    product_id  uuid,                 -- only for OPEN and RETURNED, like price and rest
+    product_id  uuid,                 -- only for OPEN and RETURNED, like price and remaining
     quantity    integer,              -- allotted or rejected units; null for FORGONE
     price       bigint,
-    rest        integer,              -- units that no order has drawn; for RETURNED, those that were returned
+    remaining   integer,              -- units that no order has drawn; for RETURNED, those that were returned
     available   integer,              -- at the time of a rejection
     -- Units that were removed from an open sale: returned, or written off. quantity is without them.
-    given_back  integer     not null default 0,
+    returned    integer     not null default 0,
     written_off integer     not null default 0,
     taken       integer     not null default 0, -- sold at the POS; quantity is without them
     restored    integer     not null default 0, -- of taken, those returned; they are in quantity again
@@ -509,20 +509,20 @@ create table stock_allotment (
     updated_at  timestamptz not null,
     constraint stock_allotment_once_per_command primary key (sale_id, command_id),
     constraint stock_allotment_state_is_known
-        check (state in ('OPEN', 'RETURNED', 'REFUSED', 'FORGONE')),
+        check (state in ('OPEN', 'RETURNED', 'REJECTED', 'FORGONE')),
     constraint stock_allotment_quantity_is_positive
-        check (quantity >= 0 and given_back >= 0 and written_off >= 0 and taken >= 0
-               and quantity + given_back + written_off + taken > 0),
+        check (quantity >= 0 and returned >= 0 and written_off >= 0 and taken >= 0
+               and quantity + returned + written_off + taken > 0),
     constraint stock_allotment_elsewhere_not_negative check (written_off_elsewhere >= 0),
     constraint stock_allotment_price_is_positive check (price > 0),
     constraint stock_allotment_has_its_units
         check (state not in ('OPEN', 'RETURNED')
                or product_id is not null and quantity is not null and price is not null
-                  and rest is not null and rest between 0 and quantity)
+                  and remaining is not null and remaining between 0 and quantity)
 );
 
 create unique index stock_allotment_once_per_sale on stock_allotment (sale_id)
-    where state <> 'REFUSED';
+    where state <> 'REJECTED';
 create index stock_allotment_open on stock_allotment (product_id) where state = 'OPEN';
 
 -- Units that are set aside for a sale and not in its allotment yet. They count as held. Rows
@@ -532,10 +532,10 @@ create table stock_earmark (
     product_id uuid    not null references stock (product_id),
     command_id text    not null,
     version    integer not null, -- of the sale's plan
-    wanted     integer not null, -- 0 once the sale has its allotment
-    units      integer not null, -- more than wanted if more were received for the sale
+    requested  integer not null, -- 0 once the sale has its allotment
+    units      integer not null, -- more than requested if more were received for the sale
     behind     bigint  not null, -- backorders up to this backorder_seq get missing units first
-    constraint stock_earmark_is_not_negative check (wanted >= 0 and units >= 0)
+    constraint stock_earmark_is_not_negative check (requested >= 0 and units >= 0)
 );
 
 create index stock_earmark_product on stock_earmark (product_id);
@@ -587,7 +587,7 @@ create table replenishment (
         check ((status = 'FULFILLED') = (delivered >= quantity))
 );
 
-create unique index replenishment_one_under_way on replenishment (product_id)
+create unique index replenishment_one_in_progress on replenishment (product_id)
     where status in ('OPEN', 'ORDERED');
 create index replenishment_due on replenishment (next_attempt_at) where status = 'OPEN';
 create index replenishment_product on replenishment (product_id, id);
@@ -610,7 +610,7 @@ create index supplier_delivery_replenishment on supplier_delivery (replenishment
 create table ad_suspension (
     product_id   uuid        primary key references product (id),
     suspended_at timestamptz not null,
-    back_since   timestamptz -- since when the product has stayed available; null while it is sold out
+    available_since timestamptz -- since when the product has stayed available; null while it is sold out
 );
 
-create index ad_suspension_back_since on ad_suspension (back_since);
+create index ad_suspension_available_since on ad_suspension (available_since);

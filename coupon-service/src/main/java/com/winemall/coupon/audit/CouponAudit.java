@@ -23,9 +23,9 @@ class CouponAudit {
                 select order_id
                 from coupon
                 join redemption on coupon_code = code and redemption.state = 'REDEEMED'
-                where given_back_at >= :since
+                where returned_at >= :since
                 union all
-                select campaign_id from coupon where assigned_at >= :since or given_back_at >= :since
+                select campaign_id from coupon where assigned_at >= :since or returned_at >= :since
                 union all
                 select discount_code_id
                 from redemption

@@ -58,7 +58,7 @@ class CampaignReportController {
             description =
                     """
                     Returns total and per-second counts of `requests`, `admitted`, `waiting`,
-                    `duplicates` and `givenBack`. After the campaign ends, `series` covers only the
+                    `duplicates` and `returned`. After the campaign ends, `series` covers only the
                     last 90 days.
                     """)
     @PermitAll

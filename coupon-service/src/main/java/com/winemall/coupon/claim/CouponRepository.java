@@ -163,7 +163,7 @@ class CouponRepository {
         jdbc.sql(
                         """
                         update coupon
-                        set state = 'GIVEN_BACK', given_back_at = :now
+                        set state = 'RETURNED', returned_at = :now
                         where code_hash = sha256(:code::bytea)
                         """)
                 .param("now", utc(now))

@@ -36,7 +36,7 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
     private final CodeAttemptSettings settings;
 
     CodeAttemptLimiter(JdbcClient jdbc, CodeAttemptSettings settings, Clock clock) {
-        var table = new FixedWindowCounter.Table("code_guess", "guesser", "text", "wrong");
+        var table = new FixedWindowCounter.Table("code_guess", "guesser", "text", "failures");
         this.failedAttempts = new FixedWindowCounter(jdbc, clock, table, Duration.ofMinutes(10));
         this.settings = settings;
     }
@@ -66,7 +66,7 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
                 .filter(it ->
                         it.getValue().attempts()
                                 >= (it.getKey().equals(network)
-                                        ? settings.wrongPerAddressMax()
+                                        ? settings.invalidPerAddressMax()
                                         : PER_CUSTOMER_MAX))
                 .map(it -> it.getValue().remaining())
                 .max(Comparator.naturalOrder())
@@ -105,9 +105,9 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
         return List.of(failedAttempts.retentionPolicy());
     }
 
-    /// @param wrongPerAddressMax the maximum number of invalid codes per IP address within ten
+    /// @param invalidPerAddressMax the maximum number of invalid codes per IP address within ten
     ///   minutes; many customers may share an address
     @Validated
     @ConfigurationProperties("winemall.codes")
-    record CodeAttemptSettings(@DefaultValue("100") @Min(1) int wrongPerAddressMax) {}
+    record CodeAttemptSettings(@DefaultValue("100") @Min(1) int invalidPerAddressMax) {}
 }

@@ -189,7 +189,7 @@ class RedemptionRepository {
         return switch (state) {
             case State.Redeemed _ -> "REDEEMED";
             case State.Returned _ -> "RETURNED";
-            case State.Rejected _ -> "REFUSED";
+            case State.Rejected _ -> "REJECTED";
         };
     }
 
@@ -222,7 +222,7 @@ class RedemptionRepository {
         return switch (row.getString("state")) {
             case "REDEEMED" -> Objects.requireNonNull(redeemed);
             case "RETURNED" -> new State.Returned(redeemed);
-            case "REFUSED" -> new State.Rejected(PromoCodeProblem.valueOf(row.getString("problem")));
+            case "REJECTED" -> new State.Rejected(PromoCodeProblem.valueOf(row.getString("problem")));
             case String other ->
                     throw new IllegalStateException("unknown redemption state " + other);
         };

@@ -92,13 +92,13 @@ class AuditIT {
                 .param("order", order.value())
                 .param("code", code)
                 .update();
-        jdbc.sql("update coupon set state = 'GIVEN_BACK', given_back_at = now() where code = :code")
+        jdbc.sql("update coupon set state = 'RETURNED', returned_at = now() where code = :code")
                 .param("code", code)
                 .update();
 
         var broken = mall.broken();
 
-        jdbc.sql("update coupon set state = 'ASSIGNED', given_back_at = null where code = :code")
+        jdbc.sql("update coupon set state = 'ASSIGNED', returned_at = null where code = :code")
                 .param("code", code)
                 .update();
         assertThat(broken).hasSize(3);

@@ -41,7 +41,7 @@ class CampaignReportIT {
             assertThat(statistics.path("totals").toString())
                     .isEqualTo(
                             """
-                            {"admitted":3,"duplicates":1,"givenBack":1,"requests":4,"waiting":1}\
+                            {"admitted":3,"duplicates":1,"requests":4,"returned":1,"waiting":1}\
                             """);
             assertThat(sum(statistics, "requests")).isEqualTo(4);
             assertThat(sum(statistics, "admitted")).isEqualTo(3);

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 ///
 /// var file = choices.read(LAYOUT, SpreadsheetReader.read(body), choice);
 /// file.rows().forEach(row -> add(row.number(), row.get("email"), row.get("name")));
-/// choices.remember(file);
+/// choices.save(file);
 /// ```
 @Component
 public class ColumnChoiceService {

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Why a file cannot be imported at all. The problem response names it in its member `fileFault`,
+/// Why a file cannot be imported at all. The problem response names it in its member `fileError`,
 /// so that the console can explain it in the reader's language.
 public interface FileError {
 
@@ -29,7 +29,7 @@ public interface FileError {
     default ProblemException problem(String text, Map<String, Object> more) {
         Map<String, Object> members = new LinkedHashMap<>(more);
         members.put("errors", List.of(new InvalidField("body", text)));
-        members.put("fileFault", name());
+        members.put("fileError", name());
         return new ProblemException(
                 CommonProblem.INVALID_REQUEST, "Nothing was imported. Correct the file", members);
     }

@@ -97,7 +97,7 @@ class ColumnMappingTest {
                         ProblemException.class,
                         it ->
                                 assertThat(it.members())
-                                        .containsEntry("fileFault", "DAMAGED_TEXT")
+                                        .containsEntry("fileError", "DAMAGED_TEXT")
                                         .containsEntry("fileRow", 2));
         assertThat(
                         ColumnMapping.read(

@@ -187,7 +187,7 @@ class SpreadsheetReaderTest {
         assertThatThrownBy(() -> SpreadsheetReader.read(file))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
-                        it -> assertThat(it.members()).containsEntry("fileFault", error));
+                        it -> assertThat(it.members()).containsEntry("fileError", error));
     }
 
     private static List<List<String>> cells(byte[] file) {

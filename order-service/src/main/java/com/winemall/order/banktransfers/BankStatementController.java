@@ -115,7 +115,7 @@ class BankStatementController {
                     camt.054 document, a ZIP archive of them, or a spreadsheet, with up to 5,000
                     credits. A spreadsheet requires the fields `date`, `amount` and `remittance`,
                     and can include `time`, `debit`, `direction`, `status`, `type`, `currency`,
-                    `payer`, `moreRemittance` and `account`. It is rejected with the `fileFault`
+                    `payer`, `moreRemittance` and `account`. It is rejected with the `fileError`
                     `UNCONFIRMED_ROW` if a possible credit has an open question; see `POST
                     /api/bank-statements/questions`.
 

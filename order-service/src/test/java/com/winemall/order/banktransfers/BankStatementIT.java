@@ -137,7 +137,7 @@ class BankStatementIT {
         var credit = "Kim;Bij;%d;%s".formatted(TOTAL, reference(order));
         var debit = "Lee;Af;%d;%s".formatted(TOTAL, reference(awaiting()));
         var file = dutchSheet(credit, debit);
-        assertThat(fields(upload(clerk, file).expect(400).body(), "fileFault", "fileRow"))
+        assertThat(fields(upload(clerk, file).expect(400).body(), "fileError", "fileRow"))
                 .isEqualTo("UNCONFIRMED_ROW 2");
         var asked = send(clerk, "/questions", file).expect(200);
         assertThat(asked.values("value")).containsExactly("Bij", "Af");
@@ -149,7 +149,7 @@ class BankStatementIT {
         assertThat(counts(send(clerk, answers, file))).isEqualTo("matched 1, debits 1");
 
         assertThat(counts(upload(clerk, dutchSheet(debit, credit)))).isEqualTo("duplicates 1, debits 1");
-        assertThat(upload(clerk, dutchSheet("Park;Wacht;5;wijn")).text("fileFault"))
+        assertThat(upload(clerk, dutchSheet("Park;Wacht;5;wijn")).text("fileError"))
                 .isEqualTo("UNCONFIRMED_ROW");
         assertThat(listed("OPEN"))
                 .extracting(it -> fields(it, "orderId"))
@@ -496,8 +496,8 @@ class BankStatementIT {
         var future = "Date;Description;Amount;Debit\n%s;Kim;1".formatted(today.plusDays(30));
 
         rejected.assertProblem(400, "INVALID_REQUEST");
-        assertThat(fields(rejected.body(), "fileFault", "fileRow")).isEqualTo("UNREADABLE_AMOUNT 3");
-        assertThat(upload(clerk, future.getBytes(UTF_8)).text("fileFault"))
+        assertThat(fields(rejected.body(), "fileError", "fileRow")).isEqualTo("UNREADABLE_AMOUNT 3");
+        assertThat(upload(clerk, future.getBytes(UTF_8)).text("fileError"))
                 .isEqualTo("UNREADABLE_DATE");
         assertThat(listed("OPEN")).isEmpty();
     }

@@ -125,7 +125,7 @@ class CamtFileTest {
                     .isThrownBy(() -> CamtFile.read(file))
                     .satisfies(it ->
                             assertThat(it.members())
-                                    .containsEntry("fileFault", "NOT_A_STATEMENT")
+                                    .containsEntry("fileError", "NOT_A_STATEMENT")
                                     .containsEntry("fileFormat", format));
         }
     }
@@ -246,6 +246,6 @@ class CamtFileTest {
     private static void assertRejected(byte[] file, String fault) {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> CamtFile.read(file))
-                .satisfies(it -> assertThat(it.members()).containsEntry("fileFault", fault));
+                .satisfies(it -> assertThat(it.members()).containsEntry("fileError", fault));
     }
 }

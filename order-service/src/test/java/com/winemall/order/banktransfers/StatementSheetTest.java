@@ -298,7 +298,7 @@ class StatementSheetTest {
                         () -> read("FR", "Date;Libellé;Montant\n05/01/2027;a;5\n" + row, "=CREDIT"))
                 .satisfies(it ->
                         assertThat(it.members())
-                                .containsEntry("fileFault", fault)
+                                .containsEntry("fileError", fault)
                                 .containsEntry("fileRow", 3));
     }
 
@@ -339,7 +339,7 @@ class StatementSheetTest {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> read("DE", file, answers))
                 .satisfies(it ->
-                        assertThat(it.members()).containsEntry("fileFault", "UNCONFIRMED_ROW"));
+                        assertThat(it.members()).containsEntry("fileError", "UNCONFIRMED_ROW"));
     }
 
     /// @param answers such as `Af=DEBIT`; the question about positive amounts has no value

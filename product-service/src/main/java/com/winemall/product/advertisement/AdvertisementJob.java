@@ -105,13 +105,13 @@ class AdvertisementJob implements StockWatcher, PollingJob {
 
     @Override
     public String dueCondition() {
-        return "(select min(back_since) from ad_suspension) + interval '%s' <= :now"
-                .formatted(settings.backForGood());
+        return "(select min(available_since) from ad_suspension) + interval '%s' <= :now"
+                .formatted(settings.resumeAfter());
     }
 
     @Override
     public int handleDue(int max) {
-        var since = clock.instant().minus(settings.backForGood());
+        var since = clock.instant().minus(settings.resumeAfter());
         var products = availableSince(since, max);
         products.forEach(product -> {
             // This also locks the stock, so that the product cannot run out while its suspension
@@ -144,7 +144,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
         jdbc.sql(
                         """
                         update ad_suspension
-                        set back_since = null
+                        set available_since = null
                         where product_id = any(:products::uuid[])
                         """)
                 .param("products", texts(soldOut, id -> id))
@@ -172,7 +172,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
         jdbc.sql(
                         """
                         update ad_suspension
-                        set back_since = :now
+                        set available_since = :now
                         where product_id = any(:products::uuid[])
                         """)
                 .param("products", texts(replenished, id -> id))
@@ -186,7 +186,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
                         """
                         select product_id
                         from ad_suspension
-                        where back_since <= :since
+                        where available_since <= :since
                         order by product_id
                         limit :max
                         """)
@@ -207,7 +207,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
                             delete from ad_suspension a
                             using product p
                             where a.product_id = :product
-                              and a.back_since <= :since
+                              and a.available_since <= :since
                               and p.id = a.product_id
                             returning p.id, p.title, p.ad_manager_email, p.advertised)
                         select id as product_id, title, ad_manager_email
@@ -227,8 +227,8 @@ class AdvertisementJob implements StockWatcher, PollingJob {
         }
     }
 
-    /// @param backForGood how long a product has to stay available before it is advertised again. A
+    /// @param resumeAfter how long a product has to stay available before it is advertised again. A
     ///   hold that expires and is taken anew makes it available only briefly
     @ConfigurationProperties("winemall.advertisement")
-    record AdvertisementSettings(@DefaultValue("10m") Duration backForGood) {}
+    record AdvertisementSettings(@DefaultValue("10m") Duration resumeAfter) {}
 }

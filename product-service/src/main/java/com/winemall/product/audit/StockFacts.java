@@ -44,7 +44,7 @@ class StockFacts {
                 """
                 select order_id,
                        case when min(state) = max(state) then min(state) else 'MIXED' end as state,
-                       sum(quantity - given_back - written_off) as units,
+                       sum(quantity - restocked - written_off) as units,
                        max(updated_at) as since
                 from stock_hold
                 where order_id > :after
@@ -89,9 +89,9 @@ class StockFacts {
                 "allotments",
                 """
                 select a.sale_id, a.product_id, a.state = 'OPEN' as open, a.quantity,
-                       case a.state when 'OPEN' then a.rest + drawn.overdue else 0 end as free,
+                       case a.state when 'OPEN' then a.remaining + drawn.overdue else 0 end as free,
                        drawn.held, drawn.sold,
-                       case a.state when 'OPEN' then 0 else a.rest end as returned,
+                       case a.state when 'OPEN' then 0 else a.remaining end as returned,
                        greatest(a.updated_at, drawn.since) as since
                 from stock_allotment a
                 cross join lateral (

@@ -30,7 +30,7 @@ class StockInvariants {
             select product_id
             from stock_hold h
             where order_id = any(:ids::uuid[])
-              and case state when 'COMMITTED' then quantity - given_back else written_off end
+              and case state when 'COMMITTED' then quantity - restocked else written_off end
                   <> (select coalesce(-sum(m.quantity), 0)
                       from stock_movement m
                       where m.product_id = h.product_id and m.kind in ('SOLD', 'RETURNED')
@@ -61,7 +61,7 @@ class StockInvariants {
                            from stock_hold
                            where state = 'HELD'
                            union all
-                           select product_id, rest
+                           select product_id, remaining
                            from stock_allotment
                            where state = 'OPEN'
                            union all
@@ -81,20 +81,20 @@ class StockInvariants {
                 AuditRule.ALLOTMENT_ADDS_UP,
                 """
                 select a.sale_id, a.sale_id || ' (' || a.state || '): allotted ' || a.quantity
-                       || ', left or returned ' || a.rest || ', with orders '
+                       || ', left or returned ' || a.remaining || ', with orders '
                        || with_orders
                 from stock_allotment a
                 cross join lateral (
                     select coalesce(sum(case state when 'RETURNED' then written_off
-                                                   else quantity - given_back end), 0)
+                                                   else quantity - restocked end), 0)
                                as with_orders
                     from stock_hold
                     where sale_id = a.sale_id and product_id = a.product_id
                       and state in ('HELD', 'COMMITTED', 'RETURNED')) as h
                 where a.state in ('OPEN', 'RETURNED')
                   and (:all or a.sale_id = any(:ids::uuid[]))
-                  and (a.rest + with_orders > a.quantity
-                       or a.state = 'OPEN' and a.rest + with_orders < a.quantity)
+                  and (a.remaining + with_orders > a.quantity
+                       or a.state = 'OPEN' and a.remaining + with_orders < a.quantity)
                 """);
     }
 
@@ -141,11 +141,11 @@ class StockInvariants {
                 AuditRule.EARMARK_COMES_FIRST,
                 """
                 select e.sale_id,
-                       e.sale_id || ' has ' || e.units || ' of ' || e.wanted || ', free '
+                       e.sale_id || ' has ' || e.units || ' of ' || e.requested || ', free '
                        || s.on_hand - s.held
                 from stock_earmark e
                 join stock s on s.product_id = e.product_id
-                where e.units < e.wanted and s.waiting = 0 and s.on_hand > s.held
+                where e.units < e.requested and s.waiting = 0 and s.on_hand > s.held
                    or exists (select 1
                               from stock_allotment a
                               where a.sale_id = e.sale_id and a.state in ('RETURNED', 'FORGONE'))
@@ -178,7 +178,7 @@ class StockInvariants {
                     from stock_movement
                     where product_id = checked.product_id and kind in ('SOLD', 'RETURNED')) ledger
                 cross join lateral (
-                    select coalesce(sum(case state when 'COMMITTED' then quantity - given_back
+                    select coalesce(sum(case state when 'COMMITTED' then quantity - restocked
                                                    else written_off end), 0) as committed
                     from stock_hold
                     where product_id = checked.product_id and state in ('COMMITTED', 'RETURNED')) holds
@@ -211,7 +211,7 @@ class StockInvariants {
                        || ', in short orders ' || named.units
                 from stock s
                 cross join lateral (
-                    select coalesce(sum(quantity - given_back - written_off), 0) as units
+                    select coalesce(sum(quantity - restocked - written_off), 0) as units
                     from stock_hold h
                     where h.order_id = any(s.short_orders) and h.product_id = s.product_id
                       and h.state = 'COMMITTED') named

@@ -20,7 +20,7 @@ public record ImportedPhotos(
     /// @param title the product title
     /// @param address the photo URL from the file
     /// @param reason why the download failed
-    /// @param httpStatus the host's HTTP status; present for `REFUSED`
+    /// @param httpStatus the host's HTTP status; present for `REJECTED`
     public record FailedPhoto(
             ProductId productId,
             String title,

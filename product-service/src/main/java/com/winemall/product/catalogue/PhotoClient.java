@@ -58,7 +58,7 @@ class PhotoClient implements AutoCloseable {
 
     private Result read(Responded response) {
         if (response.status() != 200) {
-            return new Failed(PhotoFailure.REFUSED, response.status());
+            return new Failed(PhotoFailure.REJECTED, response.status());
         }
         if (response.body().length > BYTES_MAX) {
             return new Failed(PhotoFailure.TOO_LARGE);
@@ -83,7 +83,7 @@ class PhotoClient implements AutoCloseable {
 
     record Downloaded(Photo photo) implements Result {}
 
-    /// @param httpStatus the response status; present for `REFUSED`
+    /// @param httpStatus the response status; present for `REJECTED`
     record Failed(PhotoFailure reason, @Nullable Integer httpStatus) implements Result {
 
         Failed(PhotoFailure reason) {

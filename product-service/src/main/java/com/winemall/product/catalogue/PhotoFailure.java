@@ -7,7 +7,7 @@ public enum PhotoFailure {
     UNREACHABLE,
     TIMED_OUT,
     /// The host responded with a status other than 200.
-    REFUSED,
+    REJECTED,
     TOO_LARGE,
     UNREADABLE,
     TOO_MANY_PHOTOS,

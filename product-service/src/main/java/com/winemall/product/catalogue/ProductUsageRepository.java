@@ -23,7 +23,7 @@ public class ProductUsageRepository {
     public boolean isInUse(ProductId id) {
         return jdbc.sql(
                         """
-                        select exists (select from stock_earmark where product_id = :id and wanted > 0)
+                        select exists (select from stock_earmark where product_id = :id and requested > 0)
                             or exists (select from stock_allotment where product_id = :id and state = 'OPEN')
                             or %s
                         """

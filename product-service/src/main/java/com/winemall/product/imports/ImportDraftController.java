@@ -51,7 +51,7 @@ class ImportDraftController {
                     """
                     Returns up to 10,000 incomplete rows from imports with `guided=true`. These
                     drafts are not products until completed, so other endpoints do not return them.
-                    Entries in `remarks` with `fault` identify the missing fields.
+                    Entries in `remarks` with `error` identify the missing fields.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping

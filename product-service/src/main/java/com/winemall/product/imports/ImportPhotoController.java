@@ -37,7 +37,7 @@ class ImportPhotoController {
                       redirect is not a public HTTPS URL.
                     - `UNREACHABLE`, `TIMED_OUT`: the host did not send a complete response within
                       20 seconds in any of four attempts.
-                    - `REFUSED`: the host responded with `httpStatus`. The statuses 408, 429 and 5xx
+                    - `REJECTED`: the host responded with `httpStatus`. The statuses 408, 429 and 5xx
                       get four attempts.
                     - `TOO_LARGE`, `UNREADABLE`: the file exceeds 8 MB, or is not a JPEG or PNG file
                       of at most 17 megapixels, or a WebP file of at most 9.

@@ -128,7 +128,7 @@ class ImportedWineRepository {
                             where import_id = :importId and product_id = any(:ids::uuid[]) and former_cells is null)
                         select distinct on (product_id) product_id, reason
                         from (select product_id, 1, 'ORDERED' from wine join stock_hold using (product_id)
-                              where created_at >= stored_at and state <> 'REFUSED'
+                              where created_at >= stored_at and state <> 'REJECTED'
                                 and updated_at >= (select min(stored_at) from wine)
                               union all
                               select product_id, 2, 'IN_SALE' from wine join stock_earmark using (product_id)

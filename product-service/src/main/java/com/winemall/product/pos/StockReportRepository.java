@@ -144,7 +144,7 @@ class StockReportRepository {
                                           as departed (id, units, handed_over)),
                              -- The units that each of these orders has taken from on_hand, and those that are gone.
                              departed_order as (
-                            select case state when 'COMMITTED' then quantity - given_back else written_off end as bought,
+                            select case state when 'COMMITTED' then quantity - restocked else written_off end as bought,
                                    d.units as gone, h.updated_at,
                                    case when d.handed_over or h.sent then 0
                                         else greatest(0, d.units - written_off) end as to_write_off
@@ -189,7 +189,7 @@ class StockReportRepository {
                                      coalesce(sum(written_off) filter (where updated_at > :at), 0) as written_off
                               from stock_hold,
                                    lateral (select case state when 'COMMITTED'
-                                                       then quantity - given_back - written_off end as kept) rest
+                                                       then quantity - restocked - written_off end as kept) remaining
                               where product_id = :wine and state in ('COMMITTED', 'RETURNED')
                                 and (not sent or sent and sent_at > :at) and order_id <> all(:ids::uuid[])) paid
                         where s.product_id = :wine

@@ -73,7 +73,7 @@ class PriceChangeQueryRepository {
                                 """
                                 select l.product_id, l.title, l.old_price, l.new_price, l.outcome,
                                        p.price as current_price, p.status,
-                                       exists (select from stock_earmark e where e.product_id = l.product_id and e.wanted > 0)
+                                       exists (select from stock_earmark e where e.product_id = l.product_id and e.requested > 0)
                                            or exists (select from stock_allotment a
                                                       where a.product_id = l.product_id and a.state = 'OPEN') as in_sale
                                 from price_change_line l

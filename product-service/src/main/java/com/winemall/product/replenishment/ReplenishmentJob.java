@@ -82,7 +82,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
         if (needs.isEmpty()) {
             return;
         }
-        var failedSince = batch.now().minus(settings.restAfterFailure());
+        var failedSince = batch.now().minus(settings.failureCooldown());
         var opened = replenishments.open(needs, failedSince, leaseEnd(), batch.now());
         if (opened.isEmpty()) {
             return;
@@ -191,12 +191,12 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
 
     /// @param retryDelays the wait before each retry. If the last retry fails, the request has
     ///   failed
-    /// @param restAfterFailure how long after a failed request no new one is opened for the
+    /// @param failureCooldown how long after a failed request no new one is opened for the
     ///   product. The supplier would fail again, and the stock manager would get another email
     @Validated
     @ConfigurationProperties("winemall.replenishment")
     record ReplenishmentSettings(
             @DefaultValue({"1s", "3s", "10s", "1m", "5m"}) @Size(max = 20)
                     List<Duration> retryDelays,
-            @DefaultValue("15m") Duration restAfterFailure) {}
+            @DefaultValue("15m") Duration failureCooldown) {}
 }

@@ -10,7 +10,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 /// @param commandId the `EarmarkStock` that it replies to
 /// @param version the version of the sale's plan
 /// @param requested the units that the sale requests; 0 once it has its allotment
-/// @param units the units set aside so far; may exceed `wanted` if more were received for the sale
+/// @param units the units set aside so far; may exceed `requested` if more were received for the sale
 /// @param behind a sequence in the product's backorder queue. Orders up to it came before the sale,
 ///   and get units first
 public record Earmark(

@@ -36,7 +36,7 @@ record HoldRow(
             """
             order_id, product_id, customer_id, sale_id, command_id, quantity, state, title,
             unit_price, expires_at, backorder_seq, announced_position, wait_until, hold_when_served,
-            reason, available, given_back, written_off
+            reason, available, restocked, written_off
             """;
 
     static HoldRow of(Hold hold) {
@@ -50,7 +50,7 @@ record HoldRow(
             case State.Returned(var writtenOff) -> ofUnits(hold, "RETURNED", null, 0, writtenOff);
             case State.Rejected(var reason, var available) ->
                     new HoldRow(
-                            hold, "REFUSED", null, null, null, null, null, reason, available, 0, 0);
+                            hold, "REJECTED", null, null, null, null, null, reason, available, 0, 0);
             case State.Backordered backordered ->
                     new HoldRow(
                             hold,
@@ -101,13 +101,13 @@ record HoldRow(
             case "COMMITTED" ->
                     new State.Committed(
                             instant(row, "expires_at"),
-                            row.getInt("given_back"),
+                            row.getInt("restocked"),
                             row.getInt("written_off"));
             case "EXPIRED" -> new State.Expired(instant(row, "expires_at"));
             case "TAKEN" -> new State.Taken();
             case "RELEASED" -> new State.Released();
             case "RETURNED" -> new State.Returned(row.getInt("written_off"));
-            case "REFUSED" ->
+            case "REJECTED" ->
                     new State.Rejected(
                             CancelReason.valueOf(row.getString("reason")), row.getInt("available"));
             case "BACKORDERED" ->

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Repository;
 class JdbcAllotmentRepository {
 
     private static final String COLUMNS =
-            "sale_id, command_id, state, product_id, quantity, price, rest, available, given_back, written_off, written_off_elsewhere, taken, restored, promised, promised_at";
+            "sale_id, command_id, state, product_id, quantity, price, remaining, available, returned, written_off, written_off_elsewhere, taken, restored, promised, promised_at";
 
     private final JdbcClient jdbc;
 
@@ -66,22 +66,22 @@ class JdbcAllotmentRepository {
         jdbc.sql(
                         """
                         insert into stock_allotment (
-                            sale_id, command_id, state, product_id, quantity, price, rest,
-                            available, given_back, written_off, written_off_elsewhere, taken, restored,
+                            sale_id, command_id, state, product_id, quantity, price, remaining,
+                            available, returned, written_off, written_off_elsewhere, taken, restored,
                             promised, promised_at, created_at, updated_at)
                         select *, :now, :now
                         from unnest(
                             :sales::uuid[], :commands::text[], :states::text[],
                             :products::uuid[], :quantities::integer[], :prices::bigint[],
-                            :rests::integer[], :availables::integer[],
-                            :givenBacks::integer[], :writtenOffs::integer[], :elsewheres::integer[],
+                            :remainingUnits::integer[], :availables::integer[],
+                            :returnedUnits::integer[], :writtenOffs::integer[], :elsewheres::integer[],
                             :takens::integer[], :restoreds::integer[],
                             :promiseds::integer[], :promiseTimes::timestamptz[])
                         on conflict (sale_id, command_id) do update
                         set state = excluded.state,
                             quantity = excluded.quantity,
-                            rest = excluded.rest,
-                            given_back = excluded.given_back,
+                            remaining = excluded.remaining,
+                            returned = excluded.returned,
                             written_off = excluded.written_off,
                             written_off_elsewhere = excluded.written_off_elsewhere,
                             taken = excluded.taken,
@@ -97,9 +97,9 @@ class JdbcAllotmentRepository {
                 .param("products", texts(rows, AllotmentRow::productId))
                 .param("quantities", texts(rows, AllotmentRow::quantity))
                 .param("prices", texts(rows, AllotmentRow::price))
-                .param("rests", texts(rows, AllotmentRow::remaining))
+                .param("remainingUnits", texts(rows, AllotmentRow::remaining))
                 .param("availables", texts(rows, AllotmentRow::available))
-                .param("givenBacks", ints(rows, AllotmentRow::returned))
+                .param("returnedUnits", ints(rows, AllotmentRow::returned))
                 .param("writtenOffs", ints(rows, AllotmentRow::writtenOff))
                 .param("elsewheres", ints(rows, AllotmentRow::writtenOffElsewhere))
                 .param("takens", ints(rows, AllotmentRow::taken))
@@ -119,9 +119,9 @@ class JdbcAllotmentRepository {
     private static State state(ResultSet row) throws SQLException {
         var state = row.getString("state");
         return switch (state) {
-            case "OPEN" -> new State.Open(units(row), row.getInt("rest"));
-            case "RETURNED" -> new State.Returned(units(row), row.getInt("rest"));
-            case "REFUSED" -> new State.Rejected(row.getInt("quantity"), row.getInt("available"));
+            case "OPEN" -> new State.Open(units(row), row.getInt("remaining"));
+            case "RETURNED" -> new State.Returned(units(row), row.getInt("remaining"));
+            case "REJECTED" -> new State.Rejected(row.getInt("quantity"), row.getInt("available"));
             case "FORGONE" -> new State.Forgone();
             default -> throw new IllegalStateException("unknown allotment state " + state);
         };
@@ -132,7 +132,7 @@ class JdbcAllotmentRepository {
                 new ProductId(row.getObject("product_id", UUID.class)),
                 row.getInt("quantity"),
                 row.getLong("price"),
-                row.getInt("given_back"),
+                row.getInt("returned"),
                 row.getInt("written_off"),
                 row.getInt("written_off_elsewhere"),
                 row.getInt("taken"),
@@ -164,7 +164,7 @@ class JdbcAllotmentRepository {
                 case State.Rejected(var requested, var available) ->
                         new AllotmentRow(
                                 allotment,
-                                "REFUSED",
+                                "REJECTED",
                                 null,
                                 requested,
                                 null,

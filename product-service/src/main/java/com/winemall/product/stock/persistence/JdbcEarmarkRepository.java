@@ -25,7 +25,7 @@ class JdbcEarmarkRepository {
     List<Earmark> of(List<Stock> stocks) {
         return jdbc.sql(
                         """
-                        select sale_id, product_id, command_id, version, wanted, units, behind
+                        select sale_id, product_id, command_id, version, requested, units, behind
                         from stock_earmark
                         where product_id = any(:products::uuid[])
                         """)
@@ -36,7 +36,7 @@ class JdbcEarmarkRepository {
                                 new ProductId(row.getObject("product_id", UUID.class)),
                                 new CommandId(row.getString("command_id")),
                                 row.getInt("version"),
-                                row.getInt("wanted"),
+                                row.getInt("requested"),
                                 row.getInt("units"),
                                 row.getLong("behind")))
                 .list();
@@ -46,13 +46,13 @@ class JdbcEarmarkRepository {
         jdbc.sql(
                         """
                         insert into stock_earmark (
-                            sale_id, product_id, command_id, version, wanted, units, behind)
-                        values (:sale, :product, :command, :version, :wanted, :units, :behind)
+                            sale_id, product_id, command_id, version, requested, units, behind)
+                        values (:sale, :product, :command, :version, :requested, :units, :behind)
                         on conflict (sale_id) do update
                         set product_id = excluded.product_id,
                             command_id = excluded.command_id,
                             version = excluded.version,
-                            wanted = excluded.wanted,
+                            requested = excluded.requested,
                             units = excluded.units,
                             behind = excluded.behind
                         """)
@@ -60,7 +60,7 @@ class JdbcEarmarkRepository {
                 .param("product", earmark.productId().value())
                 .param("command", earmark.commandId().value())
                 .param("version", earmark.version())
-                .param("wanted", earmark.requested())
+                .param("requested", earmark.requested())
                 .param("units", earmark.units())
                 .param("behind", earmark.behind())
                 .update();

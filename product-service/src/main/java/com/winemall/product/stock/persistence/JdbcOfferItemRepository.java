@@ -38,7 +38,7 @@ class JdbcOfferItemRepository implements OfferItemRepository {
                         """
                         select sale_id
                         from offer_item
-                        join (select sale_id from stock_earmark where product_id = :wine and wanted > 0
+                        join (select sale_id from stock_earmark where product_id = :wine and requested > 0
                               union
                               select sale_id from stock_allotment
                               where product_id = :wine and state = 'OPEN') as selling using (sale_id)

@@ -31,7 +31,7 @@ class JdbcOpenOrderRepository implements OpenOrderRepository {
                 """
                 state = 'HELD'
                 or state = 'BACKORDERED'
-                or state = 'COMMITTED' and not sent and quantity > given_back + written_off
+                or state = 'COMMITTED' and not sent and quantity > restocked + written_off
                 """);
     }
 

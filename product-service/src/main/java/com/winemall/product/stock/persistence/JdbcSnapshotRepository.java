@@ -33,7 +33,7 @@ class JdbcSnapshotRepository {
             """
             case when s.waiting = 0 and s.missing = 0
                       and not exists (select from stock_earmark
-                                      where product_id = s.product_id and units < wanted)
+                                      where product_id = s.product_id and units < requested)
                       and (select min(expires_at) from stock_hold
                            where product_id = s.product_id and state = 'HELD' and expires_at <= :now) is null
                  then concat_ws('/', p.xmin, s.version, s.backorder_seq, s.for_sale) end

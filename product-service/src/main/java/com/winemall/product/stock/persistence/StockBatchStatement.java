@@ -22,7 +22,7 @@ final class StockBatchStatement {
                 insert into stock_hold (
                     order_id, product_id, customer_id, sale_id, command_id, quantity,
                     state, title, unit_price, expires_at, backorder_seq, announced_position,
-                    wait_until, hold_when_served, reason, available, given_back, written_off, created_at, updated_at)
+                    wait_until, hold_when_served, reason, available, restocked, written_off, created_at, updated_at)
                 select *, :now, :now
                 from unnest(
                     :orders::uuid[], :products::uuid[], :customers::uuid[], :sales::uuid[],
@@ -30,7 +30,7 @@ final class StockBatchStatement {
                     :titles::jsonb[], :prices::bigint[], :expiries::timestamptz[],
                     :places::bigint[], :positions::integer[], :waits::timestamptz[],
                     :holdsWhenServed::bigint[], :reasons::text[], :availables::integer[],
-                    :givenBacks::integer[], :writtenOffs::integer[])
+                    :restockedUnits::integer[], :writtenOffs::integer[])
                 where (select valid from validation)
                 on conflict (order_id, product_id) do update
                 set quantity = excluded.quantity, state = excluded.state,
@@ -40,7 +40,7 @@ final class StockBatchStatement {
                     expires_at = excluded.expires_at,
                     reason = excluded.reason,
                     available = excluded.available,
-                    given_back = excluded.given_back,
+                    restocked = excluded.restocked,
                     written_off = excluded.written_off,
                     updated_at = excluded.updated_at),
             counters as (
@@ -101,7 +101,7 @@ final class StockBatchStatement {
                 .addValue("holdsWhenServed", texts(rows, HoldRow::holdWhenServed))
                 .addValue("reasons", texts(rows, HoldRow::reason))
                 .addValue("availables", texts(rows, HoldRow::available))
-                .addValue("givenBacks", ints(rows, HoldRow::restocked))
+                .addValue("restockedUnits", ints(rows, HoldRow::restocked))
                 .addValue("writtenOffs", ints(rows, HoldRow::writtenOff));
     }
 

@@ -40,7 +40,7 @@ class StockQueryRepository {
                                end as available,
                                s.waiting, s.missing, ledger.units as movements_total,
                                abs(s.on_hand - ledger.units)
-                                   + abs(s.held - holds.live - holds.overdue - sales.rest) as drift
+                                   + abs(s.held - holds.live - holds.overdue - sales.remaining) as drift
                         from stock s
                         cross join lateral (
                             select coalesce(sum(h.quantity) filter (where h.expires_at > :now), 0)
@@ -56,9 +56,9 @@ class StockQueryRepository {
                             where h.product_id = s.product_id and h.state = 'HELD') holds
                         cross join lateral (
                             -- The units of a sale's expired hold are the sale's again.
-                            select coalesce(sum(rest), 0) as rest,
-                                   coalesce(sum(rest), 0) + holds.overdue_of_sales as allotted
-                            from (select rest
+                            select coalesce(sum(remaining), 0) as remaining,
+                                   coalesce(sum(remaining), 0) + holds.overdue_of_sales as allotted
+                            from (select remaining
                                   from stock_allotment
                                   where product_id = s.product_id and state = 'OPEN'
                                   union all
@@ -129,7 +129,7 @@ class StockQueryRepository {
                         """
                         select order_id, units as quantity,
                                least(units, greatest(0, :missing + units - sum(units) over newest)) as missing
-                        from (select order_id, quantity - given_back - written_off as units
+                        from (select order_id, quantity - restocked - written_off as units
                               from stock_hold
                               where product_id = :id and state = 'COMMITTED' and not sent) paid
                         where units > 0

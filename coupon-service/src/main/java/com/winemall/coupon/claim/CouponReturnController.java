@@ -26,12 +26,12 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// Lets a customer return a coupon. Its code becomes invalid; the next customer gets a new one.
 @RestController
-class GiveBackController {
+class CouponReturnController {
 
-    private static final Logger log = LoggerFactory.getLogger(GiveBackController.class);
+    private static final Logger log = LoggerFactory.getLogger(CouponReturnController.class);
 
     /// The name in the campaign's statistics.
-    private static final String GIVEN_BACK = "givenBack";
+    private static final String RETURNED = "returned";
 
     private final CouponRepository coupons;
     private final AdmissionSettlementService admissions;
@@ -39,7 +39,7 @@ class GiveBackController {
     private final TransactionOperations transaction;
     private final Clock clock;
 
-    GiveBackController(
+    CouponReturnController(
             CouponRepository coupons,
             AdmissionSettlementService admissions,
             CodeAttemptLimiter attempts,
@@ -67,12 +67,12 @@ class GiveBackController {
     @ProblemCodes({"404 COUPON_NOT_FOUND", "409 COUPON_IN_USE"})
     @DeleteMapping("/api/coupons/{code}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void giveBack(@PathVariable String code, Caller caller, HttpServletRequest request) {
+    void create(@PathVariable String code, Caller caller, HttpServletRequest request) {
         var network = ClientNetwork.of(request);
         attempts.requireAttemptLeft(caller.id(), network);
         boolean isReturned =
                 NormalizedCode.parse(code)
-                        .filter(parsed -> transaction.execute(_ -> giveBack(parsed, caller.id())))
+                        .filter(parsed -> transaction.execute(_ -> returnCoupon(parsed, caller.id())))
                         .isPresent();
         if (!isReturned) {
             attempts.recordFailures(Map.of(caller.id(), 1, network, 1));
@@ -82,7 +82,7 @@ class GiveBackController {
     }
 
     /// @return false if the customer does not have this coupon
-    private boolean giveBack(NormalizedCode code, CustomerId customerId) {
+    private boolean returnCoupon(NormalizedCode code, CustomerId customerId) {
         var coupon = coupons.lock(code, customerId).orElse(null);
         if (coupon == null) {
             return false;
@@ -93,7 +93,7 @@ class GiveBackController {
                     "It can be returned if the order ends without using it");
         }
         coupons.markReturned(coupon, clock.instant());
-        admissions.release(List.of(coupon.claimId()), GIVEN_BACK);
+        admissions.release(List.of(coupon.claimId()), RETURNED);
         log.atInfo()
                 .addKeyValue("campaignId", coupon.campaignId())
                 .addKeyValue("customerId", customerId)
