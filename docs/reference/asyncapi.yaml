@@ -4811,7 +4811,7 @@ components:
       examples:
         - name: full
           payload:
-            commandId: "0199a0b0-0000-7000-8000-000000000001/told"
+            commandId: "0199a0b0-0000-7000-8000-000000000001/notified"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             at: "2026-01-02T03:04:05.006007Z"
     ReserveStock:

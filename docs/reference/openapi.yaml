@@ -1302,7 +1302,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Forgotten"
+              $ref: "#/components/schemas/PasswordResetLinkRequest"
         required: true
       responses:
         "202":
@@ -2584,7 +2584,7 @@ paths:
   /api/customer-groups/{id}/claim-links:
     post:
       description: |-
-        Emails a claim link to the group's unclaimed, unblocked accounts. Skips accounts with a valid staff invitation (`invitedBefore`) and, by default, those that opted out of marketing (`refusing`).
+        Emails a claim link to the group's unclaimed, unblocked accounts. Skips accounts with a valid staff invitation (`invitedBefore`) and, by default, those that opted out of marketing (`optedOut`).
 
         **Roles:** `ADMIN`.
 
@@ -2600,7 +2600,7 @@ paths:
           format: uuid
       - description: Whether to also invite customers who opted out of marketing.
         in: query
-        name: includeRefusing
+        name: includeOptedOut
         required: false
         schema:
           type: boolean
@@ -3994,7 +3994,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
-      operationId: marketingAskToEndMarketing
+      operationId: marketingShowUnsubscribePage
       parameters:
       - description: The token from the emailed link.
         in: query
@@ -4085,7 +4085,7 @@ paths:
           - IN_DOUBT
           - WITHDRAWN
           - SUPPRESSED
-          - RECIPIENT_LEFT
+          - RECIPIENT_DELETED
       - description: "The zero-based page number, counted from `after` if given; defaults\
           \ to 0."
         in: query
@@ -4144,7 +4144,7 @@ paths:
         Returns only emails addressed to the current user.
 
         **Roles:** `CUSTOMER`.
-      operationId: notificationOwn
+      operationId: notificationListMine
       parameters:
       - description: "The zero-based page number, counted from `after` if given; defaults\
           \ to 0."
@@ -4591,7 +4591,7 @@ paths:
         `state` is `WORKS`, `NOT_SET_UP`, `KEY_REJECTED` or `NO_RESPONSE`.
 
         **Roles:** `ADMIN`.
-      operationId: openingAskAgency
+      operationId: openingProbeIdentification
       responses:
         "200":
           content:
@@ -10247,7 +10247,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
-      operationId: unsubscribeAsk
+      operationId: unsubscribeShowConfirmation
       parameters:
       - description: The token from the emailed link.
         in: query
@@ -13162,7 +13162,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 401 `PASSKEY_REFUSED`, `PASSKEY_UNKNOWN`; 403 `ACCOUNT_BLOCKED`.
+        **Problem codes:** 401 `PASSKEY_REJECTED`, `PASSKEY_UNKNOWN`; 403 `ACCOUNT_BLOCKED`.
       operationId: passkeyLogin
       requestBody:
         content:
@@ -13180,7 +13180,7 @@ paths:
       tags:
       - Passkey
       x-problem-codes:
-      - 401 PASSKEY_REFUSED
+      - 401 PASSKEY_REJECTED
       - 401 PASSKEY_UNKNOWN
       - 403 ACCOUNT_BLOCKED
   /api/session/passkey/challenge:
@@ -14804,7 +14804,7 @@ paths:
 
         The response includes the first 100 rows of each remark:
 
-        - A row is not imported with `NO_ADDRESS`, `LEFT`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
+        - A row is not imported with `NO_ADDRESS`, `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
         - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
         - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and `OLD_CONSENT` are informational. An unrecognised consent value is treated as an opt-out, so look for that remark in a dry run.
 
@@ -14981,12 +14981,12 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`; 409 `LAST_ADMINISTRATOR`; 429 `LOGIN_LOCKED`.
-      operationId: userLeave
+      operationId: userDelete
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Leave"
+              $ref: "#/components/schemas/AccountDeletionRequest"
         required: true
       responses:
         "204":
@@ -15008,7 +15008,7 @@ paths:
         Returns the current user, including any marketing consent and group IDs.
 
         **Roles:** `CUSTOMER`.
-      operationId: userOwn
+      operationId: userProfile
       responses:
         "200":
           content:
@@ -15279,7 +15279,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 401 `PASSKEY_REFUSED`; 403 `ACCOUNT_BLOCKED`; 409 `TOO_MANY_PASSKEYS`.
+        **Problem codes:** 401 `PASSKEY_REJECTED`; 403 `ACCOUNT_BLOCKED`; 409 `TOO_MANY_PASSKEYS`.
       operationId: passkeyAdd
       requestBody:
         content:
@@ -15300,7 +15300,7 @@ paths:
       tags:
       - Passkey
       x-problem-codes:
-      - 401 PASSKEY_REFUSED
+      - 401 PASSKEY_REJECTED
       - 403 ACCOUNT_BLOCKED
       - 409 TOO_MANY_PASSKEYS
       x-roles:
@@ -15448,7 +15448,7 @@ paths:
         Includes group names and the marketing consent history, newest first.
 
         **Roles:** `CUSTOMER`.
-      operationId: customerRecordOwnRecord
+      operationId: customerRecordMyRecord
       responses:
         "200":
           content:
@@ -19219,7 +19219,7 @@ components:
           enum:
           - NO_ADDRESS
           - REPEATED
-          - LEFT
+          - FORMER_ADDRESS
           - NOT_CONFIRMED
           - SAME_MAILBOX
           - UNUSABLE_NAME
@@ -20241,7 +20241,7 @@ components:
           - IN_DOUBT
           - WITHDRAWN
           - SUPPRESSED
-          - RECIPIENT_LEFT
+          - RECIPIENT_DELETED
         subject:
           type: string
           description: The subject line; absent until the first attempt.
@@ -20646,7 +20646,7 @@ components:
           description: When the audit ran; absent if none has run.
       required:
       - checks
-    Forgotten:
+    PasswordResetLinkRequest:
       type: object
       description: A request for a password reset link.
       properties:
@@ -20832,14 +20832,14 @@ components:
           type: integer
           format: int32
           description: The number skipped because an earlier invitation is still valid.
-        refusing:
+        optedOut:
           type: integer
           format: int32
           description: The number skipped because they opted out of marketing.
       required:
       - invited
       - invitedBefore
-      - refusing
+      - optedOut
     GroupMember:
       type: object
       description: A member of a customer group.
@@ -21902,7 +21902,7 @@ components:
         address:
           $ref: "#/components/schemas/BillingAddress"
           description: The billing address; absent if the caller has never set one.
-    Leave:
+    AccountDeletionRequest:
       type: object
       description: A request to delete the current user's account.
       properties:
@@ -31305,7 +31305,7 @@ components:
           description: The result of the last attempt.
           enum:
           - ACCEPTED
-          - REFUSED
+          - REJECTED
           - REDIRECTED
           - GONE
           - BUSY
@@ -31350,7 +31350,7 @@ components:
           description: The result of the last delivery attempt.
           enum:
           - ACCEPTED
-          - REFUSED
+          - REJECTED
           - REDIRECTED
           - GONE
           - BUSY

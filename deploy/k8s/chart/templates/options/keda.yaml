@@ -23,10 +23,10 @@ spec:
             - {type: Pods, value: 1, periodSeconds: 60}
   triggers:
     {{- with .scaling.releaseReplicas }}
-    - {{ include "winemall.trigger" (list $shop 1 (printf "clamp_max(max(max_over_time(winemall_rush_releases{%s}[5m])), 1) * %v" $here .)) }}
+    - {{ include "winemall.trigger" (list $shop 1 (printf "clamp_max(max(max_over_time(winemall_peak_releases{%s}[5m])), 1) * %v" $here .)) }}
     {{- end }}
     {{- with .scaling.customersPerReplica }}
-    - {{ include "winemall.trigger" (list $shop . (printf "max(max_over_time(winemall_rush_customers{%s}[5m]))" $here)) }}
+    - {{ include "winemall.trigger" (list $shop . (printf "max(max_over_time(winemall_peak_customers{%s}[5m]))" $here)) }}
     {{- end }}
     {{- if eq .name "gateway" }}
     - {{ include "winemall.trigger" (list $shop 400 (printf "sum(rate(http_server_requests_seconds_count{%s, service=%q}[1m]))" $here .name)) }}

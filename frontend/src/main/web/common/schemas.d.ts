@@ -278,14 +278,14 @@ export interface paths {
         get: operations["providerLoginProviders"];
     };
     "/api/marketing/unsubscribe": {
-        get: operations["marketingAskToEndMarketing"];
+        get: operations["marketingShowUnsubscribePage"];
         post: operations["marketingEndMarketing"];
     };
     "/api/notifications": {
         get: operations["notificationList"];
     };
     "/api/notifications/mine": {
-        get: operations["notificationOwn"];
+        get: operations["notificationListMine"];
     };
     "/api/notifications/new-order-recipients": {
         get: operations["newOrderRecipientFind"];
@@ -314,7 +314,7 @@ export interface paths {
         post: operations["openingSendEmail"];
     };
     "/api/opening/identification": {
-        get: operations["openingAskAgency"];
+        get: operations["openingProbeIdentification"];
     };
     "/api/opening/payments": {
         get: operations["openingTestProvider"];
@@ -616,7 +616,7 @@ export interface paths {
         get: operations["restockSubscriptionAll"];
     };
     "/api/restock-subscriptions/unsubscribe": {
-        get: operations["unsubscribeAsk"];
+        get: operations["unsubscribeShowConfirmation"];
         post: operations["unsubscribeUnsubscribe"];
     };
     "/api/sagas": {
@@ -920,8 +920,8 @@ export interface paths {
         post: operations["userLookUp"];
     };
     "/api/users/me": {
-        get: operations["userOwn"];
-        delete: operations["userLeave"];
+        get: operations["userProfile"];
+        delete: operations["userDelete"];
         patch: operations["userUpdate"];
     };
     "/api/users/me/confirmations": {
@@ -960,7 +960,7 @@ export interface paths {
         delete: operations["providerUnlinkProvider"];
     };
     "/api/users/me/record": {
-        get: operations["customerRecordOwnRecord"];
+        get: operations["customerRecordMyRecord"];
     };
     "/api/users/me/two-factor": {
         get: operations["twoFactorState"];
@@ -1671,7 +1671,7 @@ export interface components {
         CustomerRemark: {
             count: number;
             leftOut: boolean;
-            remark: "NO_ADDRESS" | "REPEATED" | "LEFT" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_LEFT_OUT" | "NOTE_LEFT_OUT";
+            remark: "NO_ADDRESS" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_LEFT_OUT" | "NOTE_LEFT_OUT";
             rows: components["schemas"]["NamedRow"][];
         };
         CustomerSales: {
@@ -1911,7 +1911,7 @@ export interface components {
             lastError?: string;
             recipient?: string;
             sentAt?: string;
-            status: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_LEFT";
+            status: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_DELETED";
             subject?: string;
         };
         EmailTest: {
@@ -2010,7 +2010,7 @@ export interface components {
             percentDone?: number;
             ranAt?: string;
         };
-        Forgotten: {
+        PasswordResetLinkRequest: {
             email: string;
         };
         FoundAddress: {
@@ -2057,7 +2057,7 @@ export interface components {
         GroupInvitations: {
             invited: number;
             invitedBefore: number;
-            refusing: number;
+            optedOut: number;
         };
         GroupMember: {
             email: string;
@@ -2293,7 +2293,7 @@ export interface components {
         LatestBillingAddress: {
             address?: components["schemas"]["BillingAddress"];
         };
-        Leave: {
+        AccountDeletionRequest: {
             password: string;
         };
         Leftover: {
@@ -4356,7 +4356,7 @@ export interface components {
             createdAt: string;
             httpStatus?: number;
             id: string;
-            lastResult?: "ACCEPTED" | "REFUSED" | "REDIRECTED" | "GONE" | "BUSY" | "TIMED_OUT" | "UNREACHABLE" | "ADDRESS_NOT_ALLOWED" | "SECRET_UNREADABLE";
+            lastResult?: "ACCEPTED" | "REJECTED" | "REDIRECTED" | "GONE" | "BUSY" | "TIMED_OUT" | "UNREACHABLE" | "ADDRESS_NOT_ALLOWED" | "SECRET_UNREADABLE";
             status: "PENDING" | "DELIVERED" | "FAILED";
             type: string;
         };
@@ -4364,7 +4364,7 @@ export interface components {
             active: boolean;
             failingSince?: string;
             id: string;
-            lastResult?: "ACCEPTED" | "REFUSED" | "REDIRECTED" | "GONE" | "BUSY" | "TIMED_OUT" | "UNREACHABLE" | "ADDRESS_NOT_ALLOWED" | "SECRET_UNREADABLE";
+            lastResult?: "ACCEPTED" | "REJECTED" | "REDIRECTED" | "GONE" | "BUSY" | "TIMED_OUT" | "UNREACHABLE" | "ADDRESS_NOT_ALLOWED" | "SECRET_UNREADABLE";
             name: string;
             needsAttention: boolean;
             pausedUntil?: string;
@@ -5050,7 +5050,7 @@ export interface operations {
     resetPasswordRequest: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Forgotten"];
+                "application/json": components["schemas"]["PasswordResetLinkRequest"];
             };
         };
         responses: {
@@ -5578,7 +5578,7 @@ export interface operations {
     groupInvitationInviteGroup: {
         parameters: {
             query?: {
-                includeRefusing?: boolean;
+                includeOptedOut?: boolean;
             };
             path: {
                 id: string;
@@ -6138,7 +6138,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    marketingAskToEndMarketing: {
+    marketingShowUnsubscribePage: {
         parameters: {
             query?: {
                 token?: string | null;
@@ -6167,7 +6167,7 @@ export interface operations {
             query?: {
                 orderId?: string | null;
                 recipient?: string | null;
-                status?: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_LEFT" | null;
+                status?: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_DELETED" | null;
                 page?: number;
                 size?: number;
                 after?: string | null;
@@ -6183,7 +6183,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    notificationOwn: {
+    notificationListMine: {
         parameters: {
             query?: {
                 page?: number;
@@ -6351,7 +6351,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    openingAskAgency: {
+    openingProbeIdentification: {
         responses: {
             200: {
                 content: {
@@ -8312,7 +8312,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    unsubscribeAsk: {
+    unsubscribeShowConfirmation: {
         parameters: {
             query?: {
                 token?: string | null;
@@ -10169,7 +10169,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    userOwn: {
+    userProfile: {
         responses: {
             200: {
                 content: {
@@ -10179,10 +10179,10 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    userLeave: {
+    userDelete: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Leave"];
+                "application/json": components["schemas"]["AccountDeletionRequest"];
             };
         };
         responses: {
@@ -10376,7 +10376,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    customerRecordOwnRecord: {
+    customerRecordMyRecord: {
         responses: {
             200: {
                 content: {

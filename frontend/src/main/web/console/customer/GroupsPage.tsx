@@ -20,10 +20,10 @@ const Name = ({ value = "" }) => (
 export function GroupsPage() {
   const { data: groups, isUnavailable, reload } = useGroups();
   const [outcome, setOutcome] = useState("");
-  const invite = async (id: string, name: string, includeRefusing: boolean) => {
+  const invite = async (id: string, name: string, includeOptedOut: boolean) => {
     const counts = await call(
       "POST",
-      apiPath("/api/customer-groups/{id}/claim-links", { id, includeRefusing }),
+      apiPath("/api/customer-groups/{id}/claim-links", { id, includeOptedOut }),
     );
     setOutcome(words.invited({ name, ...counts }));
   };
@@ -69,12 +69,12 @@ export function GroupsPage() {
                       label={words.invite}
                       title={words.inviteTitle({ name })}
                       cancelLabel={words.notNow}
-                      action={(fields) => invite(id, name, "includeRefusing" in fields)}
+                      action={(fields) => invite(id, name, "includeOptedOut" in fields)}
                     >
                       <p>{words.inviteDetail}</p>
                       <label class="check">
-                        <input type="checkbox" name="includeRefusing" />
-                        <span>{words.includeRefusing}</span>
+                        <input type="checkbox" name="includeOptedOut" />
+                        <span>{words.includeOptedOut}</span>
                       </label>
                     </ConfirmButton>
                     <ConfirmButton

@@ -5,29 +5,29 @@
 -- The recipients of emails, copied from user-service's events. The row of a deleted account
 -- stays without personal data, so that a late event cannot bring the customer back.
 create table customer (
-    id                     uuid    not null,
-    version                bigint  not null,
-    email                  text,
-    name                   text,
-    locale                 text,
-    has_left               boolean not null,
-    groups                 uuid[]  not null default '{}',
+    id                   uuid    not null,
+    version              bigint  not null,
+    email                text,
+    name                 text,
+    locale               text,
+    deleted              boolean not null,
+    groups               uuid[]  not null default '{}',
     -- The account was imported, and its owner has not claimed it.
-    unclaimed              boolean not null default false,
+    unclaimed            boolean not null default false,
     -- The customer signed up with this address and has not confirmed it, so it may be a stranger's.
-    unconfirmed            boolean not null default false,
+    unconfirmed          boolean not null default false,
     -- Since when the customer consents to marketing. It is null if they do not.
     marketing_consent_at timestamptz,
-    unsubscribe_token      text,
+    unsubscribe_token    text,
     -- When the customer is next reminded of that consent.
-    consent_renewal_at     timestamptz,
+    consent_renewal_at   timestamptz,
     -- It is false for a customer who has never decided.
-    refuses_marketing    boolean not null default false,
+    marketing_opted_out  boolean not null default false,
     -- Whether the age check has found a minor, who gets no email that offers wine.
-    minor                  boolean not null default false,
+    minor                boolean not null default false,
     constraint customer_pk primary key (id),
-    constraint customer_who_left_is_forgotten check (
-        case when has_left
+    constraint customer_deleted_is_anonymous check (
+        case when deleted
              then num_nonnulls(email, name, locale) = 0
              else num_nonnulls(email, name, locale) = 3
         end)
@@ -37,72 +37,72 @@ create index customer_email on customer (lower(email));
 create index customer_consent_renewal on customer (consent_renewal_at)
     where consent_renewal_at is not null;
 -- This index is empty while the audit holds, so the audit need not read the table.
-create index customer_left_with_address on customer (id) where has_left and email is not null;
+create index customer_deleted_with_address on customer (id) where deleted and email is not null;
 
 -- Module email
 
 -- One row for each email. A customer's address and language are looked up when the email is sent.
--- The pages are kept half empty, so that setting handed_at touches no index.
+-- The pages are kept half empty, so that setting submitted_at touches no index.
 create table email (
-    id           uuid        not null,
-    kind         text        not null,
-    cause        text        not null,
+    id             uuid        not null,
+    kind           text        not null,
+    cause          text        not null,
     -- The service that reported the cause, and its version of the cause.
-    told_by      text,
-    told_version bigint,
-    customer_id  uuid,
-    address      text,
+    source_service text,
+    source_version bigint,
+    customer_id    uuid,
+    address        text,
     -- The EmailContent, which has the variables of the template.
-    facts        json        not null,
-    status       text        not null,
+    content        json        not null,
+    status         text        not null,
     -- The rank of an EmailPriority. The lowest number is sent first.
-    priority     integer     not null default 0,
+    priority       integer     not null default 0,
     -- The next attempt of a PENDING email, or the end of the lease of one that is SENDING.
-    due_at       timestamptz not null,
+    due_at         timestamptz not null,
     -- A reminder is withdrawn at this time, or earlier if its cause is settled.
-    expires_at   timestamptz,
-    claim        uuid,
+    expires_at     timestamptz,
+    claim          uuid,
     -- When the request to the provider began. From then on the provider may have sent the email.
-    handed_at    timestamptz,
-    attempts     integer     not null default 0,
-    last_error   text,
-    language     text,
-    subject      text,
+    submitted_at   timestamptz,
+    attempts       integer     not null default 0,
+    last_error     text,
+    language       text,
+    subject        text,
     -- The text of an email about an order as it was last sent, without its secrets. Rendering it again
     -- would show the present deadline and the present settings.
-    sent_text    text,
-    message_id   text,
-    sent_count   integer     not null default 0,
-    awaited      boolean     not null default false, -- order-service waits for the report that it was sent
-    sent_at      timestamptz,
+    sent_text      text,
+    message_id     text,
+    sent_count     integer     not null default 0,
+    awaited        boolean     not null default false, -- order-service waits for the report that it was sent
+    sent_at        timestamptz,
     -- When the first attempt was due.
-    asked_at     timestamptz not null,
-    created_at   timestamptz not null,
+    first_due_at   timestamptz not null,
+    created_at     timestamptz not null,
     constraint email_pk primary key (id),
     constraint email_once_for_cause_and_addressee
         unique nulls not distinct (cause, kind, customer_id, address),
-    constraint email_told_by_and_version check (num_nulls(told_by, told_version) <> 1),
+    constraint email_source_is_complete check (num_nulls(source_service, source_version) <> 1),
     constraint email_has_one_addressee check (num_nonnulls(customer_id, address) = 1),
     constraint email_status_known check (
         status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING', 'SENT', 'FAILED', 'IN_DOUBT',
-                   'WITHDRAWN', 'SUPPRESSED', 'RECIPIENT_LEFT')),
+                   'WITHDRAWN', 'SUPPRESSED', 'RECIPIENT_DELETED')),
     -- An email in doubt may keep its claim, so that an instance that was only slow can store its result.
-    constraint email_under_way_is_claimed check (
+    constraint email_sending_is_claimed check (
         case status
             when 'SENDING' then claim is not null
             when 'IN_DOUBT' then true
             else claim is null
         end),
-    constraint email_in_doubt_was_handed_over check (status <> 'IN_DOUBT' or handed_at is not null),
+    constraint email_in_doubt_was_submitted check (status <> 'IN_DOUBT' or submitted_at is not null),
     constraint email_sent_has_message_id check (status <> 'SENT' or message_id is not null),
-    constraint email_suppressed_says_why check (status <> 'SUPPRESSED' or last_error is not null)
+    constraint email_suppressed_has_reason check (status <> 'SUPPRESSED' or last_error is not null)
 ) with (autovacuum_vacuum_scale_factor = 0.05, autovacuum_analyze_scale_factor = 0.05, fillfactor = 50);
 
 create index email_due on email (priority, due_at) where status in ('PENDING', 'SENDING');
 -- Few emails are being sent at any time, whereas email_due also has the backlog and all reminders.
 create index email_sending on email (due_at) where status = 'SENDING';
 create index email_at_rest on email (status, id)
-    where status in ('WAITING_FOR_ADDRESS', 'FAILED', 'IN_DOUBT', 'RECIPIENT_LEFT');
+    where status in ('WAITING_FOR_ADDRESS', 'FAILED', 'IN_DOUBT', 'RECIPIENT_DELETED');
 -- The email list, for the rare statuses that email_at_rest lacks.
 create index email_dropped on email (status, id) where status in ('SUPPRESSED', 'WITHDRAWN');
 create index email_customer on email (customer_id, created_at);
@@ -123,7 +123,7 @@ create index email_notice_age on email (created_at)
 -- The requests of staff to send an email again, with what had become of the email before.
 create table email_resend (
     id                  bigint generated always as identity,
-    email_id             uuid        not null,
+    email_id            uuid        not null,
     requested_by        text        not null,
     requested_at        timestamptz not null,
     previous_status     text        not null,
@@ -150,27 +150,27 @@ create table settled_cause (
 create table administrator_notice (
     cause                text primary key,
     kind                 text not null,
-    facts                json not null,
+    content              json not null,
     former_administrator uuid -- gets the notice as well
 );
 
 -- Module sending
 
 -- The rate limit that all instances share: the next time slot that is free.
-create table email_pace (
-    id        boolean     not null default true,
-    next_turn timestamptz not null,
-    constraint email_pace_pk primary key (id),
-    constraint email_pace_is_one_row check (id)
+create table email_rate_limit (
+    id           boolean     not null default true,
+    next_slot_at timestamptz not null,
+    constraint email_rate_limit_pk primary key (id),
+    constraint email_rate_limit_is_one_row check (id)
 );
 
-insert into email_pace (next_turn) values (clock_timestamp());
+insert into email_rate_limit (next_slot_at) values (clock_timestamp());
 
 -- The emails that EmailQuotaLimiter has counted within a day. A row does not belong to a customer,
 -- because deleting an account must not reset it.
 create table email_quota (
     holder bytea       not null, -- SHA-256 of a mailbox, or of a customer's id
-    emails  bigint      not null,
+    emails bigint      not null,
     since  timestamptz not null,
     constraint email_quota_pk primary key (holder)
 );
@@ -186,7 +186,7 @@ create table email_suppression (
     address       text        not null,
     cause         text        not null,
     detail        text        not null, -- what the provider reported
-    email_id       uuid,                 -- which email it was about, if the provider reported it
+    email_id      uuid,                 -- which email it was about, if the provider reported it
     since         timestamptz not null,
     lifted_at     timestamptz,
     lifted_by     text,
@@ -231,7 +231,7 @@ create table restock (
     available  integer,
     at         timestamptz,
     constraint restock_pk primary key (product_id),
-    constraint restock_is_told_or_not check (
+    constraint restock_is_complete check (
         num_nonnulls(title, available, at) = case version when 0 then 0 else 3 end)
 );
 
@@ -244,7 +244,7 @@ create table restock_subscription (
     -- The time of the order that was out of stock. It is null if the customer requested the notice.
     ordered_at  timestamptz,
     since       timestamptz not null,
-    emails       integer     not null default 0,
+    emails      integer     not null default 0,
     constraint restock_subscription_pk primary key (product_id, customer_id),
     constraint restock_subscription_state_known check (state in ('SUBSCRIBED', 'OPTED_OUT'))
 );
@@ -255,13 +255,13 @@ create index restock_subscription_customer on restock_subscription (customer_id)
 
 -- The releases whose customers may have to be reminded, or notified of a cancellation. A row has
 -- what that email needs even if the release is deleted, and goes when the release is over.
-create table watched_release (
+create table tracked_release (
     id           uuid        not null,
     name         text        not null,
     product_ids  uuid[]      not null,
     last_opening timestamptz not null, -- when it opens to all customers
     openings     json        not null,
-    constraint watched_release_pk primary key (id)
+    constraint tracked_release_pk primary key (id)
 );
 
 -- The customers who have pressed "Remind me".
@@ -275,17 +275,17 @@ create table release_reminder (
     openings    json        not null,
     constraint release_reminder_pk primary key (release_id, customer_id),
     constraint release_reminder_of_release
-        foreign key (release_id) references watched_release (id) on delete cascade
+        foreign key (release_id) references tracked_release (id) on delete cascade
 );
 
 create index release_reminder_customer on release_reminder (customer_id);
 
 -- The releases that are about to open or are being paid. The shop is scaled by them.
-create table expected_rush (
+create table expected_peak (
     release_id uuid        not null,
     customers  bigint      not null, -- how many wanted to be notified of the release
     ends_at    timestamptz not null,
-    constraint expected_rush_pk primary key (release_id)
+    constraint expected_peak_pk primary key (release_id)
 );
 
 -- Module announcement
@@ -310,7 +310,7 @@ create table announcement (
     constraint announcement_status_known check (
         status in ('DRAFT', 'SCHEDULED', 'SENDING', 'SENT', 'STOPPED')),
     constraint announcement_has_its_time check ((status = 'DRAFT') = (send_at is null)),
-    constraint announcement_stopped_says_why check ((status = 'STOPPED') = (stop_reason is not null))
+    constraint announcement_stopped_has_reason check ((status = 'STOPPED') = (stop_reason is not null))
 );
 
 create index announcement_due on announcement (due_at) where due_at is not null;

@@ -1,60 +1,60 @@
 -- The tables of user-service, grouped by the module that writes them.
 
--- Module users
+-- Module domain
 
 -- The row is deleted with the account.
 create table user_account (
-    id                     uuid primary key,
-    version                bigint      not null,
-    created_at             timestamptz not null,
-    name                   text        not null,
-    password_hash          text        not null,
-    locale                 text        not null,
+    id                   uuid primary key,
+    version              bigint      not null,
+    created_at           timestamptz not null,
+    name                 text        not null,
+    password_hash        text        not null,
+    locale               text        not null,
     -- False while an account has the language that it was given when it was created for its owner.
-    locale_chosen          boolean     not null default true,
-    grade                  text        not null,
-    role                   text        not null,
+    locale_chosen        boolean     not null default true,
+    grade                text        not null,
+    role                 text        not null,
 
-    email                  text        not null,
+    email                text        not null,
     -- Addresses are compared by this, so that one address is one user however it is written.
-    email_key              text        not null generated always as (lower(email collate "C")) stored,
-    email_confirmed        boolean     not null,
+    email_key            text        not null generated always as (lower(email collate "C")) stored,
+    email_confirmed      boolean     not null,
     -- The confirmed address without its tag: one mailbox confirms one account.
-    confirmed_mailbox      text,
+    confirmed_mailbox    text,
     -- When an address was first confirmed.
-    confirmed_at           timestamptz,
+    confirmed_at         timestamptz,
 
     -- No birth date is stored.
-    adult                  boolean     not null default false,
+    adult                boolean     not null default false,
     -- HMAC of what the agency calls the person. It is the same for all accounts of one person.
-    identity_hash          bytea,
+    identity_hash        bytea,
     -- If a person has had several accounts, each counts in the sales and campaigns that open in its period.
-    period_from            timestamptz,
-    period_until           timestamptz,
+    period_from          timestamptz,
+    period_until         timestamptz,
 
     -- The groups are part of this row, because each event about the user carries them.
-    group_ids              uuid[]      not null default '{}',
-    note                   text,
-    imported_at            timestamptz,
-    unclaimed              boolean     not null default false,
+    group_ids            uuid[]      not null default '{}',
+    note                 text,
+    imported_at          timestamptz,
+    unclaimed            boolean     not null default false,
     -- True if the account began with a guest checkout, or was claimed by a login link.
-    began_as_guest         boolean     not null default false,
+    began_as_guest       boolean     not null default false,
 
     -- The latest decision about marketing.
     marketing_agreed     boolean,
     marketing_decided_at timestamptz,
     marketing_source     text,
-    unsubscribe_token      text,
+    unsubscribe_token    text,
 
     -- The merchant's statement, if a consent was imported without its date.
-    consent_given_where    text,
-    consent_given_until    date,
-    consent_stated_by      text, -- the name of the administrator
-    consent_stated_at      timestamptz,
+    consent_given_where  text,
+    consent_given_until  date,
+    consent_stated_by    text, -- the name of the administrator
+    consent_stated_at    timestamptz,
 
-    blocked_at             timestamptz,
-    blocked_by             text, -- the name of the member of staff
-    block_reason           text,
+    blocked_at           timestamptz,
+    blocked_by           text, -- the name of the member of staff
+    block_reason         text,
 
     constraint user_account_email_once unique (email_key),
     constraint user_account_mailbox_once unique (confirmed_mailbox),
@@ -90,7 +90,7 @@ create index user_change_changed_at on user_change (changed_at);
 -- account and signing up again during a sale is noticed without an identification agency, too.
 create table former_mailbox (
     mailbox_hash bytea primary key, -- an HMAC
-    left_at      timestamptz not null
+    released_at  timestamptz not null
 );
 
 -- Module account
@@ -167,10 +167,10 @@ create index marketing_decision_customer_id on marketing_decision (customer_id);
 -- Large paid orders, and the fewest bottles that each cancelled or adjusted order was known to have, because
 -- that event may arrive before the payment's.
 create table order_bottles (
-    order_id  uuid primary key,
-    user_id uuid references user_account (id) on delete cascade, -- null unless the order was large and paid
-    bottles   integer     not null,
-    noted_at  timestamptz not null default now() -- when the order became known
+    order_id    uuid primary key,
+    user_id     uuid references user_account (id) on delete cascade, -- null unless the order was large and paid
+    bottles     integer     not null,
+    recorded_at timestamptz not null default now() -- when the order became known
 );
 
 create index order_bottles_user on order_bottles (user_id) where user_id is not null;
@@ -190,7 +190,7 @@ create unique index customer_group_name_once on customer_group (lower(name));
 -- Identified people, so that deleting an account and signing up again during a sale is noticed.
 create table person (
     identity_hash bytea primary key,
-    left_at       timestamptz -- when the last account was found deleted
+    deleted_at    timestamptz -- when the last account was found deleted
 );
 
 -- Module staff
@@ -241,10 +241,10 @@ create table api_key (
 -- not. The pair is hashed, because people type passwords into the address field, too.
 create table password_guess (
     address_hash bytea primary key,
-    wrong        integer     not null,
+    failures     integer     not null,
     locked_until timestamptz,
     last_at      timestamptz not null,
-    constraint password_guess_wrong_is_positive check (wrong > 0)
+    constraint password_guess_failures_are_positive check (failures > 0)
 );
 
 create index password_guess_last_at on password_guess (last_at);

@@ -99,7 +99,7 @@ class ConsumerDeadlockIT {
                 () -> poll("orders", extended(older)));
 
         assertThat(statusesOf("PAYMENT_REMINDER"))
-                .containsExactly("RECIPIENT_LEFT", "RECIPIENT_LEFT");
+                .containsExactly("RECIPIENT_DELETED", "RECIPIENT_DELETED");
     }
 
     @Test
@@ -112,7 +112,7 @@ class ConsumerDeadlockIT {
                 () -> poll("customer", new CustomerDeleted(customer, 2, now)),
                 () -> poll("restock", replenished(barolo)));
 
-        assertThat(statusesOf("RESTOCK")).containsExactly("RECIPIENT_LEFT", "RECIPIENT_LEFT");
+        assertThat(statusesOf("RESTOCK")).containsExactly("RECIPIENT_DELETED", "RECIPIENT_DELETED");
     }
 
     @Test

@@ -48,7 +48,7 @@ class ExclusionReasonIT {
     }
 
     private List<String> storedReasons() {
-        return jdbc.sql("select facts ->> 'reason' from email where customer_id = ?")
+        return jdbc.sql("select content ->> 'reason' from email where customer_id = ?")
                 .param(customer.value())
                 .query(String.class)
                 .list();

@@ -391,7 +391,7 @@ class NotificationServiceIT {
         assertThat(SES.emailsTo(address).getLast().text()).contains("Address: 2 Eulji-ro");
         assertThat(
                         database.sql(
-                                        "select facts::text from email where cause = ? and status = 'PENDING'")
+                                        "select content::text from email where cause = ? and status = 'PENDING'")
                                 .param(order + "/pickup")
                                 .query(String.class)
                                 .single())
@@ -420,7 +420,7 @@ class NotificationServiceIT {
                 .anyMatch(email -> email.text().contains("222222"));
         assertThat(
                         database.sql(
-                                        "select facts ->> 'code' from email where cause = ? and status = 'PENDING'")
+                                        "select content ->> 'code' from email where cause = ? and status = 'PENDING'")
                                 .param(order + "/pickup")
                                 .query(String.class)
                                 .list())
@@ -782,13 +782,13 @@ class NotificationServiceIT {
         awaitListed(order, "WAITING_FOR_ADDRESS");
 
         USERS.send(new CustomerDeleted(customer, 2, TestClock.now()));
-        var dropped = awaitListed(order, "RECIPIENT_LEFT");
+        var dropped = awaitListed(order, "RECIPIENT_DELETED");
         // News from before they left change nothing, and neither do later orders.
         var later = newOrder();
         USERS.send(registered("Jane", "en"));
         OUTCOMES.send(completed(later));
 
-        awaitListed(later, "RECIPIENT_LEFT");
+        awaitListed(later, "RECIPIENT_DELETED");
         assertThat(dropped.has("recipient")).isFalse();
         assertThat(SES.requestsTo(address)).isEmpty();
         resend(dropped.at("/id").asString(), 409).jsonPath("$.code").isEqualTo("WRONG_STATUS");
@@ -1176,7 +1176,7 @@ class NotificationServiceIT {
         await().untilAsserted(() ->
                 assertThat(text("/actuator/prometheus"))
                         .containsPattern(
-                                "winemall_email_doubtful_total\\{kind=\"PAYMENT_REQUEST\","
+                                "winemall_email_attempts_in_doubt_total\\{kind=\"PAYMENT_REQUEST\","
                                         + "[^}]*} 1\\.0")
                         .containsPattern("winemall_email_in_doubt\\{[^}]*} 1\\.0"));
         assertThat(SES.requestsTo(address)).hasSize(1);
@@ -1371,7 +1371,7 @@ class NotificationServiceIT {
     }
 
     private List<Long> amountOfReminder() {
-        return jdbc.sql("select (facts ->> 'amount')::bigint from email where cause = ?")
+        return jdbc.sql("select (content ->> 'amount')::bigint from email where cause = ?")
                 .param(order.toString())
                 .query(Long.class)
                 .list();
@@ -1389,7 +1389,7 @@ class NotificationServiceIT {
         await().until(
                         () ->
                                 jdbc.sql(
-                                                "select facts ->> 'paymentDueAt' from email where cause = ? and kind = 'PAYMENT_REQUEST'")
+                                                "select content ->> 'paymentDueAt' from email where cause = ? and kind = 'PAYMENT_REQUEST'")
                                         .param(order.toString())
                                         .query(String.class)
                                         .single(),
@@ -1406,7 +1406,7 @@ class NotificationServiceIT {
     private List<String> unsentAboutOrder() {
         return jdbc.sql(
                         """
-                        select concat_ws(' ', kind, facts ->> 'code') from email
+                        select concat_ws(' ', kind, content ->> 'code') from email
                         where cause = ? and status in ('WAITING_FOR_ADDRESS', 'PENDING')
                         """)
                 .param(order.toString())

@@ -120,7 +120,7 @@ class RemindersAndAnnouncementsIT {
     void the_peak_is_reported_from_before_the_reminders_until_after_the_payments(
             @Autowired PeakLoadGauges gauges, @Autowired MeterRegistry meters) {
         SERVICES.sales.keySet().retainAll(List.of(release));
-        jdbc.sql("delete from expected_rush").update();
+        jdbc.sql("delete from expected_peak").update();
         assertPeak(gauges, meters, 0, 0);
 
         opensIn(Duration.ofMinutes(29));
@@ -157,7 +157,7 @@ class RemindersAndAnnouncementsIT {
         var content =
                 JsonMapper.shared()
                         .readTree(
-                                jdbc.sql("select facts::text from email where customer_id = ?")
+                                jdbc.sql("select content::text from email where customer_id = ?")
                                         .param(customer.value())
                                         .query(String.class)
                                         .single());
@@ -401,7 +401,7 @@ class RemindersAndAnnouncementsIT {
         awaitProgress(path, "content::text like '%Riserva%'");
         assertThat(
                         jdbc.sql(
-                                        "select count(*) from email where cause = ? and facts::text like '%Riserva%'")
+                                        "select count(*) from email where cause = ? and content::text like '%Riserva%'")
                                 .param(idIn(path) + "/announcement")
                                 .query(Long.class)
                                 .single())
@@ -521,8 +521,8 @@ class RemindersAndAnnouncementsIT {
             PeakLoadGauges gauges, MeterRegistry meters, double releases, double customers) {
         gauges.forecast();
         gauges.count();
-        assertThat(meters.get("winemall.rush.releases").gauge().value()).isEqualTo(releases);
-        assertThat(meters.get("winemall.rush.customers").gauge().value()).isEqualTo(customers);
+        assertThat(meters.get("winemall.peak.releases").gauge().value()).isEqualTo(releases);
+        assertThat(meters.get("winemall.peak.customers").gauge().value()).isEqualTo(customers);
     }
 
     private void opensIn(Duration time) {
@@ -561,7 +561,7 @@ class RemindersAndAnnouncementsIT {
     private List<CustomerId> users(int count, boolean agreed) {
         return jdbc.sql(
                         """
-                        insert into customer (id, version, email, name, locale, has_left, groups,
+                        insert into customer (id, version, email, name, locale, deleted, groups,
                                               marketing_consent_at, unsubscribe_token)
                         select id, 1, id || '@example.com', 'Jane', 'en', false, array[:group::uuid],
                                case when :agreed then now() end, case when :agreed then id end

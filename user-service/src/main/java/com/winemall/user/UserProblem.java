@@ -52,8 +52,8 @@ public interface UserProblem {
     Problem FRESH_LOGIN_REQUIRED =
             new Problem("FRESH_LOGIN_REQUIRED", 403, "This needs a new login at the provider");
 
-    Problem PASSKEY_REFUSED =
-            new Problem("PASSKEY_REFUSED", 401, "The passkey response is not valid");
+    Problem PASSKEY_REJECTED =
+            new Problem("PASSKEY_REJECTED", 401, "The passkey response is not valid");
     Problem PASSKEY_UNKNOWN = new Problem("PASSKEY_UNKNOWN", 401, "No account has this passkey");
     Problem TOO_MANY_PASSKEYS =
             new Problem("TOO_MANY_PASSKEYS", 409, "The account has too many passkeys");

@@ -9,7 +9,7 @@ import com.winemall.notification.webhook.WebhookDescriptionCustomizer;
 import com.winemall.order.settings.SettingSchemaConverter;
 import com.winemall.product.catalogue.ProductSchemaCustomizer;
 import com.winemall.starter.openapi.OpenApiAutoConfiguration;
-import com.winemall.user.users.ConstraintSchemaCustomizer;
+import com.winemall.user.domain.ConstraintSchemaCustomizer;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;

@@ -149,11 +149,11 @@ class ChartTest {
                 """
                 tests:
                   - input_series:
-                      - {series: 'winemall_rush_releases{namespace="winemall", pod="a"}', values: '%1$d'}
-                      - {series: 'winemall_rush_releases{namespace="winemall", pod="b"}', values: '%1$d'}
-                      - {series: 'winemall_rush_customers{namespace="winemall", pod="a"}', values: '%2$d'}
-                      - {series: 'winemall_rush_customers{namespace="winemall", pod="b"}', values: '%2$d'}
-                      - {series: 'winemall_rush_customers{namespace="other"}', values: '90000'}
+                      - {series: 'winemall_peak_releases{namespace="winemall", pod="a"}', values: '%1$d'}
+                      - {series: 'winemall_peak_releases{namespace="winemall", pod="b"}', values: '%1$d'}
+                      - {series: 'winemall_peak_customers{namespace="winemall", pod="a"}', values: '%2$d'}
+                      - {series: 'winemall_peak_customers{namespace="winemall", pod="b"}', values: '%2$d'}
+                      - {series: 'winemall_peak_customers{namespace="other"}', values: '90000'}
                     interval: 1m
                     promql_expr_test:
                       - {expr: '%3$s', eval_time: 1m, exp_samples: [{labels: '{}', value: %4$d}]}

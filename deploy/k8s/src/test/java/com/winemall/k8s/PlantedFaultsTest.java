@@ -364,8 +364,8 @@ class PlantedFaultsTest {
                         it ->
                                 it.the("ScaledObject", "gateway")
                                         .object("/spec/triggers/0/metadata")
-                                        .put("query", "max(winemall_rush_visitors{})"),
-                        "ScaledObject/gateway queries winemall_rush_visitors, which is no metric"),
+                                        .put("query", "max(winemall_peak_visitors{})"),
+                        "ScaledObject/gateway queries winemall_peak_visitors, which is no metric"),
                 fault(
                         "more instances than partitions",
                         OPERATORS,

@@ -74,7 +74,7 @@ class AnnouncedSaleRepository {
     List<NotifiedCustomer> notifiedCustomers(TrackedSale tracked) {
         return jdbc.sql(
                         """
-                        select distinct on (customer_id) customer_id as customer, facts -> 'sale' as sale
+                        select distinct on (customer_id) customer_id as customer, content -> 'sale' as sale
                         from email
                         where cause = any(array(
                                   select id || '/announcement' from announcement
@@ -82,8 +82,8 @@ class AnnouncedSaleRepository {
                                   union all
                                   select :id || '/correction/' || generate_series(0, :moves)))
                           and kind = 'ANNOUNCEMENT' and status in ('SENDING', 'SENT', 'IN_DOUBT')
-                          and facts ->> 'sale' is not null
-                        order by customer_id, coalesce(sent_at, handed_at) desc nulls first
+                          and content ->> 'sale' is not null
+                        order by customer_id, coalesce(sent_at, submitted_at) desc nulls first
                         """)
                 .param("id", tracked.sale().id().toString())
                 .param("moves", tracked.moves())

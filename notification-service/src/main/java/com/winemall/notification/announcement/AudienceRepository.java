@@ -15,7 +15,7 @@ import org.springframework.stereotype.Repository;
 class AudienceRepository {
 
     private static final String IN_GROUP =
-            "not has_left and (:group::uuid is null or :group::uuid = any(groups))";
+            "not deleted and (:group::uuid is null or :group::uuid = any(groups))";
 
     private static final String IS_ELIGIBLE =
             """
@@ -53,9 +53,9 @@ class AudienceRepository {
     Size size(@Nullable UUID group) {
         return jdbc.sql(
                         """
-                        select count(*) filter (where gets_it) as recipients,
-                               count(*) filter (where not gets_it) as left_out
-                        from (select %s as gets_it from customer where %s) as members
+                        select count(*) filter (where eligible) as recipients,
+                               count(*) filter (where not eligible) as left_out
+                        from (select %s as eligible from customer where %s) as members
                         """
                                 .formatted(IS_ELIGIBLE, IN_GROUP))
                 .param("group", group)

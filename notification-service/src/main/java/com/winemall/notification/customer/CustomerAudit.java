@@ -15,7 +15,7 @@ class CustomerAudit {
                 "customers",
                 """
                 select id, version,
-                       case when has_left then array['DELETION'] else array_remove(array[
+                       case when deleted then array['DELETION'] else array_remove(array[
                            'ACCOUNT',
                            'PROFILE ' || left(encode(sha256(convert_to(concat_ws(
                                ' ', email, name, lower(locale), groups, unconfirmed,
@@ -37,7 +37,7 @@ class CustomerAudit {
                 """
                 select id, version, array['ACCOUNT'] as items
                 from customer
-                where id > :after and (:all or id = any(:ids::uuid[])) and not has_left
+                where id > :after and (:all or id = any(:ids::uuid[])) and not deleted
                 order by id
                 limit :limit
                 """);

@@ -41,46 +41,46 @@ class CustomerRepository {
         // The date of a renewal stays as long as the consent is the same.
         jdbc.sql(
                         """
-                        insert into customer (id, version, email, name, locale, has_left, groups,
+                        insert into customer (id, version, email, name, locale, deleted, groups,
                                               unclaimed, unconfirmed, marketing_consent_at,
-                                              unsubscribe_token, consent_renewal_at, refuses_marketing,
+                                              unsubscribe_token, consent_renewal_at, marketing_opted_out,
                                               minor)
-                        select id, version, email, name, locale, has_left, groups::uuid[],
-                               unclaimed, unconfirmed, consent_at, token, renewal_at, refuses, minor
+                        select id, version, email, name, locale, deleted, groups::uuid[],
+                               unclaimed, unconfirmed, consent_at, token, renewal_at, opted_out, minor
                         from unnest(:ids::uuid[], :versions::bigint[], :emails::text[],
-                                    :names::text[], :locales::text[], :lefts::boolean[],
+                                    :names::text[], :locales::text[], :deleted::boolean[],
                                     :groups::text[], :unclaimed::boolean[], :unconfirmed::boolean[],
                                     :consents::timestamptz[], :tokens::text[],
-                                    :renewals::timestamptz[], :refusals::boolean[], :minors::boolean[])
-                             as changed (id, version, email, name, locale, has_left, groups,
-                                         unclaimed, unconfirmed, consent_at, token, renewal_at, refuses, minor)
+                                    :renewals::timestamptz[], :optOuts::boolean[], :minors::boolean[])
+                             as changed (id, version, email, name, locale, deleted, groups,
+                                         unclaimed, unconfirmed, consent_at, token, renewal_at, opted_out, minor)
                         order by id
                         on conflict (id) do update
                         set version = excluded.version,
                             email = excluded.email,
                             name = excluded.name,
                             locale = excluded.locale,
-                            has_left = excluded.has_left,
+                            deleted = excluded.deleted,
                             groups = excluded.groups,
                             unclaimed = excluded.unclaimed,
                             unconfirmed = excluded.unconfirmed,
                             marketing_consent_at = excluded.marketing_consent_at,
                             unsubscribe_token = excluded.unsubscribe_token,
-                            refuses_marketing = excluded.refuses_marketing,
+                            marketing_opted_out = excluded.marketing_opted_out,
                             minor = excluded.minor,
                             consent_renewal_at = case
                                 when customer.marketing_consent_at = excluded.marketing_consent_at
                                 then customer.consent_renewal_at
                                 else excluded.consent_renewal_at end
                         where customer.version < excluded.version
-                        returning id, has_left
+                        returning id, deleted
                         """)
                 .param("ids", texts(customers, StoredCustomer::id))
                 .param("versions", longs(customers, StoredCustomer::version))
                 .param("emails", texts(customers, StoredCustomer::email))
                 .param("names", texts(customers, StoredCustomer::name))
                 .param("locales", texts(customers, StoredCustomer::locale))
-                .param("lefts", booleans(customers, StoredCustomer::isDeleted))
+                .param("deleted", booleans(customers, StoredCustomer::isDeleted))
                 .param("groups", texts(customers, CustomerRepository::groupsAsArray))
                 .param(
                         "unclaimed",
@@ -89,7 +89,7 @@ class CustomerRepository {
                         "unconfirmed",
                         booleans(customers, customer -> customer.accountState().unconfirmed()))
                 .param("consents", ofConsent(customers, MarketingDecision::at))
-                .param("refusals", booleans(customers, StoredCustomer::hasOptedOut))
+                .param("optOuts", booleans(customers, StoredCustomer::hasOptedOut))
                 .param("minors", booleans(customers, StoredCustomer::isMinor))
                 .param("tokens", ofConsent(customers, MarketingDecision::unsubscribeToken))
                 .param(
@@ -97,7 +97,7 @@ class CustomerRepository {
                         ofConsent(customers, consent -> ConsentRenewalJob.next(consent.at(), now)))
                 .query(row -> {
                     var id = new CustomerId(row.getObject("id", UUID.class));
-                    (row.getBoolean("has_left") ? deleted : reachable).add(id);
+                    (row.getBoolean("deleted") ? deleted : reachable).add(id);
                 });
         return new Changed(reachable, deleted);
     }
@@ -117,7 +117,7 @@ class CustomerRepository {
 
     /// Returns those of the customers who have deleted their accounts.
     Set<CustomerId> findDeleted(Collection<CustomerId> customers) {
-        return jdbc.sql("select id from customer where id = any(:ids::uuid[]) and has_left")
+        return jdbc.sql("select id from customer where id = any(:ids::uuid[]) and deleted")
                 .param("ids", texts(customers, id -> id))
                 .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
                 .set();

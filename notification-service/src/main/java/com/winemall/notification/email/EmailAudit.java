@@ -92,16 +92,16 @@ class EmailAudit {
                 select id, array(
                            select concat_ws(' ', kind, case kind
                                when 'ORDER_READY' then
-                                   floor(extract(epoch from (facts ->> 'collectBy')::timestamptz))::text
-                               when 'ORDER_SHIPPED' then facts #>> '{parcels,0,trackingNumber}'
+                                   floor(extract(epoch from (content ->> 'collectBy')::timestamptz))::text
+                               when 'ORDER_SHIPPED' then content #>> '{parcels,0,trackingNumber}'
                                when 'ORDER_REFUNDED' then
-                                   (facts ->> 'amount') || ' '
-                                   || row_number() over (partition by kind, facts ->> 'amount')
+                                   (content ->> 'amount') || ' '
+                                   || row_number() over (partition by kind, content ->> 'amount')
                                when 'WITHDRAWAL_CONFIRMED' then
-                                   floor(extract(epoch from (facts ->> 'requestedAt')::timestamptz) * 1000)::text
+                                   floor(extract(epoch from (content ->> 'requestedAt')::timestamptz) * 1000)::text
                                when 'ALLOCATION_OFFERED' then customer_id::text end)
                            from email
-                           where cause between wanted.id::text and wanted.id || '/z'
+                           where cause between requested.id::text and requested.id || '/z'
                              and kind in (%1$s)) as items
                 from (select unnest(:ids::uuid[])
                       union
@@ -109,7 +109,7 @@ class EmailAudit {
                       from (select cause from email
                             where :all and cause > :after::text || '/z' and kind in (%1$s)
                             order by cause
-                            limit :limit) as page) as wanted (id)
+                            limit :limit) as page) as requested (id)
                 order by id
                 """
                         .formatted(

@@ -88,7 +88,7 @@ public class EmailQueryRepository {
     public Optional<StoredContent> content(EmailId id) {
         return jdbc.sql(
                         """
-                        select m.kind, m.facts as json, c.name, coalesce(m.language, c.locale) as language,
+                        select m.kind, m.content as json, c.name, coalesce(m.language, c.locale) as language,
                                nullif(m.sent_text, '') as sent_text
                         from email m
                         left join customer c on c.id = m.customer_id
@@ -149,11 +149,11 @@ public class EmailQueryRepository {
         jdbc.sql(
                         """
                         select kind, count(*) as emails,
-                               extract(epoch from :now - min(asked_at)
+                               extract(epoch from :now - min(first_due_at)
                                        filter (where priority <> :beyondShare)) as oldest_age
                         from email
                         where status in ('PENDING', 'SENDING')
-                          and asked_at <= :now
+                          and first_due_at <= :now
                           and priority in (%s)
                           and due_at <= greatest(:now, now()) + interval '5 minutes'
                           and kind = any(:kinds::text[])
@@ -211,13 +211,13 @@ public class EmailQueryRepository {
         if (!orders.isEmpty()) {
             jdbc.sql(
                             """
-                            select wanted.id, newest.facts ->> :name as due_at
-                            from unnest(:orders::text[]) as wanted (id),
-                                 lateral (select facts
+                            select requested.id, newest.content ->> :name as due_at
+                            from unnest(:orders::text[]) as requested (id),
+                                 lateral (select content
                                           from email
-                                          where cause between wanted.id and wanted.id || '/z'
+                                          where cause between requested.id and requested.id || '/z'
                                             and kind = any(:kinds::text[])
-                                          order by told_version desc
+                                          order by source_version desc
                                           limit 1) as newest
                             """)
                     .param("name", name)

@@ -49,13 +49,13 @@ public class EmailRecipientRepository {
         return jdbc.sql(
                         """
                         with overlooked as materialized (
-                            select m.id, c.has_left
+                            select m.id, c.deleted
                             from email m
                             join customer c on c.id = m.customer_id
                             where m.status = 'WAITING_FOR_ADDRESS'
                             for no key update of m skip locked)
                         update email m
-                        set status = case when has_left then 'RECIPIENT_LEFT' else 'PENDING' end,
+                        set status = case when deleted then 'RECIPIENT_DELETED' else 'PENDING' end,
                             due_at = greatest(m.due_at, :now)
                         from overlooked
                         where m.id = overlooked.id
@@ -72,9 +72,9 @@ public class EmailRecipientRepository {
         jdbc.sql(
                         """
                         update email
-                        set status = 'RECIPIENT_LEFT', claim = null, handed_at = null
+                        set status = 'RECIPIENT_DELETED', claim = null, submitted_at = null
                         where (status in ('WAITING_FOR_ADDRESS', 'PENDING', 'IN_DOUBT')
-                               or status = 'SENDING' and handed_at is null)
+                               or status = 'SENDING' and submitted_at is null)
                           and customer_id = any(:customers::uuid[])
                         """)
                 .param("customers", texts(customers, id -> id))

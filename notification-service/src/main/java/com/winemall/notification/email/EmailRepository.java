@@ -56,62 +56,62 @@ public class EmailRepository {
         }
         return jdbc.sql(
                         """
-                        insert into email (id, kind, cause, told_by, told_version, customer_id,
-                                          address, language, facts, status, due_at, asked_at,
+                        insert into email (id, kind, cause, source_service, source_version, customer_id,
+                                          address, language, content, status, due_at, first_due_at,
                                           expires_at, created_at, priority)
-                        select wanted.id, wanted.kind, wanted.cause, wanted.told_by,
-                               wanted.told_version, wanted.customer_id, wanted.address,
-                               wanted.language,
-                               case when c.has_left then %s else wanted.facts end,
+                        select incoming.id, incoming.kind, incoming.cause, incoming.source_service,
+                               incoming.source_version, incoming.customer_id, incoming.address,
+                               incoming.language,
+                               case when c.deleted then %s else incoming.content end,
                                case when %s then 'WITHDRAWN'
-                                    when wanted.address is not null then 'PENDING'
+                                    when incoming.address is not null then 'PENDING'
                                     when c.id is null then 'WAITING_FOR_ADDRESS'
-                                    when c.has_left then 'RECIPIENT_LEFT'
+                                    when c.deleted then 'RECIPIENT_DELETED'
                                     else 'PENDING'
                                end,
-                               coalesce(wanted.due_at, :now + row_number() over written * interval '1 microsecond'),
-                               coalesce(wanted.due_at, :now), wanted.expires_at, :now,
-                               case when wanted.customer_id is null then wanted.priority
+                               coalesce(incoming.due_at, :now + row_number() over written * interval '1 microsecond'),
+                               coalesce(incoming.due_at, :now), incoming.expires_at, :now,
+                               case when incoming.customer_id is null then incoming.priority
                                     when recent.emails + row_number() over (
-                                             partition by wanted.customer_id order by wanted.id)
+                                             partition by incoming.customer_id order by incoming.id)
                                          > :share then :beyondShare
                                     when c.unconfirmed is not false
-                                        then greatest(wanted.priority, :unconfirmed)
-                                    else wanted.priority
+                                        then greatest(incoming.priority, :unconfirmed)
+                                    else incoming.priority
                                end
                         from unnest(:ids::uuid[], :kinds::text[], :causes::text[],
                                     :sources::text[], :versions::bigint[], :customers::uuid[],
                                     :addresses::text[], :languages::text[], :contents::json[],
                                     :dues::timestamptz[], :expiries::timestamptz[],
                                     :priorities::integer[])
-                             as wanted (id, kind, cause, told_by, told_version, customer_id,
-                                        address, language, facts, due_at, expires_at, priority)
-                        left join customer c on c.id = wanted.customer_id
+                             as incoming (id, kind, cause, source_service, source_version, customer_id,
+                                        address, language, content, due_at, expires_at, priority)
+                        left join customer c on c.id = incoming.customer_id
                         cross join lateral (
                             select count(*) as emails
                             from (select from email
-                                  where customer_id = wanted.customer_id
+                                  where customer_id = incoming.customer_id
                                     and created_at > :now - interval '1 hour'
                                   order by created_at desc
                                   limit :share) as newest) as recent
-                        where (wanted.told_by is null or wanted.kind = any(:neverOutdated::text[])
+                        where (incoming.source_service is null or incoming.kind = any(:neverOutdated::text[])
                                or not exists (select 1
                                               from email newer
-                                              where newer.cause = wanted.cause
-                                                and newer.told_by = wanted.told_by
-                                                and newer.told_version > wanted.told_version))
-                          and (wanted.address is null or wanted.language is not null
-                               or not exists (select 1 from email told
-                                              where told.cause = wanted.cause and told.kind = wanted.kind))
+                                              where newer.cause = incoming.cause
+                                                and newer.source_service = incoming.source_service
+                                                and newer.source_version > incoming.source_version))
+                          and (incoming.address is null or incoming.language is not null
+                               or not exists (select 1 from email existing
+                                              where existing.cause = incoming.cause and existing.kind = incoming.kind))
                         window written as (
-                            order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id)
-                        order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id
+                            order by incoming.cause, incoming.source_version, incoming.customer_id, incoming.id)
+                        order by incoming.cause, incoming.source_version, incoming.customer_id, incoming.id
                         on conflict on constraint email_once_for_cause_and_addressee do nothing
                         returning id
                         """
                                 .formatted(
                                         EmailRetention.ANONYMIZED_CONTENT,
-                                        OrderReminderRepository.isSettled("wanted", "0")))
+                                        OrderReminderRepository.isSettled("incoming", "0")))
                 .param("now", utc(clock.instant()))
                 .param("ids", texts(emails, Email::id))
                 .param("kinds", texts(emails, Email::kind))

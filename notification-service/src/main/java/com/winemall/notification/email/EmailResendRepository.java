@@ -33,7 +33,7 @@ public class EmailResendRepository {
                                     left join customer c on c.id = m.customer_id
                                     where m.id = :id
                                       and m.status in ('SENT', 'FAILED', 'IN_DOUBT', 'SUPPRESSED')
-                                      and not coalesce(c.has_left, false)
+                                      and not coalesce(c.deleted, false)
                                       and not exists (
                                           select 1
                                           from email_suppression s
@@ -44,8 +44,8 @@ public class EmailResendRepository {
                                 again as (
                                     update email m
                                     set status = 'PENDING', attempts = 0, claim = null,
-                                        handed_at = null, priority = default,
-                                        due_at = :now, asked_at = :now
+                                        submitted_at = null, priority = default,
+                                        due_at = :now, first_due_at = :now
                                     from before
                                     where m.id = before.id)
                                 insert into email_resend (

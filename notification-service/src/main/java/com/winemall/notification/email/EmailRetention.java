@@ -28,12 +28,12 @@ public class EmailRetention implements RetentionPolicyProvider {
                     .filter(it -> !PersonalField.of(it).isEmpty())
                     .toList();
 
-    /// The SQL expression for the `facts` of an email to a former customer: each [PersonalField] of
+    /// The SQL expression for the `content` of an email to a former customer: each [PersonalField] of
     /// its `kind` is erased.
     static final String ANONYMIZED_CONTENT =
             WITH_PERSONAL_FIELDS.stream()
                     .map(it -> "when '%s' then %s::json".formatted(it, erasedContent(it)))
-                    .collect(Collectors.joining(" ", "case kind ", " else facts end"));
+                    .collect(Collectors.joining(" ", "case kind ", " else content end"));
 
     /// An SQL list. With literals, PostgreSQL can use the partial index `email_notice_age`.
     private static final String ABOUT_ORDERS =
@@ -67,12 +67,12 @@ public class EmailRetention implements RetentionPolicyProvider {
                             left join customer using (id)),
                         suppressed as (
                             delete from email_suppression using former where address = email),
-                        told as (
+                        erased as (
                             update email
                             set last_error = 'deleted with the account'
                             from former
                             where customer_id = former.id::uuid and last_error is not null),
-                        told_before as (
+                        erased_resends as (
                             update email_resend
                             set previous_error = 'deleted with the account'
                             from email, former
@@ -93,7 +93,7 @@ public class EmailRetention implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         update email
-                        set facts = %s
+                        set content = %s
                         where customer_id = any(:customers::uuid[]) and kind = any(:kinds::text[])
                         """
                                 .formatted(ANONYMIZED_CONTENT))
@@ -107,7 +107,7 @@ public class EmailRetention implements RetentionPolicyProvider {
     }
 
     private static String erasedContent(EmailKind kind) {
-        var content = "facts::jsonb";
+        var content = "content::jsonb";
         for (var field : PersonalField.of(kind)) {
             var path = "'{" + String.join(",", field.path()) + "}'";
             content =
@@ -121,7 +121,7 @@ public class EmailRetention implements RetentionPolicyProvider {
     private static String replacedIfPresent(String content, String path, String replacement) {
         return """
         jsonb_set_lax(%1$s, %2$s,
-            case when facts::jsonb #>> %2$s is not null then '"%3$s"'::jsonb end,
+            case when content::jsonb #>> %2$s is not null then '"%3$s"'::jsonb end,
             false, 'return_target')
         """
                 .formatted(content, path, replacement);

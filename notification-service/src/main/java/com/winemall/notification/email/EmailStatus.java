@@ -22,5 +22,5 @@ public enum EmailStatus {
     /// The address had a permanent bounce or a complaint; see `last_error`.
     SUPPRESSED,
     /// The customer's account was deleted.
-    RECIPIENT_LEFT
+    RECIPIENT_DELETED
 }

@@ -126,7 +126,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         update email
-                        set due_at = paying.until, asked_at = paying.until
+                        set due_at = paying.until, first_due_at = paying.until
                         from unnest(:orders::text[], :times::timestamptz[]) as paying (order_id, until)
                         where cause = paying.order_id and kind in (%s)
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING')
@@ -179,8 +179,8 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         update email
-                        set facts = (facts::jsonb || :store::jsonb)::json, told_version = :version
-                        where cause = :cause and told_version < :version
+                        set content = (content::jsonb || :store::jsonb)::json, source_version = :version
+                        where cause = :cause and source_version < :version
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING')
                         """)
                 .param("store", JsonMapper.shared().writeValueAsString(store))
@@ -197,10 +197,10 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         update email
-                        set facts = jsonb_set(facts::jsonb, '{amount}', to_jsonb(:amount::bigint))::json,
-                            told_version = :version
+                        set content = jsonb_set(content::jsonb, '{amount}', to_jsonb(:amount::bigint))::json,
+                            source_version = :version
                         where cause = :order and kind = 'OFFLINE_PAYMENT_REMINDER'
-                          and told_version < :version
+                          and source_version < :version
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
                         """)
                 .param("amount", request.amount())
@@ -224,9 +224,9 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         update email
-                        set facts = jsonb_set(facts::jsonb, array[:fact::text],
+                        set content = jsonb_set(content::jsonb, array[:field::text],
                                               to_jsonb(extended.due_text))::json,
-                            due_at = due_at + delay, asked_at = asked_at + delay,
+                            due_at = due_at + delay, first_due_at = first_due_at + delay,
                             expires_at = case when expires_at is not null then extended.due end
                         from (
                             select id as locked_id, due_text, due_text::timestamptz as due,
@@ -235,15 +235,15 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                                         then due_text::timestamptz - expires_at
                                         else interval '0'
                                    end as delay
-                            from unnest(:orders::text[], :dues::text[]) as wanted (order_id, due_text)
+                            from unnest(:orders::text[], :dues::text[]) as requested (order_id, due_text)
                             join email on cause in (order_id, order_id || '/pickup')
                             where kind = any(:kinds::text[])
-                              and (facts ->> :fact::text)::timestamptz < due_text::timestamptz
+                              and (content ->> :field::text)::timestamptz < due_text::timestamptz
                             order by id
                             for update of email) as extended
                         where id = locked_id
                         """)
-                .param("fact", field)
+                .param("field", field)
                 .param("kinds", texts(kinds, kind -> kind))
                 .param("orders", texts(latest.keySet(), id -> id))
                 .param("dues", texts(latest.values(), due -> due))
@@ -256,7 +256,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         delete from email
-                        where cause = :cause and told_version < :version and expires_at is not null
+                        where cause = :cause and source_version < :version and expires_at is not null
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING')
                           and not exists (select from email_resend where email_id = email.id)
                         """)

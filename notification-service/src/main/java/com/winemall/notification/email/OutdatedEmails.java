@@ -32,9 +32,9 @@ public final class OutdatedEmails {
             """
             (earlier.kind in (%s, 'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'PAYMENT_REMINDER',
                               'OFFLINE_PAYMENT_REMINDER')
-             or earlier.kind = 'MONEY_RECORDED' and earlier.facts ->> 'missing' is not null
+             or earlier.kind = 'MONEY_RECORDED' and earlier.content ->> 'missing' is not null
              or earlier.kind = 'ORDER_PAID' and later.kind = 'PAYMENT_INSTRUCTIONS')
-            and (later.told_by <> earlier.told_by or later.told_version > earlier.told_version)
+            and (later.source_service <> earlier.source_service or later.source_version > earlier.source_version)
             """
                     .formatted(HOW_TO_PAY);
 
@@ -53,11 +53,11 @@ public final class OutdatedEmails {
                          then earlier.kind in ('WAIT_STARTED', 'WAITLIST_CLOSED', 'ALLOCATION_OFFERED',
                                                'ALLOCATION_REMINDER', 'ALLOCATION_REQUEST_NOT_GRANTED',
                                                'BALLOT_LOST', 'BALLOT_ENTERED', 'BALLOT_LISTED')
-                              and later.facts ->> 'othersStay' is distinct from 'true'
+                              and later.content ->> 'othersStay' is distinct from 'true'
                      when later.kind = 'WAITLIST_CLOSED'
                          then earlier.kind = 'WAIT_STARTED'
                               and (later.cause = earlier.cause
-                                   or later.facts ->> 'forCoupon' = 'true')
+                                   or later.content ->> 'forCoupon' = 'true')
                      when later.kind = 'ORDER_COLLECTED' then earlier.kind in (%s)
                      when later.kind in (%s, %s) then %s
                      else false end

@@ -27,7 +27,7 @@ public class UnsentEmailRepository {
             """
             update email
             set status = 'WITHDRAWN', claim = null
-            where handed_at is null and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
+            where submitted_at is null and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
             """;
 
     private final JdbcClient jdbc;
@@ -59,7 +59,7 @@ public class UnsentEmailRepository {
     /// Replaces the content of the emails about this cause that still wait.
     public void rewrite(String cause, EmailContent content) {
         jdbc.sql(
-                        "update email set facts = :content::json where cause = :cause and status = 'PENDING'")
+                        "update email set content = :content::json where cause = :cause and status = 'PENDING'")
                 .param("cause", cause)
                 .param("content", json.writeValueAsString(content))
                 .update();
@@ -73,15 +73,15 @@ public class UnsentEmailRepository {
         return jdbc.sql(
                         """
                         update email paid
-                        set facts = (paid.facts::jsonb || jsonb_build_object(
+                        set content = (paid.content::jsonb || jsonb_build_object(
                                 'invoiceNumber', invoice.number,
                                 'attachedInvoice', invoice.id))::json,
                             due_at = least(paid.due_at, :now),
-                            asked_at = least(paid.asked_at, :now)
+                            first_due_at = least(paid.first_due_at, :now)
                         from unnest(:ids::uuid[], :orders::text[], :numbers::text[])
                              as invoice (id, order_id, number)
                         where paid.cause = invoice.order_id and paid.kind = 'ORDER_PAID'
-                          and paid.attempts = 0 and paid.facts ->> 'invoiceNumber' is null
+                          and paid.attempts = 0 and paid.content ->> 'invoiceNumber' is null
                           and paid.status in ('WAITING_FOR_ADDRESS', 'PENDING')
                           and not exists (select from email own
                                           where own.cause = order_id || '/invoice/' || invoice.id)

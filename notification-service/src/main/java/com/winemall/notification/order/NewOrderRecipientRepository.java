@@ -42,11 +42,11 @@ class NewOrderRecipientRepository {
     void replace(List<String> addresses) {
         jdbc.sql(
                         """
-                        with wanted as (select lower(unnest(:addresses::text[])) as address),
+                        with requested as (select lower(unnest(:addresses::text[])) as address),
                              removed as (delete from new_order_recipient
-                                         where address not in (select address from wanted))
+                                         where address not in (select address from requested))
                         insert into new_order_recipient (address, since)
-                        select address, :now from wanted
+                        select address, :now from requested
                         on conflict do nothing
                         """)
                 .param("now", utc(clock.instant()))

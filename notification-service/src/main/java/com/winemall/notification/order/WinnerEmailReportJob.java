@@ -73,15 +73,15 @@ class WinnerEmailReportJob implements PollingJob {
         var reports =
                 jdbc.sql(
                                 """
-                                with done as materialized (
+                                with finished as materialized (
                                     select id from email
                                     where awaited
                                       and status not in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
                                     limit :max
                                     for update skip locked)
                                 update email set awaited = false
-                                from done
-                                where email.id = done.id
+                                from finished
+                                where email.id = finished.id
                                 returning cause, coalesce(sent_at, :now) as at
                                 """)
                         .param("now", utc(clock.instant()))
@@ -96,7 +96,7 @@ class WinnerEmailReportJob implements PollingJob {
     }
 
     private static Outgoing report(String order, OffsetDateTime at) {
-        var id = new CommandId(order + "/told");
+        var id = new CommandId(order + "/notified");
         var reply = new WinnerNotified(id, new OrderId(UUID.fromString(order)), at.toInstant());
         return Outgoing.to(Topics.ORDER_REPLIES, id.value(), reply);
     }

@@ -26,7 +26,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /// Reports to an autoscaler the releases that are about to open or are being paid. They are stored in
-/// `expected_rush`, so that all instances report the same, also while order-service is too busy to
+/// `expected_peak`, so that all instances report the same, also while order-service is too busy to
 /// respond, and after a release has ended and its reminders are deleted.
 @Component
 public class PeakLoadGauges implements RetentionPolicyProvider {
@@ -57,8 +57,8 @@ public class PeakLoadGauges implements RetentionPolicyProvider {
         this.emails = emails;
         this.currentSettings = currentSettings;
         this.clock = clock;
-        Gauge.builder("winemall.rush.releases", () -> forecast.releases()).register(meters);
-        Gauge.builder("winemall.rush.customers", () -> forecast.customers()).register(meters);
+        Gauge.builder("winemall.peak.releases", () -> forecast.releases()).register(meters);
+        Gauge.builder("winemall.peak.customers", () -> forecast.customers()).register(meters);
         gauges.refresh(GaugePoller.INTERVAL, this::count);
     }
 
@@ -77,7 +77,7 @@ public class PeakLoadGauges implements RetentionPolicyProvider {
                 jdbc.sql(
                                 """
                                 select count(*) as releases, coalesce(sum(customers), 0) as customers
-                                from expected_rush
+                                from expected_peak
                                 where ends_at > ?
                                 """)
                         .param(utc(clock.instant()))
@@ -88,7 +88,7 @@ public class PeakLoadGauges implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.forTable("expected_rush", "ends_at < :before", Duration.ZERO));
+                RetentionPolicy.forTable("expected_peak", "ends_at < :before", Duration.ZERO));
     }
 
     private void storeIfNear(SaleLookup release) {
@@ -102,10 +102,10 @@ public class PeakLoadGauges implements RetentionPolicyProvider {
     private void store(SaleId release, long customers, Instant end) {
         jdbc.sql(
                         """
-                        insert into expected_rush as known (release_id, customers, ends_at)
+                        insert into expected_peak as stored (release_id, customers, ends_at)
                         values (?, ?, ?)
                         on conflict (release_id) do update
-                        set customers = greatest(known.customers, excluded.customers),
+                        set customers = greatest(stored.customers, excluded.customers),
                             ends_at = excluded.ends_at
                         """)
                 .param(release.value())

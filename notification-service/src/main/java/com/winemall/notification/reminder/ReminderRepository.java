@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The tables `watched_release` and `release_reminder`.
+/// The tables `tracked_release` and `release_reminder`.
 @Repository
 public class ReminderRepository {
 
@@ -38,8 +38,8 @@ public class ReminderRepository {
                    from restock_subscription
                    where product_id = any(:wines::uuid[])
                      and state = 'SUBSCRIBED' and ordered_at is null)
-                  as wanted
-             order by customer_id, requested desc, since) as interested
+                  as subscription
+             order by customer_id, requested desc, since) as subscriber
             """;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -54,7 +54,7 @@ public class ReminderRepository {
     boolean hasSubscribers() {
         return jdbc.sql(
                         """
-                        select exists (select from watched_release)
+                        select exists (select from tracked_release)
                             or exists (select from restock_subscription
                                        where state = 'SUBSCRIBED' and ordered_at is null)
                         """)
@@ -67,7 +67,7 @@ public class ReminderRepository {
     void track(SaleLookup saleLookup) {
         jdbc.sql(
                         """
-                        insert into watched_release (id, name, product_ids, last_opening, openings)
+                        insert into tracked_release (id, name, product_ids, last_opening, openings)
                         values (:id, :name, :wines::uuid[], :lastOpening, :openings::json)
                         on conflict (id) do update
                         set name = excluded.name, product_ids = excluded.product_ids,
@@ -82,14 +82,14 @@ public class ReminderRepository {
     }
 
     List<TrackedRelease> tracked() {
-        return jdbc.sql("select id, name, product_ids as wines, last_opening from watched_release")
+        return jdbc.sql("select id, name, product_ids as wines, last_opening from tracked_release")
                 .query(RecordMapper.of(TrackedRelease.class))
                 .list();
     }
 
     /// Deletes a release together with the requests for its reminder.
     void deleteRelease(SaleId release) {
-        jdbc.sql("delete from watched_release where id = :id")
+        jdbc.sql("delete from tracked_release where id = :id")
                 .param("id", release.value())
                 .update();
     }
@@ -102,7 +102,7 @@ public class ReminderRepository {
                                 """
                                         insert into release_reminder (release_id, customer_id, since, grade, openings)
                                         select id, :customer, :now, :grade, openings
-                                        from watched_release
+                                        from tracked_release
                                         where id = :release and last_opening > :now
                                         for key share
                                         on conflict (release_id, customer_id) do update
@@ -130,7 +130,7 @@ public class ReminderRepository {
         return jdbc.sql(
                         """
                         select id
-                        from release_reminder join watched_release on id = release_id
+                        from release_reminder join tracked_release on id = release_id
                         where customer_id = :customer and last_opening > :now
                         order by last_opening, id
                         """)

@@ -145,7 +145,7 @@ public class RestockSubscriptionRepository {
                             where not exists (select 1
                                               from customer c
                                               where c.id = loss.customer_id
-                                                and (c.has_left or c.refuses_marketing))
+                                                and (c.deleted or c.marketing_opted_out))
                             group by product_id, customer_id
                             order by product_id, customer_id
                             on conflict (product_id, customer_id) do nothing
@@ -174,7 +174,7 @@ public class RestockSubscriptionRepository {
             StockReplenished restock, @Nullable CustomerId after, int max, int emailsMax) {
         return jdbc.sql(
                         """
-                        with told as materialized (
+                        with notified as materialized (
                             select customer_id
                             from restock_subscription
                             where product_id = :product
@@ -182,7 +182,7 @@ public class RestockSubscriptionRepository {
                               and coalesce(ordered_at <= :at, true)
                               and (ordered_at is null
                                    or not exists (select from customer c
-                                                  where c.id = customer_id and c.refuses_marketing))
+                                                  where c.id = customer_id and c.marketing_opted_out))
                               and (:after::uuid is null or customer_id > :after)
                             order by customer_id
                             limit :max
@@ -190,17 +190,17 @@ public class RestockSubscriptionRepository {
                         counted as (
                             update restock_subscription s
                             set emails = emails + 1
-                            from told
+                            from notified
                             where s.product_id = :product
-                              and s.customer_id = told.customer_id
+                              and s.customer_id = notified.customer_id
                               and s.emails + 1 < :emailsMax),
                         ended as (
                             delete from restock_subscription s
-                            using told
+                            using notified
                             where s.product_id = :product
-                              and s.customer_id = told.customer_id
+                              and s.customer_id = notified.customer_id
                               and s.emails + 1 >= :emailsMax)
-                        select customer_id from told order by customer_id
+                        select customer_id from notified order by customer_id
                         """)
                 .param("product", restock.productId().value())
                 .param("at", utc(restock.at()))
@@ -316,7 +316,7 @@ public class RestockSubscriptionRepository {
                                 select :product, :customer, 'OPTED_OUT', :now
                                 where not exists (select 1
                                                   from customer c
-                                                  where c.id = :customer and c.has_left)
+                                                  where c.id = :customer and c.deleted)
                                 on conflict (product_id, customer_id) do update
                                 set state = 'OPTED_OUT', ordered_at = null, since = excluded.since
                                 where restock_subscription.state <> 'OPTED_OUT'
@@ -343,7 +343,7 @@ public class RestockSubscriptionRepository {
 
     /// Empty if the customer is unknown or has deleted the account.
     Optional<Language> languageOf(CustomerId customer) {
-        return jdbc.sql("select locale from customer where id = :id and not has_left")
+        return jdbc.sql("select locale from customer where id = :id and not deleted")
                 .param("id", customer.value())
                 .query((row, _) -> Languages.closestTo(row.getString("locale")))
                 .optional();

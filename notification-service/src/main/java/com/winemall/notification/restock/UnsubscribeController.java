@@ -128,7 +128,7 @@ class UnsubscribeController {
                                         TEXTS.get(language, name + ".title"),
                                         "text",
                                         TEXTS.get(language, name + ".text"),
-                                        "asks",
+                                        "needsConfirmation",
                                         name.equals(CONFIRMATION),
                                         "button",
                                         TEXTS.get(language, "button"),

@@ -46,10 +46,10 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// to last until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
-    /// The SQL expression for the `facts` of an email to an unconfirmed address.
+    /// The SQL expression for the `content` of an email to an unconfirmed address.
     private static final String WITHOUT_CUSTOMER_INPUT =
             """
-            (facts::jsonb - 'deliveryAddress' - 'attachedInvoice'
+            (content::jsonb - 'deliveryAddress' - 'attachedInvoice'
                           #- '{contract,deliveryAddress}')::json
             """;
 
@@ -65,7 +65,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             """
             select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,
                    c.unconfirmed,
-                   case when c.has_left then 'RECIPIENT_LEFT'
+                   case when c.deleted then 'RECIPIENT_DELETED'
                         when m.expires_at <= :now or %3$s then 'WITHDRAWN'
                         when (m.cause like '%%/notice/%%' or m.kind in (%4$s)
                               or m.kind = 'PAYMENT_REQUEST' and not m.awaited)
@@ -88,7 +88,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                    on s.address = lower(coalesce(m.address, c.email))
                   and s.lifted_at is null
             where m.status in ('PENDING', 'SENDING')
-              and m.handed_at is null
+              and m.submitted_at is null
               and m.priority in (%2$s) and m.due_at <= greatest(:now, now())
               and m.due_at <= case m.status when 'SENDING' then now() else :now end
               and m.kind = any(:kinds::text[])
@@ -111,7 +111,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// Claims one email for each free slot of the rate limit. Slots are evenly spaced, and an
     /// unused one is lost, so no burst follows.
     ///
-    /// Instances claim one after the other, under the lock of `email_pace`. Should the driver
+    /// Instances claim one after the other, under the lock of `email_rate_limit`. Should the driver
     /// commit [#BEGIN_CLAIM] separately, the locked row may differ from the one in this statement's
     /// snapshot. It has then missed another claim, gets no `slot`, and claims nothing.
     ///
@@ -121,16 +121,16 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// An order confirmation is retried without its invoice, so that a PDF cannot hold it up.
     private static final String CLAIM =
             """
-            with pace as materialized (select next_turn from email_pace where id for update),
-            turn as materialized (
-                select (extract(epoch from greatest(next_turn - clock_timestamp(), '0'))
+            with rate_limit as materialized (select next_slot_at from email_rate_limit where id for update),
+            slot as materialized (
+                select (extract(epoch from greatest(next_slot_at - clock_timestamp(), '0'))
                         * 1e9)::bigint as wait_nanos
-                from pace
-                where next_turn = (select next_turn from email_pace where id)),
+                from rate_limit
+                where next_slot_at = (select next_slot_at from email_rate_limit where id)),
             due as materialized (
                 select * from (%s) as candidate
                 limit coalesce((select greatest(1, (:aheadNanos - wait_nanos) / :slotNanos)
-                                from turn
+                                from slot
                                 where wait_nanos < :aheadNanos), 0)),
             claimed as (
                 update email m
@@ -138,29 +138,29 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                     claim = case due.status when 'SENDING' then gen_random_uuid() end,
                     attempts = m.attempts
                                + case due.status when 'SENDING' then 1 else 0 end,
-                    facts = case when m.kind = 'ORDER_PAID' and m.attempts > 0
-                        then (m.facts::jsonb - 'invoiceNumber' - 'attachedInvoice')::json
-                        else m.facts end,
+                    content = case when m.kind = 'ORDER_PAID' and m.attempts > 0
+                        then (m.content::jsonb - 'invoiceNumber' - 'attachedInvoice')::json
+                        else m.content end,
                     last_error = coalesce(due.suppressed_because, m.last_error),
                     due_at = clock_timestamp() + :lease * interval '1 millisecond'
                 from due
                 where m.id = due.id
-                returning m.id, m.claim, m.kind, m.cause, m.customer_id, m.facts,
+                returning m.id, m.claim, m.kind, m.cause, m.customer_id, m.content,
                           m.attempts, m.status, due.name, due.unconfirmed,
                           coalesce(m.address, due.email) as address,
                           due.unsubscribe_token, due.unclaimed,
                           coalesce(due.locale, m.language) as language),
-            paced as (
-                update email_pace
-                set next_turn = greatest(next_turn, clock_timestamp())
+            advanced as (
+                update email_rate_limit
+                set next_slot_at = greatest(next_slot_at, clock_timestamp())
                                 + slots * :slotNanos / 1000 * interval '1 microsecond'
-                from (select count(*) as slots from claimed where status = 'SENDING') as taken
+                from (select count(*) as slots from claimed where status = 'SENDING') as used
                 where id and slots > 0)
             select id, claim, kind, cause, customer_id, attempts, address, language,
-                   case when unconfirmed then %s else facts end as facts,
+                   case when unconfirmed then %s else content end as content,
                    case when not unconfirmed then name end as name,
                    unsubscribe_token, unclaimed, wait_nanos
-            from claimed, turn
+            from claimed, slot
             where status = 'SENDING'
             """
                     .formatted(DUE, WITHOUT_CUSTOMER_INPUT);
@@ -174,7 +174,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             """
             select set_config('enable_seqscan', 'off', true),
                    set_config('enable_bitmapscan', 'off', true)
-            from email_pace where id for update;
+            from email_rate_limit where id for update;
             """;
 
     /// Withdraws the separate emails of the invoices that `finished` confirmations have delivered.
@@ -188,7 +188,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 from finished,
                      lateral (select id, status from email
                               where cause between finished.cause and finished.cause || '/z'
-                                and kind = 'INVOICE_ISSUED' and facts ->> 'number' = invoice
+                                and kind = 'INVOICE_ISSUED' and content ->> 'number' = invoice
                               limit 1
                               for no key update skip locked) as fallback
                 where invoice is not null and fallback.status = 'PENDING'))
@@ -275,7 +275,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         with locked as materialized (
                             select id from email where id = any(:ids::uuid[]) for no key update %s)
                         update email m
-                        set handed_at = :now
+                        set submitted_at = :now
                         from unnest(:ids::uuid[], :claims::uuid[]) as sender (id, claim)
                         join locked using (id)
                         where m.id = sender.id and m.claim = sender.claim and m.status = 'SENDING'
@@ -301,20 +301,20 @@ class EmailClaimRepository implements RetentionPolicyProvider {
         return jdbc.sql(
                         """
                         with overdue as materialized (
-                            select m.id, coalesce(c.has_left, false) as has_left
+                            select m.id, coalesce(c.deleted, false) as deleted
                             from email m
                             left join customer c on c.id = m.customer_id
                             where m.status = 'SENDING'
-                              and m.handed_at is not null
+                              and m.submitted_at is not null
                               and m.due_at <= now()
                             for update of m skip locked),
                         changed as (
                             update email m
-                            set status = case when has_left then 'RECIPIENT_LEFT' else 'IN_DOUBT' end,
-                                claim = case when has_left then null else m.claim end,
-                                handed_at = case when has_left then null else m.handed_at end,
+                            set status = case when deleted then 'RECIPIENT_DELETED' else 'IN_DOUBT' end,
+                                claim = case when deleted then null else m.claim end,
+                                submitted_at = case when deleted then null else m.submitted_at end,
                                 last_error = 'the sending instance crashed during the call to the provider at '
-                                             || to_char(m.handed_at at time zone 'UTC',
+                                             || to_char(m.submitted_at at time zone 'UTC',
                                                         'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')
                             from overdue
                             where m.id = overdue.id
@@ -344,30 +344,30 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                             select id from email where id = any(:ids::uuid[]) for no key update %s),
                         finished as (
                             update email m
-                            set status = done.status,
+                            set status = attempt.status,
                                 claim = null,
-                                handed_at = case done.status when 'IN_DOUBT' then m.handed_at end,
-                                due_at = :now + done.retry_in * interval '1 millisecond',
-                                language = done.language,
-                                subject = coalesce(done.subject, m.subject),
-                                sent_text = case when done.status in ('SENT', 'IN_DOUBT')
+                                submitted_at = case attempt.status when 'IN_DOUBT' then m.submitted_at end,
+                                due_at = :now + attempt.retry_in * interval '1 millisecond',
+                                language = attempt.language,
+                                subject = coalesce(attempt.subject, m.subject),
+                                sent_text = case when attempt.status in ('SENT', 'IN_DOUBT')
                                                       and m.sent_text is distinct from ''
-                                                 then done.text else m.sent_text end,
-                                last_error = coalesce(done.error, m.last_error),
-                                message_id = coalesce(done.message_id, m.message_id),
+                                                 then attempt.text else m.sent_text end,
+                                last_error = coalesce(attempt.error, m.last_error),
+                                message_id = coalesce(attempt.message_id, m.message_id),
                                 sent_count = m.sent_count
-                                             + case when done.status = 'SENT' then 1 else 0 end,
-                                sent_at = case when done.status = 'SENT' then :now else m.sent_at end
+                                             + case when attempt.status = 'SENT' then 1 else 0 end,
+                                sent_at = case when attempt.status = 'SENT' then :now else m.sent_at end
                             from unnest(:ids::uuid[], :claims::uuid[], :statuses::text[],
                                         :languages::text[], :subjects::text[], :errors::text[],
                                         :messages::text[], :retries::bigint[], :texts::text[])
-                                 as done (id, claim, status, language, subject, error, message_id, retry_in,
+                                 as attempt (id, claim, status, language, subject, error, message_id, retry_in,
                                          text)
                             join locked using (id)
-                            where m.id = done.id and m.claim = done.claim
+                            where m.id = attempt.id and m.claim = attempt.claim
                             returning m.id, m.cause,
                                       case when m.kind = 'ORDER_PAID' and m.status = 'SENT'
-                                           then m.facts ->> 'invoiceNumber' end as invoice),
+                                           then m.content ->> 'invoiceNumber' end as invoice),
                         enclosed as (%s)
                         select id from finished
                         """
@@ -403,7 +403,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                                 : currentSettings.get().languageFor(Languages.closestTo(language)),
                         row.getString("unsubscribe_token"),
                         row.getBoolean("unclaimed")),
-                row.getString("facts"),
+                row.getString("content"),
                 row.getInt("attempts"),
                 slotLength.multipliedBy(slot).plusNanos(row.getLong("wait_nanos")));
     }

@@ -21,7 +21,7 @@ class EmailMetrics {
                     EmailStatus.SENT, "winemall.email.sent",
                     EmailStatus.PENDING, "winemall.email.postponed",
                     EmailStatus.FAILED, "winemall.email.failed",
-                    EmailStatus.IN_DOUBT, "winemall.email.doubtful");
+                    EmailStatus.IN_DOUBT, "winemall.email.attempts.in.doubt");
 
     private final MeterRegistry meters;
     private final Timer requests;

@@ -72,13 +72,13 @@ public class AdministratorNoticeJob implements PollingJob {
     private void store(String cause, StaffEmail notice, @Nullable CustomerId formerAdministrator) {
         jdbc.sql(
                         """
-                        insert into administrator_notice (cause, kind, facts, former_administrator)
-                        values (:cause, :kind, :facts::json, :former::uuid)
+                        insert into administrator_notice (cause, kind, content, former_administrator)
+                        values (:cause, :kind, :content::json, :former::uuid)
                         on conflict do nothing
                         """)
                 .param("cause", cause)
                 .param("kind", notice.kind().name())
-                .param("facts", JSON.writeValueAsString(notice))
+                .param("content", JSON.writeValueAsString(notice))
                 .param("former", formerAdministrator == null ? null : formerAdministrator.value())
                 .update();
     }
@@ -114,7 +114,7 @@ public class AdministratorNoticeJob implements PollingJob {
     void writeEmails() {
         var waiting =
                 jdbc.sql(
-                                "select cause, kind, facts, former_administrator from administrator_notice")
+                                "select cause, kind, content, former_administrator from administrator_notice")
                         .query(PendingNotice.class)
                         .list();
         if (waiting.isEmpty()) {

@@ -81,18 +81,18 @@ class SnapshotJob extends LeasedJob<SnapshotJob.Snapshot> {
                         """
                         with due as materialized (
                             select topic, exists (select from webhook_endpoint
-                                                  where active and topic = any(topics)) as wanted
+                                                  where active and topic = any(topics)) as subscribed
                             from webhook_snapshot
                             where due_at <= :now),
                         dropped as (
                             update webhook_snapshot
                             set states = null
-                            where states is not null and topic in (select topic from due where not wanted))
+                            where states is not null and topic in (select topic from due where not subscribed))
                         update webhook_snapshot
                         set due_at = :until
                         where topic = any(array(
                             select topic from webhook_snapshot
-                            where due_at <= :now and topic in (select topic from due where wanted)
+                            where due_at <= :now and topic in (select topic from due where subscribed)
                             limit :max
                             for update skip locked))
                         returning topic, states

@@ -356,7 +356,7 @@ class BounceIT {
     private void isKnown() {
         jdbc.sql(
                         """
-                        insert into customer (id, version, email, name, locale, has_left)
+                        insert into customer (id, version, email, name, locale, deleted)
                         values (:id, 1, :email, 'Jane', 'en', false)
                         """)
                 .param("id", customer.value())

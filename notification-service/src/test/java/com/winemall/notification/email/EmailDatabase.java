@@ -66,7 +66,7 @@ public final class EmailDatabase {
                 .sql(
                         "truncate email_resend, email, customer, settled_cause, email_suppression, email_quota")
                 .update();
-        SHARED.jdbc.sql("update email_pace set next_turn = clock_timestamp()").update();
+        SHARED.jdbc.sql("update email_rate_limit set next_slot_at = clock_timestamp()").update();
         return SHARED;
     }
 
@@ -75,7 +75,7 @@ public final class EmailDatabase {
         var id = SomeEmails.newCustomer();
         jdbc.sql(
                         """
-                        insert into customer (id, version, email, name, locale, has_left)
+                        insert into customer (id, version, email, name, locale, deleted)
                         values (:id, 1, :email, 'Jane', :locale, false)
                         """)
                 .param("id", id.value())

@@ -93,7 +93,7 @@ class EmailRetentionIT {
 
         assertThat(
                         database.jdbc
-                                .sql("select string_agg(facts::text, '') from email")
+                                .sql("select string_agg(content::text, '') from email")
                                 .query(String.class)
                                 .single())
                 .contains("terms-1")
@@ -105,7 +105,7 @@ class EmailRetentionIT {
         var customer = new Customer(database.customer("ko"));
         database.jdbc
                 .sql(
-                        "update customer set has_left = true, email = null, name = null, locale = null")
+                        "update customer set deleted = true, email = null, name = null, locale = null")
                 .update();
         var content =
                 new FulfilmentEmail.AddressChanged(
@@ -120,8 +120,8 @@ class EmailRetentionIT {
                                 customer,
                                 content)));
 
-        assertThat(database.count(EmailStatus.RECIPIENT_LEFT)).isOne();
-        assertThat(database.count("facts::text like '%Sejong%'")).isZero();
+        assertThat(database.count(EmailStatus.RECIPIENT_DELETED)).isOne();
+        assertThat(database.count("content::text like '%Sejong%'")).isZero();
     }
 
     @Test
@@ -148,13 +148,13 @@ class EmailRetentionIT {
                                         customer,
                                         it))
                         .toList());
-        assertThat(database.count("facts::text like '%Dear Kim%'")).isEqualTo(3);
+        assertThat(database.count("content::text like '%Dear Kim%'")).isEqualTo(3);
 
         retention.eraseAddresses(List.of(customer.id()));
 
-        assertThat(database.count("facts::text like '%Dear Kim%'")).isZero();
-        assertThat(database.count("facts ->> 'message' is not null")).isOne();
-        assertThat(database.count("facts ->> 'reason' = ''")).isOne();
+        assertThat(database.count("content::text like '%Dear Kim%'")).isZero();
+        assertThat(database.count("content ->> 'message' is not null")).isOne();
+        assertThat(database.count("content ->> 'reason' = ''")).isOne();
     }
 
     @Test
@@ -164,9 +164,9 @@ class EmailRetentionIT {
 
         retention.eraseAddresses(List.of(customer.id()));
 
-        assertThat(database.count("facts::text like '%110-000-1%'")).isZero();
-        assertThat(database.count("facts ->> 'settlement' = '…'")).isOne();
-        assertThat(database.count("facts ->> 'settlement' is null")).isOne();
+        assertThat(database.count("content::text like '%110-000-1%'")).isZero();
+        assertThat(database.count("content ->> 'settlement' = '…'")).isOne();
+        assertThat(database.count("content ->> 'settlement' is null")).isOne();
     }
 
     private static Email refund(Customer customer, @Nullable String settlement) {

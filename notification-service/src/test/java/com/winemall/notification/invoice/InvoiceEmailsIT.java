@@ -166,7 +166,7 @@ class InvoiceEmailsIT {
         issue("8", "7");
 
         await().until(() -> !stored().isEmpty());
-        assertThat(stored().getFirst().status()).isEqualTo(EmailStatus.RECIPIENT_LEFT);
+        assertThat(stored().getFirst().status()).isEqualTo(EmailStatus.RECIPIENT_DELETED);
     }
 
     @Test

@@ -650,7 +650,7 @@ class RestockServiceIT {
         var link = linkIn(publishRestock());
         USERS.send(new CustomerDeleted(jane, 2, TestClock.now()));
         await().until(() ->
-                jdbc.sql("select has_left from customer where id = :id")
+                jdbc.sql("select deleted from customer where id = :id")
                         .param("id", jane.value())
                         .query(Boolean.class)
                         .single());

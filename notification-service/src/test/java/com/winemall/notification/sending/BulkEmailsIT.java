@@ -226,7 +226,7 @@ class BulkEmailsIT {
                 database.jdbc
                         .sql(
                                 """
-                                insert into customer (id, version, email, name, locale, has_left,
+                                insert into customer (id, version, email, name, locale, deleted,
                                                       marketing_consent_at, unsubscribe_token)
                                 select gen_random_uuid(), 1, n || '@example.com', 'Jane', 'en', false, now(), n
                                 from generate_series(1, :count) as n

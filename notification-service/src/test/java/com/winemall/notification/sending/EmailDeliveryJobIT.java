@@ -139,7 +139,7 @@ class EmailDeliveryJobIT {
             endLeases();
             await().until(() -> database.summary(email).status() == EmailStatus.SENT);
 
-            assertThat(sender.count("doubtful")).isZero();
+            assertThat(sender.count("attempts.in.doubt")).isZero();
         }
 
         assertThat(gateway.received()).hasSize(1);
@@ -180,7 +180,7 @@ class EmailDeliveryJobIT {
                     .during(Duration.ofMillis(300))
                     .until(() -> gateway.received().size() == 1);
 
-            assertThat(sender.count("doubtful")).isEqualTo(1);
+            assertThat(sender.count("attempts.in.doubt")).isEqualTo(1);
         }
 
         assertThat(database.summary(email).status()).isEqualTo(EmailStatus.IN_DOUBT);
@@ -200,7 +200,7 @@ class EmailDeliveryJobIT {
         try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
             await().until(() -> database.summary(email).status() == EmailStatus.IN_DOUBT);
             await().during(Duration.ofMillis(300)).until(() -> gateway.received().size() == 1);
-            await().until(() -> sender.count("doubtful") == 1);
+            await().until(() -> sender.count("attempts.in.doubt") == 1);
             assertThat(database.summary(email).lastError()).isEqualTo("no answer");
 
             gateway.respondWith(_ -> new SendResult.Sent("a"));
@@ -209,7 +209,7 @@ class EmailDeliveryJobIT {
         }
 
         assertThat(gateway.received()).hasSize(2);
-        assertThat(database.count("handed_at is not null")).isZero();
+        assertThat(database.count("submitted_at is not null")).isZero();
         assertThat(
                         database.jdbc
                                 .sql(
@@ -268,7 +268,7 @@ class EmailDeliveryJobIT {
             endLeases();
             await().until(() -> database.summary(email).status() == EmailStatus.SENT);
 
-            assertThat(sender.count("doubtful")).isZero();
+            assertThat(sender.count("attempts.in.doubt")).isZero();
         }
 
         assertThat(gateway.received()).hasSize(1);
@@ -286,7 +286,7 @@ class EmailDeliveryJobIT {
         var next = claim(settings, 1);
 
         assertThat(emails.startSending(late)).isEmpty();
-        assertThat(database.count("handed_at is not null")).isZero();
+        assertThat(database.count("submitted_at is not null")).isZero();
         assertThat(emails.startSending(next)).containsExactly(email.id());
     }
 
@@ -309,7 +309,7 @@ class EmailDeliveryJobIT {
         var first = claim(settings, 1);
         emails.startSending(first);
         emails.finish(List.of(attempt(first.getFirst(), new SendResult.Postponed("throttled"))));
-        assertThat(database.count("handed_at is not null")).isZero();
+        assertThat(database.count("submitted_at is not null")).isZero();
 
         claim(settings, 1);
         endLeases();
@@ -546,7 +546,7 @@ class EmailDeliveryJobIT {
         var email = emailTo(database.customer("en"));
         database.write(List.of(unreadable, email));
         database.jdbc
-                .sql("update email set facts = '{\"lines\": 7}' where id = :id")
+                .sql("update email set content = '{\"lines\": 7}' where id = :id")
                 .param("id", unreadable.id().value())
                 .update();
 

@@ -165,7 +165,7 @@ class EmailRepositoryIT {
         var claimed = claim();
 
         assertThat(claimed).extracting(ClaimedEmail::id).containsExactly(other.id());
-        assertThat(database.summary(email).status()).isEqualTo(EmailStatus.RECIPIENT_LEFT);
+        assertThat(database.summary(email).status()).isEqualTo(EmailStatus.RECIPIENT_DELETED);
         assertThat(database.summary(email).attempts()).isZero();
         assertThat(database.summary(email).recipient()).isNull();
     }
@@ -178,7 +178,7 @@ class EmailRepositoryIT {
 
         database.write(List.of(email));
 
-        assertThat(database.summary(email).status()).isEqualTo(EmailStatus.RECIPIENT_LEFT);
+        assertThat(database.summary(email).status()).isEqualTo(EmailStatus.RECIPIENT_DELETED);
         assertThat(resend(email)).isFalse();
     }
 
@@ -211,13 +211,13 @@ class EmailRepositoryIT {
                 .extracting(EmailClaimRepository.InDoubt::id)
                 .containsExactly(email.id());
         assertThat(database.summary(email).status()).isEqualTo(EmailStatus.IN_DOUBT);
-        assertThat(database.summary(overdue).status()).isEqualTo(EmailStatus.RECIPIENT_LEFT);
+        assertThat(database.summary(overdue).status()).isEqualTo(EmailStatus.RECIPIENT_DELETED);
 
         deleteAccount(customer);
         database.recipients.drop(Set.of(customer));
 
-        assertThat(database.summary(email).status()).isEqualTo(EmailStatus.RECIPIENT_LEFT);
-        assertThat(database.count("claim is not null or handed_at is not null")).isZero();
+        assertThat(database.summary(email).status()).isEqualTo(EmailStatus.RECIPIENT_DELETED);
+        assertThat(database.count("claim is not null or submitted_at is not null")).isZero();
         assertThat(resend(email)).isFalse();
     }
 
@@ -284,7 +284,7 @@ class EmailRepositoryIT {
 
         assertThat(startSending(claimed)).containsExactly(other.id());
 
-        database.jdbc.sql("update email set due_at = now() where handed_at is null").update();
+        database.jdbc.sql("update email set due_at = now() where submitted_at is null").update();
         assertThat(claim()).isEmpty();
         assertThat(database.summary(email).status()).isEqualTo(EmailStatus.WITHDRAWN);
     }
@@ -536,7 +536,7 @@ class EmailRepositoryIT {
                 .sql(
                         """
                         update customer
-                        set has_left = true, email = null, name = null, locale = null
+                        set deleted = true, email = null, name = null, locale = null
                         where id = :id
                         """)
                 .param("id", customer.value())

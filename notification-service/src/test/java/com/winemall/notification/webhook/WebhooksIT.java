@@ -387,7 +387,7 @@ class WebhooksIT {
     private List<String> notices() {
         return database.jdbc
                 .sql(
-                        "select concat_ws(' ', kind, facts ->> 'program', facts ->> 'turnedOff') from administrator_notice")
+                        "select concat_ws(' ', kind, content ->> 'integration', content ->> 'turnedOff') from administrator_notice")
                 .query(String.class)
                 .list();
     }

@@ -140,7 +140,7 @@ class BallotIT {
             orders.forEach(it ->
                     replies.send(
                             new WinnerNotified(
-                                    new CommandId(it.orderId() + "/told"),
+                                    new CommandId(it.orderId() + "/notified"),
                                     it.orderId(),
                                     TestClock.now())));
         }

@@ -72,7 +72,7 @@ class CustomerPagesIT extends ConsoleTest {
         confirm();
 
         assertThat(page.getByText("1 invitation is on its way")).isVisible();
-        assertThat(sentChanges().getLast()).contains("/claim-links?includeRefusing=false");
+        assertThat(sentChanges().getLast()).contains("/claim-links?includeOptedOut=false");
         assertThat(shop.awaitLink(email, "/claim")).contains("token=");
         assertThat(merchant.read("/api/users/" + importedId() + "/record").toString())
                 .contains("Checkout", "2025-06-30");

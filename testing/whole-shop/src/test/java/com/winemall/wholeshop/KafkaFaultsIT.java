@@ -156,7 +156,7 @@ class KafkaFaultsIT {
         assertThat(
                         MallDatabases.run(
                                 "notifications",
-                                "select facts ->> 'total' from email where cause = '%s' and kind = 'ORDER_PAID'",
+                                "select content ->> 'total' from email where cause = '%s' and kind = 'ORDER_PAID'",
                                 shipped))
                 .as("what was paid, without the later refunds")
                 .containsExactly(String.valueOf(2 * OfferClient.PRICE));

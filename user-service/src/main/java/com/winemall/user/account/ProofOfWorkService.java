@@ -7,7 +7,7 @@ import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.secret.ServiceSecret;
-import com.winemall.user.users.EmailAddress;
+import com.winemall.user.domain.EmailAddress;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 /// What users do with their own account: sign-up, profile and account deletion.
 @ApplicationModule(
-        allowedDependencies = {"consent", "email", "users", "password", "secret", "session"})
+        allowedDependencies = {"consent", "email", "domain", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.account;
 

@@ -5,7 +5,7 @@ import com.winemall.starter.ServiceAutoConfiguration;
 import com.winemall.starter.secret.Secret;
 import com.winemall.user.email.EmailTokenRepository;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.users.EmailAddress;
+import com.winemall.user.domain.EmailAddress;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;

@@ -1,5 +1,5 @@
 /// The first administrator, from configuration.
-@ApplicationModule(allowedDependencies = {"email", "users", "password"})
+@ApplicationModule(allowedDependencies = {"email", "domain", "password"})
 @NullMarked
 package com.winemall.user.admin;
 

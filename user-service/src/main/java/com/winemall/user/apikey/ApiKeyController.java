@@ -12,7 +12,7 @@ import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.KeyExchange;
 import com.winemall.tokens.Role;
 import com.winemall.user.secret.RandomToken;
-import com.winemall.user.users.PersonName;
+import com.winemall.user.domain.PersonName;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;

@@ -1,5 +1,5 @@
 /// The keys with which integrations call the API (ADR 89).
-@ApplicationModule(allowedDependencies = {"users", "secret", "session", "token"})
+@ApplicationModule(allowedDependencies = {"domain", "secret", "session", "token"})
 @NullMarked
 package com.winemall.user.apikey;
 

@@ -7,7 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.PaidOrderListener;
-import com.winemall.user.users.DeleteAccountHandler;
+import com.winemall.user.domain.DeleteAccountHandler;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -45,7 +45,7 @@ class UserAudit {
                                              or marketing_source not in ('SIGN_UP', 'ACCOUNT')),
                                         false)), 'UTF8')), 'hex'), 16),
                            case when grade = 'VIP'
-                                 and (select min(noted_at)
+                                 and (select min(recorded_at)
                                       from order_bottles where user_id = user_account.id)
                                      > :now - interval '30 days'
                                 then 'BECAME_VIP' end], null) as items

@@ -1,5 +1,5 @@
 /// This service's part in the audit of the shop and in its repairs.
-@ApplicationModule(allowedDependencies = {"grade", "users"})
+@ApplicationModule(allowedDependencies = {"grade", "domain"})
 @NullMarked
 package com.winemall.user.audit;
 

@@ -1,8 +1,8 @@
 package com.winemall.user.consent;
 
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
-import com.winemall.user.users.MarketingChoice;
-import com.winemall.user.users.User;
+import com.winemall.user.domain.MarketingChoice;
+import com.winemall.user.domain.User;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;

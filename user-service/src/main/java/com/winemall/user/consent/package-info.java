@@ -1,5 +1,5 @@
 /// The consent to marketing, and its history.
-@ApplicationModule(allowedDependencies = {"users"})
+@ApplicationModule(allowedDependencies = {"domain"})
 @NullMarked
 package com.winemall.user.consent;
 

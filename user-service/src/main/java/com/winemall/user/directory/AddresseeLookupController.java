@@ -2,7 +2,7 @@ package com.winemall.user.directory;
 
 import com.winemall.starter.clients.api.AddresseeLookupApi;
 import com.winemall.starter.security.AccessRules;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.domain.UserRepository;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package com.winemall.user.directory;
 
 import com.winemall.starter.clients.api.DirectoryApi;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;

@@ -4,8 +4,8 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.starter.clients.api.DirectoryApi.MatchingUsers;
 import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserRepository;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.List;

@@ -6,8 +6,8 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.group.CustomerGroupService;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.ArrayList;
@@ -47,20 +47,20 @@ class GroupInvitationController {
     /// gets no second one.
     ///
     /// @param id the customer group ID
-    /// @param includeRefusing whether to also invite customers who opted out of marketing
+    /// @param includeOptedOut whether to also invite customers who opted out of marketing
     @Operation(
             summary = "Send account invitations to a group",
             description =
                     """
                     Emails a claim link to the group's unclaimed, unblocked accounts. Skips accounts
                     with a valid staff invitation (`invitedBefore`) and, by default, those that
-                    opted out of marketing (`refusing`).
+                    opted out of marketing (`optedOut`).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/api/customer-groups/{id}/claim-links")
     GroupInvitations inviteGroup(
-            @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean includeRefusing) {
+            @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean includeOptedOut) {
         var group = new CustomerGroupId(id);
         if (!groups.exists(group)) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "No group has the id " + id);
@@ -71,7 +71,7 @@ class GroupInvitationController {
             transaction.executeWithoutResult(_ -> {
                 for (var user : users.findLockedByIdInOrderById(batch)) {
                     if (user.isUnclaimed() && user.block() == null) {
-                        outcomes.add(invite(user, includeRefusing));
+                        outcomes.add(invite(user, includeOptedOut));
                     }
                 }
             });
@@ -82,8 +82,8 @@ class GroupInvitationController {
                 Collections.frequency(outcomes, Outcome.OPTED_OUT));
     }
 
-    private Outcome invite(User user, boolean includeRefusing) {
-        if (!includeRefusing && user.marketing() != null && !user.agreesToMarketing()) {
+    private Outcome invite(User user, boolean includeOptedOut) {
+        if (!includeOptedOut && user.marketing() != null && !user.agreesToMarketing()) {
             return Outcome.OPTED_OUT;
         }
         return claimAccount.inviteWithGroup(user) ? Outcome.INVITED : Outcome.INVITED_BEFORE;
@@ -99,6 +99,6 @@ class GroupInvitationController {
     ///
     /// @param invited the number of accounts invited
     /// @param invitedBefore the number skipped because an earlier invitation is still valid
-    /// @param refusing the number skipped because they opted out of marketing
-    record GroupInvitations(int invited, int invitedBefore, int refusing) {}
+    /// @param optedOut the number skipped because they opted out of marketing
+    record GroupInvitations(int invited, int invitedBefore, int optedOut) {}
 }

@@ -2,8 +2,8 @@ package com.winemall.user.directory;
 
 import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.clients.api.UserLookupApi;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,5 +1,5 @@
 /// What staff see of the customers, and store about them.
-@ApplicationModule(allowedDependencies = {"consent", "email", "group", "users", "session"})
+@ApplicationModule(allowedDependencies = {"consent", "email", "group", "domain", "session"})
 @NullMarked
 package com.winemall.user.directory;
 

@@ -5,7 +5,7 @@ import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.security.FixedWindowCounter;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
-import com.winemall.user.users.EmailAddress;
+import com.winemall.user.domain.EmailAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

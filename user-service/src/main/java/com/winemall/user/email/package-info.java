@@ -3,7 +3,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "consent",
-            "users",
+            "domain",
             "passkey",
             "password",
             "secret",

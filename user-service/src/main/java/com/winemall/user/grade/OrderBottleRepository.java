@@ -37,11 +37,11 @@ public class OrderBottleRepository {
         return jdbc.sql(
                         """
                         with stored as (
-                            insert into order_bottles (order_id, user_id, bottles, noted_at)
+                            insert into order_bottles (order_id, user_id, bottles, recorded_at)
                             select order_id, user_account.id, bottles, :now
                             from unnest(:orders::uuid[], :users::uuid[], :bottles::integer[])
-                                as news (order_id, user_id, bottles)
-                            left join user_account on user_account.id = news.user_id
+                                as incoming (order_id, user_id, bottles)
+                            left join user_account on user_account.id = incoming.user_id
                             order by order_id
                             on conflict (order_id) do update
                             set user_id = coalesce(excluded.user_id, order_bottles.user_id),

@@ -1,5 +1,5 @@
 /// The grade of users, which follows from their paid orders.
-@ApplicationModule(allowedDependencies = {"users"})
+@ApplicationModule(allowedDependencies = {"domain"})
 @NullMarked
 package com.winemall.user.grade;
 

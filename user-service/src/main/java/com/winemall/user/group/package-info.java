@@ -1,5 +1,5 @@
 /// The merchant's groups of customers.
-@ApplicationModule(allowedDependencies = {"users"})
+@ApplicationModule(allowedDependencies = {"domain"})
 @NullMarked
 package com.winemall.user.group;
 

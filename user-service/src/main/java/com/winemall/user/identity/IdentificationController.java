@@ -8,7 +8,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.consent.MarketingConsentService;
-import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.domain.AccountDeletedException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;

@@ -8,9 +8,9 @@ import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import com.winemall.user.token.AccessTokenIssuer;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserEventPublisher;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserEventPublisher;
+import com.winemall.user.domain.UserRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,7 +90,7 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
         }
         // This also locks the row, because another account of this person may be identified at the
         // same time.
-        jdbc.sql("update person set left_at = null where identity_hash = :hash")
+        jdbc.sql("update person set deleted_at = null where identity_hash = :hash")
                 .param("hash", identityHash)
                 .update();
         var change = clock.instant().plus(AccessTokenIssuer.LIFETIME);
@@ -111,18 +111,18 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
         return List.of(
                 RetentionPolicy.removedBy(
                         IdentifiedPersonRepository::markDeleted, Duration.ZERO),
-                RetentionPolicy.forTable("person", "left_at <= :before", RETENTION));
+                RetentionPolicy.forTable("person", "deleted_at <= :before", RETENTION));
     }
 
     private static int markDeleted(JdbcClient jdbc, Instant now, int max) {
         return jdbc.sql(
                         """
                         update person
-                        set left_at = :now
+                        set deleted_at = :now
                         where identity_hash = any(array(
                             select identity_hash
                             from person
-                            where left_at is null
+                            where deleted_at is null
                               and not exists (select from user_account where user_account.identity_hash = person.identity_hash)
                             limit :max
                             for update skip locked))

@@ -1,5 +1,5 @@
 /// Who a user is, as an agency says, and whether that person may buy wine.
-@ApplicationModule(allowedDependencies = {"consent", "users", "secret", "token"})
+@ApplicationModule(allowedDependencies = {"consent", "domain", "secret", "token"})
 @NullMarked
 package com.winemall.user.identity;
 

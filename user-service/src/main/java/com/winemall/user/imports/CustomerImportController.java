@@ -12,8 +12,8 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.group.CustomerGroupService;
-import com.winemall.user.users.ConsentStatement;
-import com.winemall.user.users.ShopLanguage;
+import com.winemall.user.domain.ConsentStatement;
+import com.winemall.user.domain.ShopLanguage;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
@@ -97,7 +97,7 @@ class CustomerImportController {
 
                     The response includes the first 100 rows of each remark:
 
-                    - A row is not imported with `NO_ADDRESS`, `LEFT`, `NOT_CONFIRMED` or
+                    - A row is not imported with `NO_ADDRESS`, `FORMER_ADDRESS`, `NOT_CONFIRMED` or
                       `SAME_MAILBOX`.
                     - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`,
                       `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`,

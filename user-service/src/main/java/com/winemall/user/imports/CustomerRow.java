@@ -1,8 +1,8 @@
 package com.winemall.user.imports;
 
 import com.winemall.contracts.Language;
-import com.winemall.user.users.ConsentStatement;
-import com.winemall.user.users.EmailAddress;
+import com.winemall.user.domain.ConsentStatement;
+import com.winemall.user.domain.EmailAddress;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package com.winemall.user.imports;
 
 import com.winemall.contracts.CustomerGroupId;
-import com.winemall.user.users.MarketingChoice;
-import com.winemall.user.users.MarketingChoice.Source;
-import com.winemall.user.users.User;
+import com.winemall.user.domain.MarketingChoice;
+import com.winemall.user.domain.MarketingChoice.Source;
+import com.winemall.user.domain.User;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

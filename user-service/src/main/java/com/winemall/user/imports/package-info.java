@@ -1,5 +1,5 @@
 /// The import of the merchant's customers from a file (ADR 66).
-@ApplicationModule(allowedDependencies = {"consent", "group", "users", "password"})
+@ApplicationModule(allowedDependencies = {"consent", "group", "domain", "password"})
 @NullMarked
 package com.winemall.user.imports;
 

@@ -1,5 +1,5 @@
 /// For the local mall only.
-@ApplicationModule(allowedDependencies = {"users", "password", "secret", "session", "token"})
+@ApplicationModule(allowedDependencies = {"domain", "password", "secret", "session", "token"})
 @NullMarked
 package com.winemall.user.local;
 

@@ -12,7 +12,7 @@ import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
 import com.winemall.user.password.PasswordLength;
-import com.winemall.user.users.Reauthentication;
+import com.winemall.user.domain.Reauthentication;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
@@ -83,7 +83,7 @@ class PasskeyController {
                     `challenge` unchanged, and all binary values in unpadded base64url.
                     """)
     @PermitAll
-    @ProblemCodes({"401 PASSKEY_REFUSED", "401 PASSKEY_UNKNOWN", "403 ACCOUNT_BLOCKED"})
+    @ProblemCodes({"401 PASSKEY_REJECTED", "401 PASSKEY_UNKNOWN", "403 ACCOUNT_BLOCKED"})
     @PostMapping(LOGIN)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void login(
@@ -152,7 +152,7 @@ class PasskeyController {
                     values in unpadded base64url.
                     """)
     @RolesAllowed("CUSTOMER")
-    @ProblemCodes({"401 PASSKEY_REFUSED", "403 ACCOUNT_BLOCKED", "409 TOO_MANY_PASSKEYS"})
+    @ProblemCodes({"401 PASSKEY_REJECTED", "403 ACCOUNT_BLOCKED", "409 TOO_MANY_PASSKEYS"})
     @PostMapping(MY_PASSKEYS)
     @ResponseStatus(HttpStatus.CREATED)
     Passkey add(Caller caller, @Valid @RequestBody NewPasskey body) {

@@ -17,11 +17,11 @@ import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.twofactor.TwoFactorService;
-import com.winemall.user.users.AccountBlockedException;
-import com.winemall.user.users.AccountDeletedException;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserEventPublisher;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.domain.AccountBlockedException;
+import com.winemall.user.domain.AccountDeletedException;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserEventPublisher;
+import com.winemall.user.domain.UserRepository;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -71,7 +71,7 @@ class PasskeyHandler {
         return challenges.issue(LOGIN_SCOPE);
     }
 
-    /// @throws ProblemException `PASSKEY_UNKNOWN`, `PASSKEY_REFUSED` or `ACCOUNT_BLOCKED`
+    /// @throws ProblemException `PASSKEY_UNKNOWN`, `PASSKEY_REJECTED` or `ACCOUNT_BLOCKED`
     TokenPair login(PasskeyAssertion assertion) {
         var credential = passkeys.find(assertion.credentialId()).orElseThrow(PasskeyHandler::unknown);
         long signCount = relyingParty.verifyLogin(credential, assertion);
@@ -102,7 +102,7 @@ class PasskeyHandler {
         return challenges.issue(scopeToAdd(user, twoFactor.verify(user, code)));
     }
 
-    /// @throws ProblemException `PASSKEY_REFUSED`, `TOO_MANY_PASSKEYS` or `ACCOUNT_BLOCKED`
+    /// @throws ProblemException `PASSKEY_REJECTED`, `TOO_MANY_PASSKEYS` or `ACCOUNT_BLOCKED`
     Passkey add(CustomerId id, NewPasskey registration) {
         var credential = relyingParty.verifyNew(id, registration);
         return transaction.execute(_ -> {

@@ -3,7 +3,7 @@
         allowedDependencies = {
             "account",
             "email",
-            "users",
+            "domain",
             "oidc",
             "passkey",
             "password",

@@ -9,6 +9,6 @@ public final class PasskeyRejectedException extends ProblemException {
     private static final long serialVersionUID = 1;
 
     public PasskeyRejectedException() {
-        super(UserProblem.PASSKEY_REFUSED, "Request a new challenge, and try again");
+        super(UserProblem.PASSKEY_REJECTED, "Request a new challenge, and try again");
     }
 }

@@ -72,13 +72,13 @@ public class LoginAttemptLimiter implements RetentionPolicyProvider {
         var hasToWait =
                 jdbc.sql(
                                 """
-                                insert into password_guess as guess (address_hash, wrong, last_at)
+                                insert into password_guess as guess (address_hash, failures, last_at)
                                 values (:key, 1, :now)
                                 on conflict (address_hash) do update
-                                set wrong = guess.wrong + 1,
-                                    locked_until = case when guess.wrong + 1 >= :free then
+                                set failures = guess.failures + 1,
+                                    locked_until = case when guess.failures + 1 >= :free then
                                         :now::timestamptz + interval '1 second' * least(
-                                            :firstWait * 2 ^ least(guess.wrong + 1 - :free, 10),
+                                            :firstWait * 2 ^ least(guess.failures + 1 - :free, 10),
                                             :waitMax) end,
                                     last_at = :now
                                 where guess.locked_until is null or guess.locked_until <= :now

@@ -309,11 +309,11 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         }
         jdbc.sql(
                         """
-                        select wanted.place, family.id, family.customer_id, family.ended_because,
+                        select requested.place, family.id, family.customer_id, family.ended_because,
                                family.provider, family.created_at, token.spent_at, token.expires_at,
                                token.spent_with_key
-                        from unnest(:hashes::bytea[]) with ordinality wanted (token_hash, place)
-                        join refresh_token token on token.token_hash = wanted.token_hash
+                        from unnest(:hashes::bytea[]) with ordinality requested (token_hash, place)
+                        join refresh_token token on token.token_hash = requested.token_hash
                         join refresh_family family on family.id = token.family_id
                         order by token.token_hash
                         """

@@ -3,7 +3,7 @@ package com.winemall.user.staff;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import com.winemall.tokens.Role;
-import com.winemall.user.users.User;
+import com.winemall.user.domain.User;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;

@@ -7,7 +7,7 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
 /// The invitations, by the id of the invited user. They need no locks of their own, because they
-/// change only under [com.winemall.user.users.LastAdministratorGuard#lock()]. Only
+/// change only under [com.winemall.user.domain.LastAdministratorGuard#lock()]. Only
 /// [AccountRecovery] deletes them without it, which makes a concurrent acceptance fail.
 public interface StaffInvitationRepository extends Repository<StaffInvitation, UUID> {
 

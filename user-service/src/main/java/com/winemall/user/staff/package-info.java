@@ -1,6 +1,6 @@
 /// The shop's staff: invitations, roles, and who changed them.
 @ApplicationModule(
-        allowedDependencies = {"apikey", "users", "passkey", "password", "secret", "session"})
+        allowedDependencies = {"apikey", "domain", "passkey", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.staff;
 

@@ -1,5 +1,5 @@
 /// Access tokens and the keys that sign them.
-@ApplicationModule(allowedDependencies = {"users", "secret", "session"})
+@ApplicationModule(allowedDependencies = {"domain", "secret", "session"})
 @NullMarked
 package com.winemall.user.token;
 

@@ -1,6 +1,6 @@
 /// Two-factor authentication: codes of an app on the user's phone.
 @ApplicationModule(
-        allowedDependencies = {"users", "passkey", "password", "secret", "session", "staff"})
+        allowedDependencies = {"domain", "passkey", "password", "secret", "session", "staff"})
 @NullMarked
 package com.winemall.user.twofactor;
 

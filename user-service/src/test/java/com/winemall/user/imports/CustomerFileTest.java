@@ -8,7 +8,7 @@ import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.user.imports.ImportReport.CustomerRemark;
-import com.winemall.user.users.ConsentStatement;
+import com.winemall.user.domain.ConsentStatement;
 import java.nio.charset.Charset;
 import java.time.Instant;
 import java.time.LocalDate;

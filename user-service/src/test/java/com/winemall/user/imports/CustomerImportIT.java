@@ -127,7 +127,7 @@ class CustomerImportIT {
         assertThat(importMina("").body()).contains("DECIDED_SINCE", "\"consents\":0");
 
         assertThat(api.delete("/api/users/" + id(), admin).outcome()).isEqualTo("204");
-        assertThat(importMina("").body()).contains("\"LEFT\"", "\"added\":0");
+        assertThat(importMina("").body()).contains("\"FORMER_ADDRESS\"", "\"added\":0");
     }
 
     @Test
@@ -320,9 +320,9 @@ class CustomerImportIT {
         assertThat(api.get("/api/users/" + id() + "/record", admin).body())
                 .contains("\"givenWhere\":\"Checkout\",\"givenUntil\":\"2025-06-30\",\"by\":");
         assertThat(inviteGroup(""))
-                .isEqualTo("{\"invited\":285,\"invitedBefore\":0,\"refusing\":15}");
-        assertThat(inviteGroup("?includeRefusing=true"))
-                .isEqualTo("{\"invited\":15,\"invitedBefore\":285,\"refusing\":0}");
+                .isEqualTo("{\"invited\":285,\"invitedBefore\":0,\"optedOut\":15}");
+        assertThat(inviteGroup("?includeOptedOut=true"))
+                .isEqualTo("{\"invited\":15,\"invitedBefore\":285,\"optedOut\":0}");
     }
 
     @Test

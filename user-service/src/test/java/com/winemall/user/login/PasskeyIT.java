@@ -34,7 +34,7 @@ class PasskeyIT {
 
     private static final String MY_PASSKEYS = "/api/users/me/passkeys";
     private static final String LOGIN = "/api/session/passkey";
-    private static final String REJECTED = "401 PASSKEY_REFUSED";
+    private static final String REJECTED = "401 PASSKEY_REJECTED";
     private static final String UNKNOWN = "401 PASSKEY_UNKNOWN";
     private static final String NEW_PASSWORD = "a new password altogether";
     private static final Map<String, String> PROOF = Map.of("password", PASSWORD);

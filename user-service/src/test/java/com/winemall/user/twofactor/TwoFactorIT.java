@@ -20,8 +20,8 @@ import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
 import com.winemall.user.twofactor.TwoFactorService.TwoFactorSettings;
-import com.winemall.user.users.SecurityChangePublisher;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.domain.SecurityChangePublisher;
+import com.winemall.user.domain.UserRepository;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
@@ -224,7 +224,7 @@ class TwoFactorIT {
         assertThat(
                         api.post("/api/users/me/passkeys", device.create(begun), user.bearer())
                                 .outcome())
-                .isEqualTo("401 PASSKEY_REFUSED");
+                .isEqualTo("401 PASSKEY_REJECTED");
         assertThat(device.addTo(api, user.bearer(), password).outcome())
                 .isEqualTo("401 CODE_REQUIRED");
         device.addTo(api, user.bearer(), Map.of("password", PASSWORD, "code", code));

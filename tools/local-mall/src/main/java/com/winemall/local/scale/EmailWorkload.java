@@ -30,12 +30,12 @@ final class EmailWorkload implements Workload {
     public void run(Backlog backlog, DatabaseClient database, StageTimer timer) {
         database.execute(
                 """
-                insert into customer (id, version, email, name, locale, has_left)
+                insert into customer (id, version, email, name, locale, deleted)
                 select id, 1, id || '@example.com', 'Jane Roe', 'en', false
                 from unnest(?::uuid[]) as id
                 """,
                 backlog.map(SampleOrder::customer));
-        database.execute("update email_pace set next_turn = now() + interval '1 hour'");
+        database.execute("update email_rate_limit set next_slot_at = now() + interval '1 hour'");
 
         timer.drain("emails queued", EVENTS, backlog);
         database.expect(backlog.size(), CONFIRMATIONS + " and status = 'PENDING'", backlog.ids());
@@ -50,7 +50,7 @@ final class EmailWorkload implements Workload {
                 "emails sent",
                 orders.size(),
                 () -> {
-                    database.execute("update email_pace set next_turn = now()");
+                    database.execute("update email_rate_limit set next_slot_at = now()");
                     Polling.until("all emails are sent", () -> database.count(UNSENT) == 0);
                 });
         database.expect(

@@ -1,0 +1,12 @@
+package com.winemall.user.domain;
+
+import java.time.Instant;
+import java.time.LocalDate;
+
+/// The merchant's statement about imported marketing consents that have no date.
+///
+/// @param givenWhere where the consents were collected, such as "the checkout of our earlier shop"
+/// @param givenUntil the last day on which a consent was collected; used as the date of each
+/// @param by the name of the administrator who made the statement
+/// @param at when the statement was made
+public record ConsentStatement(String givenWhere, LocalDate givenUntil, String by, Instant at) {}

@@ -1,0 +1,104 @@
+package com.winemall.user.domain;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.Contact;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
+import com.winemall.starter.database.PersonalDataEraser;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.session.RevocationRepository;
+import java.time.Clock;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Deletes a user and all their logins. Their orders stay with order-service, under an id that no
+/// longer leads to a person. That service keeps their contact only while it may owe them money.
+@Component
+@Transactional
+public class DeleteAccountHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(DeleteAccountHandler.class);
+
+    private final UserRepository users;
+    private final PasswordVerifier verifier;
+    private final LastAdministratorGuard administrators;
+    private final FormerMailboxRepository mailboxes;
+    private final PersonalDataEraser eraser;
+    private final UserEventPublisher events;
+    private final RevocationRepository revocations;
+    private final List<AccountDeletionListener> listeners;
+    private final Clock clock;
+
+    DeleteAccountHandler(
+            UserRepository users,
+            PasswordVerifier verifier,
+            LastAdministratorGuard administrators,
+            FormerMailboxRepository mailboxes,
+            PersonalDataEraser eraser,
+            UserEventPublisher events,
+            RevocationRepository revocations,
+            List<AccountDeletionListener> listeners,
+            Clock clock) {
+        this.users = users;
+        this.verifier = verifier;
+        this.administrators = administrators;
+        this.mailboxes = mailboxes;
+        this.eraser = eraser;
+        this.events = events;
+        this.revocations = revocations;
+        this.listeners = listeners;
+        this.clock = clock;
+    }
+
+    /// @throws ProblemException `LAST_ADMINISTRATOR`
+    public void handle(VerifiedPassword verified) {
+        administrators.lock();
+        delete(verifier.lock(verified));
+    }
+
+    /// Deletes an account again whose deletion the database has lost.
+    ///
+    /// @throws ProblemException `LAST_ADMINISTRATOR`
+    public void deleteAgain(CustomerId id) {
+        administrators.lock();
+        users.findLockedById(id.value()).ifPresent(this::delete);
+    }
+
+    /// @param user the user, locked; after [LastAdministratorGuard#lock()] if it may be an
+    ///   administrator
+    /// @throws ProblemException `LAST_ADMINISTRATOR`
+    public void delete(User user) {
+        remove(user, false);
+    }
+
+    /// Deletes an account on its owner's behalf, and has the owner notified by email.
+    ///
+    /// @param customer a user without a staff role, locked
+    public void deleteAndConfirm(User customer) {
+        remove(customer, true);
+    }
+
+    private void remove(User user, boolean sendConfirmation) {
+        administrators.requireAnother(user);
+        long lastVersion = user.version() + 1;
+        // The address of an unclaimed account is retained so that it is not imported again.
+        if (user.emailConfirmed() || user.isUnclaimed()) {
+            mailboxes.add(new EmailAddress(user.email()));
+        }
+        revocations.revoke(user.id(), user.version());
+        listeners.forEach(listener -> listener.beforeDeletion(user.id()));
+        users.delete(user);
+        eraser.erase(List.of(user.id()));
+        var contact = new Contact(user.email(), user.name(), user.locale().code());
+        events.publish(
+                new CustomerDeleted(
+                        user.id(),
+                        lastVersion,
+                        clock.instant(),
+                        contact,
+                        sendConfirmation ? Boolean.TRUE : null));
+        log.atInfo().addKeyValue("customerId", user.id()).log("user deleted");
+    }
+}

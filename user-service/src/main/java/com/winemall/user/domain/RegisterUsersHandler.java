@@ -1,0 +1,82 @@
+package com.winemall.user.domain;
+
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.UserEvent.CustomerRegistered;
+import com.winemall.starter.IdGenerator;
+import java.time.Clock;
+import java.util.List;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Adds users and publishes their registration. [EmailAddressLockRepository] decides between two
+/// sign-ups with the same email address.
+@Component
+@Transactional
+public class RegisterUsersHandler {
+
+    private final UserRepository users;
+    private final EmailAddressLockRepository emailLocks;
+    private final UserEventPublisher events;
+    private final IdGenerator ids;
+    private final Clock clock;
+
+    RegisterUsersHandler(
+            UserRepository users,
+            EmailAddressLockRepository emailLocks,
+            UserEventPublisher events,
+            IdGenerator ids,
+            Clock clock) {
+        this.users = users;
+        this.emailLocks = emailLocks;
+        this.events = events;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// @throws EmailTakenException if the address belongs to a user
+    public User handle(NewUser newUser) {
+        return handle(List.of(newUser)).getFirst();
+    }
+
+    /// @throws EmailTakenException if one of the addresses belongs to a user; then none is added
+    public List<User> handle(List<NewUser> newUsers) {
+        var now = clock.instant();
+        return add(newUsers.stream().map(one -> new User(ids.next(), one, now)).toList());
+    }
+
+    /// @throws EmailTakenException if the address belongs to a user
+    public User addGuest(NewUser newUser) {
+        var user = new User(ids.next(), newUser, clock.instant());
+        user.markGuest();
+        return add(List.of(user)).getFirst();
+    }
+
+    /// Returns an account that its owner has yet to claim. It is not stored until it is
+    /// [added][#add].
+    public User imported(NewUser newUser) {
+        var user = new User(ids.next(), newUser, clock.instant());
+        user.markImported();
+        return user;
+    }
+
+    /// @throws EmailTakenException if one of the addresses belongs to a user; then none is added
+    public List<User> add(List<User> added) {
+        if (!emailLocks.claimForSignUp(added)) {
+            throw new EmailTakenException();
+        }
+        EmailTakenException.translate(() -> users.saveAllAndFlush(added));
+        events.publish(
+                added.stream()
+                        .map(user ->
+                                new CustomerRegistered(
+                                        user.id(),
+                                        user.version(),
+                                        user.email(),
+                                        user.name(),
+                                        user.locale().code(),
+                                        user.createdAt(),
+                                        user.accountState()))
+                        .toArray(UserEvent[]::new));
+        return added;
+    }
+}

@@ -1,0 +1,459 @@
+package com.winemall.user.domain;
+
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
+import com.winemall.contracts.user.AccountState;
+import com.winemall.contracts.user.MarketingDecision;
+import com.winemall.starter.clients.api.Profile;
+import com.winemall.starter.database.jpa.EntityWithAssignedId;
+import com.winemall.tokens.AccountPeriod;
+import com.winemall.tokens.Grade;
+import com.winemall.tokens.Role;
+import com.winemall.user.password.PasswordHasher;
+import com.winemall.user.secret.RandomToken;
+import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import jakarta.persistence.Version;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A user of the shop. A user is changed only while [UserRepository#findLockedById] locks the row,
+/// which is deleted with the account.
+@Entity
+@Table(name = "user_account")
+public final class User extends EntityWithAssignedId<UUID> {
+
+    /// A user's groups are in each access token, which has to fit into a cookie.
+    public static final int GROUPS_MAX = 20;
+
+    /// The longest note, in characters.
+    public static final int NOTE_LENGTH_MAX = 2_000;
+
+    private static final long FIRST_VERSION = 1;
+
+    @Id private UUID id;
+    private Instant createdAt;
+    private String email;
+
+    /// The address in lower case, which the database generates. It is mapped only for queries.
+    @Column(insertable = false, updatable = false)
+    @SuppressWarnings("UnusedVariable")
+    private @Nullable String emailKey;
+
+    private String name;
+    private String passwordHash;
+
+    @Convert(converter = LanguageConverter.class)
+    private Language locale;
+
+    /// False while the user has the language that the shop or its staff gave the account.
+    private boolean localeChosen;
+
+    @Enumerated(EnumType.STRING)
+    private Grade grade;
+
+    @Enumerated(EnumType.STRING)
+    private Role role;
+
+    private boolean emailConfirmed;
+
+    /// The address without its tag, once confirmed. It is unique, so that one mailbox confirms only
+    /// one account.
+    @SuppressWarnings("UnusedVariable")
+    private @Nullable String confirmedMailbox;
+
+    private @Nullable Instant confirmedAt;
+    private boolean adult;
+
+    /// HMAC of what the identification agency calls the person.
+    private byte @Nullable [] identityHash;
+
+    private @Nullable Instant periodFrom;
+
+    /// It is written only by SQL, when the same person is identified with another account.
+    @Column(insertable = false, updatable = false)
+    private @Nullable Instant periodUntil;
+
+    private UUID[] groupIds = {};
+
+    /// The staff note about the customer.
+    private @Nullable String note;
+
+    private @Nullable Instant blockedAt;
+    private @Nullable String blockedBy;
+    private @Nullable String blockReason;
+    private @Nullable Instant importedAt;
+    private boolean unclaimed;
+    private boolean beganAsGuest;
+    private @Nullable Boolean marketingAgreed;
+    private @Nullable Instant marketingDecidedAt;
+
+    @Enumerated(EnumType.STRING)
+    private MarketingChoice.@Nullable Source marketingSource;
+
+    private @Nullable String consentGivenWhere;
+    private @Nullable LocalDate consentGivenUntil;
+    private @Nullable String consentStatedBy;
+    private @Nullable Instant consentStatedAt;
+
+    /// It is made with the first decision and never changes, so that links in old emails work.
+    private @Nullable String unsubscribeToken;
+
+    /// Hibernate increments it when it flushes a change. Consumers of this user's events ignore an
+    /// event with an older version.
+    @Version private long version;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
+    private User() {}
+
+    User(UUID id, NewUser newUser, Instant createdAt) {
+        this.id = id;
+        this.createdAt = createdAt;
+        this.email = newUser.email().value();
+        this.name = newUser.name();
+        this.passwordHash = newUser.passwordHash();
+        this.locale = newUser.locale();
+        this.localeChosen = newUser.localeChosen();
+        this.grade = Grade.STANDARD;
+        this.role = newUser.role();
+        this.emailConfirmed = newUser.verified();
+        this.confirmedMailbox = newUser.verified() ? newUser.email().mailbox() : null;
+        this.confirmedAt = newUser.verified() ? createdAt : null;
+        this.adult = newUser.verified();
+        this.version = FIRST_VERSION;
+    }
+
+    @Override
+    public UUID getId() {
+        return id;
+    }
+
+    public CustomerId id() {
+        return new CustomerId(id);
+    }
+
+    public String email() {
+        return email;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public String passwordHash() {
+        return passwordHash;
+    }
+
+    /// False for a user who began as a guest, at a provider or in an import, and has not set one.
+    public boolean hasPassword() {
+        return !PasswordHasher.isNone(passwordHash);
+    }
+
+    public Language locale() {
+        return locale;
+    }
+
+    public Grade grade() {
+        return grade;
+    }
+
+    public Role role() {
+        return role;
+    }
+
+    public boolean emailConfirmed() {
+        return emailConfirmed;
+    }
+
+    /// Returns when an address was first confirmed, or null if none is. The sign-up time is used
+    /// for users who needed no confirmation. An imported account counts from its import, because
+    /// the merchant knew the customer by then.
+    public @Nullable Instant confirmedAt() {
+        return confirmedAt;
+    }
+
+    public boolean adult() {
+        return adult;
+    }
+
+    /// Whether a person has been identified with this account. The account stays bound to that
+    /// person.
+    public boolean isIdentified() {
+        return identityHash != null;
+    }
+
+    /// @param countsFrom the time from which the account is eligible; null for a person's first
+    ///   account
+    public void identifyAsAdult(byte[] hash, @Nullable Instant countsFrom) {
+        adult = true;
+        identityHash = hash.clone();
+        if (countsFrom != null) {
+            countFrom(countsFrom);
+        }
+    }
+
+    public AccountPeriod period() {
+        return new AccountPeriod(periodFrom, periodUntil);
+    }
+
+    public long version() {
+        return version;
+    }
+
+    public Instant createdAt() {
+        return createdAt;
+    }
+
+    public List<CustomerGroupId> groups() {
+        return Stream.of(groupIds).map(CustomerGroupId::new).toList();
+    }
+
+    public @Nullable String note() {
+        return note;
+    }
+
+    /// Returns when the account was created from the merchant's file, or null if it was not.
+    public @Nullable Instant importedAt() {
+        return importedAt;
+    }
+
+    /// Whether the account was imported, and its owner has not claimed it.
+    public boolean isUnclaimed() {
+        return unclaimed;
+    }
+
+    /// Returns the latest decision about marketing, or null if there has been none.
+    public @Nullable MarketingChoice marketing() {
+        return marketingAgreed == null
+                ? null
+                : new MarketingChoice(
+                        marketingAgreed,
+                        Objects.requireNonNull(marketingDecidedAt),
+                        Objects.requireNonNull(marketingSource));
+    }
+
+    /// Whether the latest decision is a consent. It may still wait for a confirmed address.
+    public boolean agreesToMarketing() {
+        return Boolean.TRUE.equals(marketingAgreed);
+    }
+
+    /// Whether the age check has found a minor, and has not been passed since.
+    public boolean isKnownMinor() {
+        return !adult && marketingSource == MarketingChoice.Source.AGE_CHECK;
+    }
+
+    /// Returns null unless a consent was imported on the merchant's word. It outlasts that consent.
+    public @Nullable ConsentStatement consentStatement() {
+        return consentGivenWhere == null
+                ? null
+                : new ConsentStatement(
+                        consentGivenWhere,
+                        Objects.requireNonNull(consentGivenUntil),
+                        Objects.requireNonNull(consentStatedBy),
+                        Objects.requireNonNull(consentStatedAt));
+    }
+
+    public void recordConsentStatement(ConsentStatement statement) {
+        consentGivenWhere = statement.givenWhere();
+        consentGivenUntil = statement.givenUntil();
+        consentStatedBy = statement.by();
+        consentStatedAt = statement.at();
+    }
+
+    public Profile profile() {
+        var choice = marketing();
+        return new Profile(
+                id(),
+                email,
+                name,
+                grade,
+                locale,
+                localeChosen ? null : true,
+                role,
+                emailConfirmed,
+                adult,
+                createdAt,
+                hasPassword() ? null : true,
+                isUnclaimed() ? true : null,
+                choice != null && choice.agreed() ? choice.decidedAt() : null,
+                groups().isEmpty() ? null : groups());
+    }
+
+    /// Leaves out a decision that a stranger may have made with this address. It also leaves out
+    /// that of the age check, because an email would confirm it as the user's own choice.
+    public AccountState accountState() {
+        var choice = marketing();
+        var decision =
+                choice == null
+                                || choice.source() == MarketingChoice.Source.AGE_CHECK
+                                || (choice.needsConfirmedAddress() && !emailConfirmed)
+                        ? null
+                        : new MarketingDecision(
+                                choice.agreed(),
+                                choice.decidedAt(),
+                                choice.source() == MarketingChoice.Source.IMPORT,
+                                Objects.requireNonNull(unsubscribeToken));
+        return new AccountState(
+                groups(),
+                isUnclaimed(),
+                !emailConfirmed && !isUnclaimed(),
+                decision,
+                isKnownMinor() ? true : null,
+                blockedAt != null ? true : null);
+    }
+
+    /// Marks a new user as an imported account, which its customer has to claim by a link.
+    void markImported() {
+        importedAt = createdAt;
+        unclaimed = true;
+    }
+
+    /// Makes a new or unclaimed account a [guest][#isGuest].
+    public void markGuest() {
+        beganAsGuest = true;
+    }
+
+    /// Whether the mailbox is the account's only credential. A guest cannot have a passkey, a login
+    /// provider or two-factor authentication, because adding one needs a password or a provider
+    /// login.
+    public boolean isGuest() {
+        return beganAsGuest && !hasPassword() && role == Role.CUSTOMER;
+    }
+
+    public void claim() {
+        unclaimed = false;
+    }
+
+    public boolean canJoin(CustomerGroupId group) {
+        return groupIds.length < GROUPS_MAX || groups().contains(group);
+    }
+
+    /// The caller must have checked [#canJoin].
+    ///
+    /// @return whether the user was not in the group
+    public boolean join(CustomerGroupId group) {
+        if (groups().contains(group)) {
+            return false;
+        }
+        groupIds =
+                Stream.concat(Stream.of(groupIds), Stream.of(group.value())).toArray(UUID[]::new);
+        return true;
+    }
+
+    /// @return whether the user was in the group
+    public boolean leave(CustomerGroupId group) {
+        int before = groupIds.length;
+        groupIds = Stream.of(groupIds).filter(it -> !it.equals(group.value())).toArray(UUID[]::new);
+        return groupIds.length < before;
+    }
+
+    /// Returns null unless staff have blocked the account.
+    public @Nullable AccountBlock block() {
+        return blockedAt == null
+                ? null
+                : new AccountBlock(
+                        blockedAt,
+                        Objects.requireNonNull(blockedBy),
+                        Objects.requireNonNull(blockReason));
+    }
+
+    public void blockWith(AccountBlock block) {
+        blockedAt = block.at();
+        blockedBy = block.by();
+        blockReason = block.reason();
+    }
+
+    public void unblock() {
+        blockedAt = null;
+        blockedBy = null;
+        blockReason = null;
+    }
+
+    public void changeNote(@Nullable String newNote) {
+        note = newNote;
+    }
+
+    /// `MarketingConsentService.record` has to add the decision to the history.
+    public void decide(MarketingChoice choice) {
+        marketingAgreed = choice.agreed();
+        marketingDecidedAt = choice.decidedAt();
+        marketingSource = choice.source();
+        if (unsubscribeToken == null) {
+            unsubscribeToken = RandomToken.next().value();
+        }
+    }
+
+    /// @return whether a value changed
+    public boolean changeProfile(String newName, Language newLocale) {
+        if (name.equals(newName) && locale.equals(newLocale)) {
+            return false;
+        }
+        name = newName;
+        locale = newLocale;
+        return true;
+    }
+
+    /// Records that the language is the user's own choice.
+    ///
+    /// @return whether it was only a default before
+    public boolean markLocaleChosen() {
+        boolean wasDefault = !localeChosen;
+        localeChosen = true;
+        return wasDefault;
+    }
+
+    /// The change takes effect with the next access token.
+    ///
+    /// @return whether the user had another grade
+    public boolean changeGrade(Grade next) {
+        if (grade == next) {
+            return false;
+        }
+        grade = next;
+        return true;
+    }
+
+    /// Sets the time from which the account can take part in new sales and campaigns. It is needed
+    /// if the mailbox or the person had another account before. If both had, the later time counts.
+    public void countFrom(Instant from) {
+        if (periodFrom == null || from.isAfter(periodFrom)) {
+            periodFrom = from;
+        }
+    }
+
+    /// @param confirmed the confirmed address, which replaces the current one if different
+    public void confirmEmail(EmailAddress confirmed, Instant now) {
+        var choice = marketing();
+        if (!emailConfirmed
+                && choice != null
+                && choice.agreed()
+                && choice.needsConfirmedAddress()) {
+            // The consent takes effect now, and its two years begin.
+            marketingDecidedAt = now;
+        }
+        confirmedAt = emailConfirmed ? confirmedAt : Objects.requireNonNullElse(importedAt, now);
+        email = confirmed.value();
+        emailConfirmed = true;
+        confirmedMailbox = confirmed.mailbox();
+    }
+
+    /// The change takes effect with the next access token.
+    public void changeRole(Role newRole) {
+        role = newRole;
+    }
+
+    public void changePassword(String newHash) {
+        passwordHash = newHash;
+    }
+}

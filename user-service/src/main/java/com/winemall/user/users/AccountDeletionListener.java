@@ -1,9 +1,0 @@
-package com.winemall.user.users;
-
-import com.winemall.contracts.CustomerId;
-
-/// Lets other features act on a user's rows, in the transaction that is about to delete them.
-public interface AccountDeletionListener {
-
-    void beforeDeletion(CustomerId user);
-}
