@@ -10569,7 +10569,7 @@ paths:
   /api/sagas/{orderId}/preview:
     get:
       description: |-
-        Performs a dry run. Returns the resulting state, the messages to be sent (`sends`) and the steps to be compensated (`undoesThen`).
+        Performs a dry run. Returns the resulting state, the messages to be sent (`sends`) and the steps to be compensated (`laterCompensations`).
 
         **Roles:** `ADMIN`.
 
@@ -26474,7 +26474,7 @@ components:
           - ROLLBACK_COUPON
           - ROLLBACK_STOCK
           - ORDER_CANCELED
-        undoesThen:
+        laterCompensations:
           type: array
           description: The steps that would be compensated after that.
           items:
@@ -26489,7 +26489,7 @@ components:
       - paused
       - sends
       - state
-      - undoesThen
+      - laterCompensations
       - version
     PriceChange:
       type: object
@@ -30590,7 +30590,7 @@ components:
           - PAY_AT_PICKUP_CHOSEN
           - PAY_BY_TRANSFER_CHOSEN
           - MONEY_RECEIVED
-          - MONEY_GIVEN_BACK
+          - MONEY_REFUNDED
           - MONEY_CORRECTED
           - OFFLINE_PAYMENT_ACCEPTED
           - OFFLINE_PAYMENT_COMPLETED
@@ -30609,7 +30609,7 @@ components:
           - STORE_MOVED
           - COLLECTED
           - WITHDRAWAL_REQUESTED
-          - WITHDRAWAL_REFUSED
+          - WITHDRAWAL_REJECTED
           - WITHDRAWAL_CANCELLED
         data:
           type: object
@@ -30624,7 +30624,7 @@ components:
           enum:
           - DONE
           - WAITING
-          - REFUSED
+          - REJECTED
           - ENDED
         reason:
           type: string

@@ -18,7 +18,7 @@ type EntryResponse = { status: number; retryAfter?: number; body: unknown };
 
 type Frame =
   | Change
-  | ({ type: "answer"; id: number } & EntryResponse)
+  | ({ type: "response"; id: number } & EntryResponse)
   | { type: "resource"; path: string; body?: unknown }
   | { type: "watching"; now: number }
   | { type: "resync" };
@@ -127,7 +127,7 @@ const notifyListeners: Listener = (change) => listeners.forEach((listener) => li
 
 function receive(frame: Frame) {
   switch (frame.type) {
-    case "answer": {
+    case "response": {
       if (frame.status < 500) outage.set(false);
       const { orderId } = frame.body as { orderId?: string };
       if (frame.status === 201 && orderId) pushedOrders.set(orderId, pushedOrders.get(orderId));

@@ -5,7 +5,7 @@ import { observe } from "./clock";
  * ignored if the document comes from the browser's history, where it may be hours old.
  */
 const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-const element = visit?.type === "back_forward" ? null : document.getElementById("answers");
+const element = visit?.type === "back_forward" ? null : document.getElementById("preloaded");
 const page = location.pathname;
 
 let responses: Record<string, unknown> = JSON.parse(element?.textContent ?? "{}");

@@ -116,7 +116,7 @@ type EffectProps = { action: SagaAction; preview: Preview; hasCoupon: boolean };
  * because only engineers need them.
  */
 function Effect({ action, preview, hasCoupon }: EffectProps) {
-  const { sends, undoesThen } = preview;
+  const { sends, laterCompensations } = preview;
   return (
     <>
       <ol class="preview">
@@ -133,10 +133,10 @@ function Effect({ action, preview, hasCoupon }: EffectProps) {
       {sends.length > 0 && (
         <details>
           <summary>{text.messageSent}</summary>
-          {undoesThen.length > 0 && (
+          {laterCompensations.length > 0 && (
             <p>
               {text.undoneThen}
-              {text.colon} <code>{undoesThen.join(", ")}</code>
+              {text.colon} <code>{laterCompensations.join(", ")}</code>
             </p>
           )}
           {sends.map(({ topic, messageType, messageId, message }) => (

@@ -36,7 +36,7 @@ export function Timeline({ order, entries, unfold }: Props) {
         {entries
           .filter(({ code, superseded }) => !superseded && !HIDDEN.includes(code))
           .map(({ at, outcome, detail }) => (
-            <li class={outcome === "REFUSED" ? "rejected" : ""}>
+            <li class={outcome === "REJECTED" ? "rejected" : ""}>
               <time dateTime={at}>{seconds(at)}</time>
               <p>{detail}</p>
             </li>

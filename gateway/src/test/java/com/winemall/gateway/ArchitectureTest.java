@@ -16,17 +16,22 @@ class ArchitectureTest {
 
     @ArchTest static final ArchTests rules = ArchTests.in(ArchitectureRules.class);
 
-    /// The pages are written from the crowd's micro-cache, the crowd's routes check tokens and
-    /// limits, and those checks call user-service. No package knows one that stands above it here.
+    /// Each package depends only on packages that are listed after it.
     @ArchTest
-    static final ArchRule EACH_JOB_USES_ONLY_THOSE_BELOW_IT =
+    static final ArchRule PACKAGES_DEPEND_ONLY_ON_LOWER_LAYERS =
             layeredArchitecture()
                     .consideringOnlyDependenciesInLayers()
                     .ensureAllClassesAreContainedInArchitectureIgnoring("com.winemall.gateway")
                     .layer("frontend")
                     .definedBy("com.winemall.gateway.frontend")
-                    .layer("crowd")
-                    .definedBy("com.winemall.gateway.crowd")
+                    .layer("websocket")
+                    .definedBy("com.winemall.gateway.websocket")
+                    .layer("batching")
+                    .definedBy("com.winemall.gateway.batching")
+                    .layer("cache")
+                    .definedBy("com.winemall.gateway.cache")
+                    .layer("overload")
+                    .definedBy("com.winemall.gateway.overload")
                     .layer("access")
                     .definedBy("com.winemall.gateway.access")
                     .layer("routing")
@@ -35,12 +40,20 @@ class ArchitectureTest {
                     .definedBy("com.winemall.gateway.server")
                     .whereLayer("frontend")
                     .mayNotBeAccessedByAnyLayer()
-                    .whereLayer("crowd")
-                    .mayOnlyBeAccessedByLayers("frontend")
+                    .whereLayer("websocket")
+                    .mayNotBeAccessedByAnyLayer()
+                    .whereLayer("batching")
+                    .mayOnlyBeAccessedByLayers("websocket")
+                    .whereLayer("cache")
+                    .mayOnlyBeAccessedByLayers("frontend", "websocket")
+                    .whereLayer("overload")
+                    .mayOnlyBeAccessedByLayers("frontend", "websocket", "batching")
                     .whereLayer("access")
-                    .mayOnlyBeAccessedByLayers("frontend", "crowd")
+                    .mayOnlyBeAccessedByLayers(
+                            "frontend", "websocket", "batching", "cache", "overload")
                     .whereLayer("routing")
-                    .mayOnlyBeAccessedByLayers("frontend", "crowd", "access");
+                    .mayOnlyBeAccessedByLayers(
+                            "frontend", "websocket", "batching", "cache", "overload", "access");
 
     @Test
     void the_modules_use_only_what_they_declare() {

@@ -236,7 +236,7 @@ class EntriesIT {
                 socket.send(Map.of("type", "enter", "path", path));
             }
 
-            assertThat(socket.await("answer").path("status").asInt()).isEqualTo(429);
+            assertThat(socket.await("response").path("status").asInt()).isEqualTo(429);
             assertThat(
                             Client.of(port)
                                     .post(path, "Authorization", "Bearer " + Tokens.expired())
@@ -339,9 +339,9 @@ class EntriesIT {
             awaitWaiting(4);
             slow.tryEmitValue(ADMITTED).orThrow();
 
-            assertThat(socket.await("answer"))
+            assertThat(socket.await("response"))
                     .hasToString(
-                            "{\"type\":\"answer\",\"id\":7,\"status\":201,\"body\":{\"number\":1}}");
+                            "{\"type\":\"response\",\"id\":7,\"status\":201,\"body\":{\"number\":1}}");
         }
         assertThat(batches.get(1))
                 .extracting(it -> it.path("key").asString())
@@ -380,16 +380,16 @@ class EntriesIT {
             visitor.send(Map.of("type", "enter", "path", path));
             user.send(Map.of("type", "enter", "path", "/api/orders"));
 
-            assertThat(visitor.await("answer").at("/body/code").asString())
+            assertThat(visitor.await("response").at("/body/code").asString())
                     .isEqualTo("UNAUTHENTICATED");
-            assertThat(user.await("answer").at("/body/code").asString())
+            assertThat(user.await("response").at("/body/code").asString())
                     .isEqualTo("INVALID_REQUEST");
             assertThat(batches).isEmpty();
 
             for (int i = 0; i < 2 * PERSON_BURST + 5; i++) {
                 user.send(Map.of("type", "enter", "path", path));
             }
-            var rejection = user.await("answer", it -> it.path("status").asInt() == 429);
+            var rejection = user.await("response", it -> it.path("status").asInt() == 429);
             assertThat(rejection.path("retryAfter").asInt()).isPositive();
         }
     }
@@ -404,11 +404,11 @@ class EntriesIT {
             socket.send(Map.of("type", "enter", "id", 1, "path", path));
             socket.send(Map.of("type", "enter", "id", 2, "path", claims));
 
-            assertThat(socket.await("answer").path("id").asInt()).isEqualTo(2);
+            assertThat(socket.await("response").path("id").asInt()).isEqualTo(2);
             assertThat(Client.of(port).post(claims, "Authorization", "Bearer " + token).body())
                     .isEqualTo("{\"number\":1}");
             slow.tryEmitValue(ADMITTED).orThrow();
-            socket.await("answer", it -> it.path("id").asInt() == 1);
+            socket.await("response", it -> it.path("id").asInt() == 1);
         }
     }
 

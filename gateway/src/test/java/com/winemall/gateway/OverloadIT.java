@@ -3,8 +3,8 @@ package com.winemall.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.gateway.crowd.LoadMonitor;
-import com.winemall.gateway.crowd.Priority;
+import com.winemall.gateway.overload.LoadMonitor;
+import com.winemall.gateway.overload.Priority;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.UUID;

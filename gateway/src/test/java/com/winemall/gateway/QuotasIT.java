@@ -60,7 +60,7 @@ class QuotasIT {
                                         "requests",
                                         "open-requests",
                                         "watches",
-                                        "pages",
+                                        "websockets",
                                         "micro-cache"))
                         .allMatch(quota -> used(quota) == 0));
     }

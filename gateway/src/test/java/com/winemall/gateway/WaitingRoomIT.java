@@ -3,9 +3,9 @@ package com.winemall.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.gateway.crowd.AdmissionJob;
-import com.winemall.gateway.crowd.AdmissionQueue;
-import com.winemall.gateway.crowd.LoadMonitor;
+import com.winemall.gateway.overload.AdmissionJob;
+import com.winemall.gateway.overload.AdmissionQueue;
+import com.winemall.gateway.overload.LoadMonitor;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;

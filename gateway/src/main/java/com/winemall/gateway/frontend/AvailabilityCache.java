@@ -2,7 +2,7 @@ package com.winemall.gateway.frontend;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.winemall.gateway.crowd.MicroCache;
+import com.winemall.gateway.cache.MicroCache;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;

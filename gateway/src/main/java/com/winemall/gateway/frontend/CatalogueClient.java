@@ -1,6 +1,6 @@
 package com.winemall.gateway.frontend;
 
-import com.winemall.gateway.crowd.MicroCache;
+import com.winemall.gateway.cache.MicroCache;
 import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;

@@ -3,7 +3,7 @@ package com.winemall.gateway.frontend;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.Language;
-import com.winemall.gateway.crowd.AccessLevel;
+import com.winemall.gateway.cache.AccessLevel;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import com.winemall.settings.Providers;

@@ -1,6 +1,6 @@
 package com.winemall.gateway.frontend;
 
-import com.winemall.gateway.crowd.MicroCache;
+import com.winemall.gateway.cache.MicroCache;
 import com.winemall.gateway.routing.ServiceClient;
 import java.time.Clock;
 import java.util.Comparator;
@@ -105,7 +105,7 @@ class PreloadRenderer {
                         .map(preload -> "\"" + preload.path() + "\":" + preload.body())
                         .collect(Collectors.joining(",", "{", "}"));
         // Escaping `<` stops merchant content from closing the script element (XSS).
-        return "\n    <script type=\"application/json\" id=\"answers\" data-second=\"%d\">%s</script>"
+        return "\n    <script type=\"application/json\" id=\"preloaded\" data-second=\"%d\">%s</script>"
                 .formatted(clock.instant().getEpochSecond(), json.replace("<", "\\u003c"));
     }
 

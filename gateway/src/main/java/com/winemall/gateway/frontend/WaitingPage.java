@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.springframework.web.util.HtmlUtils.htmlEscape;
 
 import com.winemall.contracts.Language;
-import com.winemall.gateway.crowd.Admission;
 import com.winemall.gateway.frontend.AvailabilityCache.Availability;
+import com.winemall.gateway.overload.Admission;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.settings.Look;
 import com.winemall.settings.Messages;

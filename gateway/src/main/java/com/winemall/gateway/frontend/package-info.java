@@ -1,7 +1,7 @@
 /// The shop's web pages, as built by the module `frontend`, and the page of the API's documentation.
 /// The gateway serves them because the login cookies need the pages and the API on one origin. Most
 /// of their tests are in `testing/shop`. Start reading at [DocumentRoute].
-@ApplicationModule(allowedDependencies = {"access", "crowd", "routing", "server"})
+@ApplicationModule(allowedDependencies = {"access", "cache", "overload", "routing", "server"})
 @NullMarked
 package com.winemall.gateway.frontend;
 

@@ -45,7 +45,7 @@ public final class Quota {
     }
 
     private static Counter rejections(String name, String limit, MeterRegistry meters) {
-        return Counter.builder("winemall.quota.refused")
+        return Counter.builder("winemall.quota.rejected")
                 .description("Requests that were rejected because a quota was exhausted")
                 .tags("quota", name, "limit", limit)
                 .register(meters);

@@ -18,10 +18,7 @@ final class RejectionLog {
     static final int LINES_PER_MINUTE = 300;
     static final int LINES_PER_ADDRESS = 10;
 
-    /// Operators know the logger by this name, see `docs/operations/observability.md`.
-    static final String LOGGER = "com.winemall.gateway.problem.RejectionLog";
-
-    private static final Logger log = LoggerFactory.getLogger(LOGGER);
+    private static final Logger log = LoggerFactory.getLogger(RejectionLog.class);
 
     private static final Set<GatewayProblem> LOGGED_PROBLEMS =
             Set.of(

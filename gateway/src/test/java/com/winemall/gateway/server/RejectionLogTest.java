@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 class RejectionLogTest {
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger(RejectionLog.LOGGER);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(RejectionLog.class);
     private final ListAppender<ILoggingEvent> written = new ListAppender<>();
     private Instant now = Instant.parse("2026-03-05T05:00:00Z");
     private final RejectionLog log = new RejectionLog(() -> now);

@@ -66,7 +66,7 @@ class EmailAudit {
     @Bean
     AuditFacts orderEmails() {
         return new AuditFacts(
-                "told-customers",
+                "order-emails",
                 """
                 select cause as order_id, array_agg(distinct kind) as kinds, max(created_at) as since
                 from email

@@ -15,7 +15,7 @@ enum FactSource {
     BALANCES(ShopService.ORDERS, "balances", Balance.class),
     HOLDS(ShopService.PRODUCTS, "live-holds", LiveHold.class),
     COUPONS(ShopService.COUPONS, "live-redemptions", LiveRedemption.class),
-    EMAILS(ShopService.NOTIFICATIONS, "told-customers", OrderEmails.class);
+    EMAILS(ShopService.NOTIFICATIONS, "order-emails", OrderEmails.class);
 
     private final ShopService service;
     private final String list;

@@ -63,7 +63,7 @@ final class FakeServices implements AutoCloseable {
         list("/orders/audit/sales");
         list("/products/audit/sale-units");
         list("/coupons/audit/live-redemptions");
-        list("/notifications/audit/told-customers");
+        list("/notifications/audit/order-emails");
         ReadModelRule.ALL.stream()
                 .flatMap(rule -> Stream.of(rule.source(), rule.readModel()))
                 .distinct()
@@ -144,7 +144,7 @@ final class FakeServices implements AutoCloseable {
     }
 
     void knows(OrderEmails emails) {
-        put("/notifications/audit/told-customers", emails);
+        put("/notifications/audit/order-emails", emails);
     }
 
     void knows(FactList list, ReadModelAudit.Items items) {

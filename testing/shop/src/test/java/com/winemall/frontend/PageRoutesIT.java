@@ -236,7 +236,7 @@ class PageRoutesIT {
     }
 
     static JsonNode preloadedResponsesIn(String document) {
-        var element = Pattern.compile("id=\"answers\"[^>]*>(.*?)</script>").matcher(document);
+        var element = Pattern.compile("id=\"preloaded\"[^>]*>(.*?)</script>").matcher(document);
         return JsonMapper.shared().readTree(element.results().findFirst().orElseThrow().group(1));
     }
 

@@ -180,7 +180,7 @@ class PossibleOrdersIT extends ShoppingTest {
                         "STOCK_COMMITTED",
                         "PAYMENT_CAPTURED",
                         "PAYMENT_REFUNDED")) {
-            for (var outcome : List.of("DONE", "WAITING", "REFUSED", "ENDED")) {
+            for (var outcome : List.of("DONE", "WAITING", "REJECTED", "ENDED")) {
                 var entry =
                         new HashMap<String, Object>(
                                 Map.of(

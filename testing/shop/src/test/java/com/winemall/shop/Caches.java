@@ -3,7 +3,7 @@ package com.winemall.shop;
 import static com.winemall.shop.Shop.eventually;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.winemall.gateway.crowd.MicroCache;
+import com.winemall.gateway.cache.MicroCache;
 import com.winemall.settings.CurrentSettings;
 import java.util.List;
 import org.springframework.context.ApplicationContext;
@@ -32,8 +32,8 @@ public final class Caches {
         var settings = (Lifecycle) gateway.getBean(CurrentSettings.class);
         settings.stop();
         settings.start();
-        invalidate(gateway.getBean(MicroCache.class), "answers", "recent");
-        invalidate(gateway.getBean("htmlDocumentRenderer"), "written");
+        invalidate(gateway.getBean(MicroCache.class), "responses", "recent");
+        invalidate(gateway.getBean("htmlDocumentRenderer"), "rendered");
     }
 
     /// Waits until all services use the settings that were saved last.

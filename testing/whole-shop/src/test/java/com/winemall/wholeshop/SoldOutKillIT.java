@@ -79,7 +79,7 @@ class SoldOutKillIT {
         assertThat(outcomes(first.losers())).containsOnly("SOLD_OUT");
         assertThat(outcomes(first.winners())).isEqualTo(orders);
         assertThat(gateways)
-                .allMatch(it -> metric(it, "winemall_entries_backlog_refused_total") > 0);
+                .allMatch(it -> metric(it, "winemall_entries_backlog_rejected_total") > 0);
         eventually().until(() -> historySize("SOLD_OUT") == 2 * LOSERS);
 
         eventually()

@@ -64,7 +64,7 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     private static final String COMPENSATED =
             """
             ended_at >= :now::timestamptz - interval '24 hours'
-            and state = 'ORDER_CANCELED' and data ->> 'answered' like '%%%s'
+            and state = 'ORDER_CANCELED' and data ->> 'lastRepliedCommand' like '%%%s'
             """
                     .formatted(Direction.COMPENSATE.commandIdSuffix());
 

@@ -58,7 +58,7 @@ class SagaRowMapper {
                 data.startedSteps(),
                 data.pending(),
                 instantOrNull(row, "due_at"),
-                data.answered(),
+                data.lastRepliedCommand(),
                 data.reservation(),
                 data.discount(),
                 data.promoCodeMinimum(),
@@ -74,7 +74,7 @@ class SagaRowMapper {
     private record Data(
             List<String> startedSteps,
             @Nullable Pending pending,
-            @Nullable CommandId answered,
+            @Nullable CommandId lastRepliedCommand,
             @Nullable Reservation reservation,
             long discount,
             @Nullable Long promoCodeMinimum,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pendingCommand the command that would be pending
 /// @param reason the cancellation reason, if any
 /// @param sends the messages that would be sent immediately
-/// @param undoesThen the steps that would be compensated after that
+/// @param laterCompensations the steps that would be compensated after that
 record PreviewView(
         OrderId orderId,
         OperatorAction action,
@@ -35,7 +35,7 @@ record PreviewView(
         @JsonIgnoreProperties("since") @Nullable Pending pendingCommand,
         @Nullable CancelReason reason,
         List<MessageView> sends,
-        List<String> undoesThen) {
+        List<String> laterCompensations) {
 
     static PreviewView of(OperatorAction action, Decision decision) {
         var saga = decision.saga();
@@ -48,10 +48,10 @@ record PreviewView(
                 saga.pending(),
                 saga.cancelReason(),
                 decision.messages().stream().map(MessageView::of).toList(),
-                undoesThen(saga));
+                laterCompensations(saga));
     }
 
-    private static List<String> undoesThen(Saga saga) {
+    private static List<String> laterCompensations(Saga saga) {
         var pending = saga.pending();
         return pending == null || pending.direction() == Direction.FORWARD
                 ? List.of()

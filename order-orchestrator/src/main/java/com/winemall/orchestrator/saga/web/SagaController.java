@@ -143,7 +143,7 @@ class SagaController {
             description =
                     """
                     Performs a dry run. Returns the resulting state, the messages to be sent
-                    (`sends`) and the steps to be compensated (`undoesThen`).
+                    (`sends`) and the steps to be compensated (`laterCompensations`).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})

@@ -321,7 +321,7 @@ final class Timeline {
         var code =
                 switch (money.kind()) {
                     case RECEIVED -> TimelineCode.MONEY_RECEIVED;
-                    case REPAID -> TimelineCode.MONEY_GIVEN_BACK;
+                    case REPAID -> TimelineCode.MONEY_REFUNDED;
                     case WITHDRAWN -> TimelineCode.MONEY_CORRECTED;
                 };
         var movedTo = money.movedTo() == null ? null : money.movedTo().number();
@@ -345,7 +345,7 @@ final class Timeline {
             return entry(TimelineCode.WITHDRAWAL_CANCELLED, quantity, title);
         }
         var message = ended.message();
-        var entry = entry(TimelineCode.WITHDRAWAL_REFUSED, quantity, title, message);
+        var entry = entry(TimelineCode.WITHDRAWAL_REJECTED, quantity, title, message);
         return message == null ? entry : entry.followedBy(message);
     }
 

@@ -2,7 +2,7 @@ package com.winemall.orchestrator.saga.web;
 
 import static com.winemall.orchestrator.saga.web.TimelineEntry.Outcome.DONE;
 import static com.winemall.orchestrator.saga.web.TimelineEntry.Outcome.ENDED;
-import static com.winemall.orchestrator.saga.web.TimelineEntry.Outcome.REFUSED;
+import static com.winemall.orchestrator.saga.web.TimelineEntry.Outcome.REJECTED;
 import static com.winemall.orchestrator.saga.web.TimelineEntry.Outcome.WAITING;
 
 import com.winemall.orchestrator.saga.web.TimelineEntry.Outcome;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// count the fields from 0. Amounts are in minor units.
 enum TimelineCode {
     ORDER_PLACED("ORDER", DONE),
-    ORDER_OVERDUE("ORDER", REFUSED),
-    CANCELLATION_REQUESTED("ORDER", REFUSED),
-    SOLD_AT_POS("ORDER", REFUSED),
+    ORDER_OVERDUE("ORDER", REJECTED),
+    CANCELLATION_REQUESTED("ORDER", REJECTED),
+    SOLD_AT_POS("ORDER", REJECTED),
     ORDER_CANCELLED("ORDER", ENDED),
     /// Each line has `title` and `quantity`.
     ORDER_PARTIALLY_CANCELLED("CANCELLATION", DONE, "lines", "total", "surcharge"),
@@ -30,19 +30,19 @@ enum TimelineCode {
     BACKORDERED("CHECK_STOCK", WAITING, "title", "position", "waitUntil"),
     BACKORDER_FILLED("CHECK_STOCK", DONE, "bottles"),
     /// Each shortage has `productId`, `requested` and `available`.
-    STOCK_REJECTED("CHECK_STOCK", REFUSED, "shortages"),
+    STOCK_REJECTED("CHECK_STOCK", REJECTED, "shortages"),
     STOCK_RELEASED("CHECK_STOCK", ENDED),
     STOCK_COMMITTED("PAYMENT", DONE),
-    STOCK_LOST("PAYMENT", REFUSED),
+    STOCK_LOST("PAYMENT", REJECTED),
 
     COUPON_REDEEMED("APPLY_COUPON", DONE, "amount"),
     /// The order goes on at the full price, unless the entry has a `reason`.
-    PROMO_CODE_REJECTED("APPLY_COUPON", REFUSED, "problem"),
+    PROMO_CODE_REJECTED("APPLY_COUPON", REJECTED, "problem"),
     COUPON_RETURNED("APPLY_COUPON", ENDED),
 
     PAYMENT_REQUESTED("PAYMENT", WAITING, "amount"),
     PAYMENT_EXTENDED("PAYMENT", WAITING, "dueAt"),
-    PAYMENT_TIMED_OUT("PAYMENT", REFUSED, "dueAt"),
+    PAYMENT_TIMED_OUT("PAYMENT", REJECTED, "dueAt"),
     PAYMENT_AUTHORIZED("PAYMENT", DONE),
     PAYMENT_CAPTURED("PAYMENT", DONE, "amount"),
     PAYMENT_REFUNDED("PAYMENT", ENDED, "amount"),
@@ -52,7 +52,7 @@ enum TimelineCode {
     PAY_AT_PICKUP_CHOSEN("PAY_AT_PICKUP", WAITING, "due", "dueAt"),
     PAY_BY_TRANSFER_CHOSEN("PAY_BY_TRANSFER", WAITING, "due", "dueAt"),
     MONEY_RECEIVED("MONEY", DONE, "amount", "missing", "surplus", "movedTo"),
-    MONEY_GIVEN_BACK("MONEY", ENDED, "amount", "missing", "surplus", "movedTo"),
+    MONEY_REFUNDED("MONEY", ENDED, "amount", "missing", "surplus", "movedTo"),
     MONEY_CORRECTED("MONEY_CORRECTION", DONE, "amount", "missing", "surplus", "movedTo"),
     OFFLINE_PAYMENT_ACCEPTED("PAYMENT", DONE),
     OFFLINE_PAYMENT_COMPLETED("PAYMENT", DONE, "amount"),
@@ -74,7 +74,7 @@ enum TimelineCode {
     COLLECTED("PICKUP", DONE),
 
     WITHDRAWAL_REQUESTED("WITHDRAWAL", WAITING, "quantity", "title"),
-    WITHDRAWAL_REFUSED("WITHDRAWAL", REFUSED, "quantity", "title", "message"),
+    WITHDRAWAL_REJECTED("WITHDRAWAL", REJECTED, "quantity", "title", "message"),
     WITHDRAWAL_CANCELLED("WITHDRAWAL", ENDED, "quantity", "title");
 
     final String step;

@@ -74,7 +74,7 @@ record TimelineEntry(
     enum Outcome {
         DONE,
         WAITING,
-        REFUSED,
+        REJECTED,
         ENDED
     }
 }

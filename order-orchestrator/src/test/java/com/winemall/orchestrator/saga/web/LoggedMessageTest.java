@@ -34,7 +34,7 @@ class LoggedMessageTest {
                     /* startedSteps= */ List.of(),
                     /* pending= */ null,
                     /* dueAt= */ null,
-                    /* answered= */ null,
+                    /* lastRepliedCommand= */ null,
                     new Saga.Reservation(reserved(anOrderWithCoupon(), NOON).lines(), NOON, false),
                     /* discount= */ 0,
                     /* promoCodeMinimum= */ null,

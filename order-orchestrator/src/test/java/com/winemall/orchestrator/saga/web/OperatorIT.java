@@ -484,7 +484,7 @@ class OperatorIT {
         assertThat(preview.get("state").asString()).isEqualTo("ROLLBACK_COUPON");
         assertThat(preview.get("reason").asString()).isEqualTo("OPERATOR");
         assertThat(texts(preview.get("sends"), "messageType")).containsExactly("ReturnCoupon");
-        assertThat(preview.at("/undoesThen").toString()).isEqualTo("[\"check-stock\"]");
+        assertThat(preview.at("/laterCompensations").toString()).isEqualTo("[\"check-stock\"]");
         var moved = body(move(order, "cancel", "{\"reason\":\"recalled\"}"));
         assertThat(moved.get("state")).isEqualTo(preview.get("state"));
         assertThat(moved.get("version")).isEqualTo(preview.get("version"));

@@ -273,7 +273,7 @@ class TimelineIT {
                                 "We have received your withdrawal for 1 × Barolo. We will refund you once we receive the wine."),
                         line(
                                 "WITHDRAWAL",
-                                "REFUSED",
+                                "REJECTED",
                                 "We cannot accept the return of 1 × Barolo. It was opened."));
     }
 
@@ -387,7 +387,7 @@ class TimelineIT {
                 .endsWith(
                         new Line(
                                 "ORDER",
-                                "REFUSED",
+                                "REJECTED",
                                 "OVERDUE",
                                 "Your order was not picked up in time. We will refund your payment."));
     }
@@ -866,7 +866,7 @@ class TimelineIT {
     }
 
     private static Line ended(String step, String reason, String detail) {
-        return new Line(step, "REFUSED", reason, detail);
+        return new Line(step, "REJECTED", reason, detail);
     }
 
     private static Line over(String reason, String detail) {

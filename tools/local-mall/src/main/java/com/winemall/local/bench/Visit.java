@@ -248,7 +248,7 @@ final class Visit {
 
     private boolean isEntryResponse(String frame) {
         updatePayable(frame);
-        return frame.startsWith("{\"type\":\"answer\"");
+        return frame.startsWith("{\"type\":\"response\"");
     }
 
     private boolean updatePayable(String frame) {

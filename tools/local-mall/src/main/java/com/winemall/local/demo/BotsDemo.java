@@ -54,7 +54,7 @@ public final class BotsDemo extends Demo {
 
     private static final Pattern REJECTIONS =
             Pattern.compile(
-                    "winemall_quota_refused_total\\{(?=.*quota=\"([\\w-]+)\")limit=\"(\\w+)\".*} (\\S+)");
+                    "winemall_quota_rejected_total\\{(?=.*quota=\"([\\w-]+)\")limit=\"(\\w+)\".*} (\\S+)");
 
     private final URI gateway;
     private final Path verifier;
@@ -135,7 +135,7 @@ public final class BotsDemo extends Demo {
         rejections.replaceAll((limit, count) -> count - before.getOrDefault(limit, 0L));
         rejections.values().removeIf(count -> count == 0);
         out.println("  gateway quota rejections: " + rejections);
-        for (var quota : List.of("connections", "pages", "watches", "requests", "long-bodies")) {
+        for (var quota : List.of("connections", "websockets", "watches", "requests", "long-bodies")) {
             check(
                     "the script has reached its share of " + quota,
                     rejections.containsKey("share of " + quota));

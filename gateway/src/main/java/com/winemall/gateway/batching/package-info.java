@@ -1,0 +1,8 @@
+/// Batches sale entries and coupon claims ([EntryService], ADR 51), and token refreshes
+/// ([TokenRefreshRoute], ADR 77).
+@ApplicationModule(allowedDependencies = {"access", "overload", "routing", "server"})
+@NullMarked
+package com.winemall.gateway.batching;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,7 @@
+/// The [MicroCache] for responses that are the same for every caller (ADR 52).
+@ApplicationModule(allowedDependencies = {"access", "routing", "server"})
+@NullMarked
+package com.winemall.gateway.cache;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,179 @@
+package com.winemall.gateway.overload;
+
+import com.winemall.gateway.routing.ServiceBulkhead;
+import com.winemall.gateway.server.Client;
+import com.winemall.gateway.server.NettyExchange;
+import com.winemall.gateway.server.Quota;
+import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.gateway.server.RecentDelay;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.HttpResources;
+import reactor.netty.resources.LoopResources;
+
+/// Detects overload from three signals: event loop lag, queued entries and in-flight read requests.
+/// The [WaitingRoom] also reacts to token refresh latency and upstream queueing delay. Thread-safe.
+@Component
+public class LoadMonitor implements SmartLifecycle {
+
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
+
+    /// The lag is the minimum of this many probes, so that a single pause of the JVM does not cause
+    /// load shedding.
+    private static final int PROBES = 3;
+
+    /// An IP address's reads and entries above this cap are served but not counted as load.
+    /// Otherwise one address could trigger load shedding for everyone.
+    private static final int COUNTED_PER_ADDRESS_MAX = 25;
+
+    // Each of these is one unit of congestion, which halves the admission rate.
+    private static final double LAG_UNIT_MILLIS = 100;
+    private static final double REFRESH_UNIT_MILLIS = 500;
+    private static final double QUEUEING_UNIT_MILLIS = 150;
+    private static final double ENTRIES_UNIT = 200;
+
+    /// Buyers may wait for a slow payment provider, which fewer visitors would not speed up. The
+    /// [AdmissionJob] throttles further only while the processors are saturated.
+    private static final double BUYER_CONGESTION_MAX = 4;
+
+    /// The weight of a probe in the moving average of the lag.
+    private static final double SMOOTHING = 0.25;
+
+    private final ServiceBulkhead serviceBulkhead;
+    private final RecentDelay refreshLatency = new RecentDelay();
+    private final AtomicInteger refreshes = new AtomicInteger();
+    private final AtomicInteger entries = new AtomicInteger();
+    private final Quota countedEntries;
+    private final Quota requests;
+    private final long[] lagsNanos = new long[PROBES];
+    private int probes;
+    private double meanLagMillis;
+    private volatile long lagNanos;
+    private volatile Disposable probing = Disposables.disposed();
+
+    LoadMonitor(QuotaFactory quotas, ServiceBulkhead serviceBulkhead, MeterRegistry meters) {
+        this.serviceBulkhead = serviceBulkhead;
+        requests = quotas.create("load", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
+        countedEntries =
+                quotas.create("load-of-entries", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
+        Gauge.builder("winemall.entries.waiting", entries::get)
+                .description("Entries and claims that wait at the gateway for their response")
+                .register(meters);
+    }
+
+    /// Returns false while work of this priority is being shed.
+    public boolean admits(Priority priority) {
+        return lagNanos <= priority.lagMax.toNanos()
+                && countedEntries.used() <= priority.entriesMax
+                && requests.used() <= priority.requestsMax;
+    }
+
+    /// Returns the worst congestion signal, or zero when idle. Each unit halves the admission
+    /// ceiling.
+    synchronized double congestion() {
+        double arriving =
+                Math.max(
+                        meanLagMillis / LAG_UNIT_MILLIS,
+                        refreshLatency.get().toMillis() / REFRESH_UNIT_MILLIS);
+        return Math.max(arriving, Math.min(BUYER_CONGESTION_MAX, buyerCongestion()));
+    }
+
+    /// The part of [#congestion] that delays entries, checkouts, payments and staff.
+    double buyerCongestion() {
+        return Math.max(
+                countedEntries.used() / ENTRIES_UNIT,
+                serviceBulkhead.queueingDelay().toMillis() / QUEUEING_UNIT_MILLIS);
+    }
+
+    /// Whether the event loops have been a second late on average. A single GC pause is not enough.
+    synchronized boolean isFarBehind() {
+        return meanLagMillis > Priority.BROWSING.lagMax.toMillis();
+    }
+
+    /// Records a successful refresh. Failures do not count, so an outage throttles no visitor.
+    public void recordRefresh(long startNanos) {
+        refreshLatency.recordSince(startNanos);
+        refreshes.incrementAndGet();
+    }
+
+    /// Returns the number of refreshes since the previous call.
+    int takeRefreshCount() {
+        return refreshes.getAndSet(0);
+    }
+
+    /// Counts an entry until it has its outcome.
+    public void countEntry(Client client, CompletableFuture<?> outcome) {
+        entries.incrementAndGet();
+        var counted = countedEntries.tryTake(client);
+        var _ =
+                outcome.whenComplete((_, _) -> {
+                    entries.decrementAndGet();
+                    if (counted != null) {
+                        counted.close();
+                    }
+                });
+    }
+
+    /// Counts a request only until its response begins, so that a client that reads slowly does not
+    /// count as load.
+    Mono<Void> countRequest(NettyExchange exchange, Supplier<Mono<Void>> serving) {
+        return Mono.defer(() -> {
+            var counted = requests.tryTake(new Client(null, exchange.address()));
+            if (counted == null) {
+                return serving.get();
+            }
+            exchange.beforeResponse(_ -> counted.close());
+            return Mono.defer(serving).doFinally(_ -> counted.close());
+        });
+    }
+
+    /// Probes the event loops round-robin, with one probe in flight at a time.
+    @Override
+    public void start() {
+        var loops = HttpResources.get().onServer(LoopResources.DEFAULT_NATIVE);
+        probing =
+                Mono.delay(PROBE_INTERVAL)
+                        .then(Mono.defer(() -> probe(loops.next())))
+                        .repeat()
+                        .subscribe(this::record);
+    }
+
+    private static Mono<Long> probe(Executor loop) {
+        long sent = System.nanoTime();
+        return Mono.fromFuture(CompletableFuture.supplyAsync(() -> System.nanoTime() - sent, loop));
+    }
+
+    private synchronized void record(long nanos) {
+        probes = (probes + 1) % PROBES;
+        lagsNanos[probes] = nanos;
+        meanLagMillis += SMOOTHING * (nanos / 1e6 - meanLagMillis);
+        lagNanos = Arrays.stream(lagsNanos).min().orElseThrow();
+    }
+
+    @Override
+    public void stop() {
+        probing.dispose();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !probing.isDisposed();
+    }
+
+    /// Stops before Spring ends the event loops in phase 0, which would reject the next probe.
+    @Override
+    public int getPhase() {
+        return 1;
+    }
+}

@@ -1,0 +1,54 @@
+package com.winemall.gateway.overload;
+
+import com.winemall.gateway.server.Client;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import org.springframework.stereotype.Component;
+
+/// Counts the page loads in flight, from the document to the WebSocket. Unlike a latency, this
+/// count rises at once, and includes the queues in front of the gateway. An address counts once.
+@Component
+public class PageLoadTracker {
+
+    /// Some pages never connect, or connect to another gateway.
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /// A backlog that takes this long at the current throughput is one unit of congestion.
+    private static final double BACKLOG_UNIT_SECONDS = 1.25;
+
+    /// The throughput assumed before any is measured, per second. It acts as a slow start.
+    private static final double THROUGHPUT_MIN = 25;
+
+    /// The time constant of the throughput's moving average.
+    private static final double AVERAGING_SECONDS = 2;
+
+    private final SequencedMap<String, Long> deadlines = new LinkedHashMap<>();
+    private long nowMillis;
+    private double throughput;
+
+    synchronized void start(Client client) {
+        deadlines.putLast(client.network(), nowMillis + TIMEOUT.toMillis());
+    }
+
+    public synchronized void finish(Client client) {
+        if (deadlines.remove(client.network()) != null) {
+            throughput += 1 / AVERAGING_SECONDS;
+        }
+    }
+
+    synchronized void advance(Duration elapsed) {
+        nowMillis += elapsed.toMillis();
+        throughput *= Math.exp(-elapsed.toMillis() / 1000.0 / AVERAGING_SECONDS);
+        while (!deadlines.isEmpty() && deadlines.firstEntry().getValue() <= nowMillis) {
+            deadlines.pollFirstEntry();
+        }
+    }
+
+    /// The expected duration of a page load (Little's law), in the unit of
+    /// [LoadMonitor#congestion]. A fixed limit on the count would be too high for one slow core,
+    /// and too low for many.
+    synchronized double congestion() {
+        return deadlines.size() / Math.max(THROUGHPUT_MIN, throughput) / BACKLOG_UNIT_SECONDS;
+    }
+}

@@ -1,0 +1,8 @@
+/// Overload protection: load shedding ([LoadSheddingFilter], ADR 52) and the virtual [WaitingRoom]
+/// (ADR 107). Both react to the [LoadMonitor].
+@ApplicationModule(allowedDependencies = {"access", "routing", "server"})
+@NullMarked
+package com.winemall.gateway.overload;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

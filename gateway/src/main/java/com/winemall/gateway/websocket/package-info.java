@@ -1,0 +1,8 @@
+/// WebSocket connections, subscriptions and live updates (ADR 52). Start with [WebSocketRoute].
+@ApplicationModule(
+        allowedDependencies = {"access", "batching", "cache", "overload", "routing", "server"})
+@NullMarked
+package com.winemall.gateway.websocket;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;
