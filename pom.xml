@@ -88,7 +88,7 @@
     <pdfbox.version>3.0.8</pdfbox.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
 
-    <!-- The pages. Maven bundles them without npm, so marked, uPlot and esbuild are the newest Maven artifacts, which trail npm's releases. -->
+    <!-- The frontend's libraries. Maven bundles them without npm, so marked, uPlot and esbuild are the newest Maven artifacts, which trail npm's releases. -->
     <luxon.version>3.7.2</luxon.version>
     <marked.version>18.1.3</marked.version>
     <icu4j.version>79.1</icu4j.version>
@@ -610,7 +610,7 @@
               <phase>prepare-package</phase>
             </execution>
             <execution>
-              <!-- For ".ci/full dependencies". The libraries that are bundled into the pages have the scope "provided". -->
+              <!-- For ".ci/full dependencies". The libraries that are bundled into the frontend have the scope "provided". -->
               <id>all-modules</id>
               <configuration>
                 <outputDirectory>${project.build.directory}</outputDirectory>

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/// Login by cookie, as the shop's pages use it.
+/// Login by cookie, as the frontend uses it.
 @GatewayTest
 class CookieAuthenticationIT {
 

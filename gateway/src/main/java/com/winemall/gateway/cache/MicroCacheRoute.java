@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
-/// Serves the shop's own pages' requests from the [MicroCache]. Staff and other API clients bypass
+/// Serves the frontend's requests from the [MicroCache]. Staff and other API clients bypass
 /// it. Only 200 responses are served: on any other status, or if the caller lacks access, the
 /// request is routed as usual. If the service does not respond, the result is a 503.
 @Component

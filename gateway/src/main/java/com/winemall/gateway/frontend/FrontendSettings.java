@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param directory the directory to reload the pages from on every request, for development; if
-///   unset, the bundled pages are served
+/// @param directory the directory to reload the frontend from on every request, for development; if
+///   unset, the bundled frontend is served
 /// @param paymentOrigins the origins whose scripts and windows the pages `/pay/{id}` and
 ///   `/identify` may load, besides those of PortOne or Stripe themselves
 /// @param localBar the script of the local mall's navigation bar; unset in production

@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /// Adds security headers, the trace id under which the request is found in the logs, and the
-/// server's time in milliseconds. The pages' countdowns need that time, because the header `Date`
+/// server's time in milliseconds. The frontend's countdowns need that time, because the header `Date`
 /// has only seconds.
 @Component
 @Order(2)

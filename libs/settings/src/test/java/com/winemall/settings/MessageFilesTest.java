@@ -172,7 +172,7 @@ class MessageFilesTest {
         }
     }
 
-    /// The pages' own tests compare the keys.
+    /// The frontend's tests compare the keys.
     @Test
     void the_pages_have_the_same_languages_as_the_services() {
         assertThat(new File("../../frontend/src/main/web/messages").listFiles(File::isDirectory))

@@ -24,7 +24,7 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Checks the licences of what the built jars and pages really contain, and that the scan for
+/// Checks the licences of what the built jars and the frontend really contain, and that the scan for
 /// vulnerabilities knows their native code.
 class LicencesIT {
 
@@ -152,7 +152,7 @@ class LicencesIT {
 
     /// The list has no versions, so that an update changes it only if a licence changes.
     private static String generated() {
-        var text = new StringBuilder(GENERATED + "\n\n## Libraries in the pages\n\n");
+        var text = new StringBuilder(GENERATED + "\n\n## Libraries in the frontend\n\n");
         text.append("| npm package | Licence |\n|---|---|\n");
         librariesOfPages()
                 .forEach((name, licence) -> text.append("| %s | %s |\n".formatted(name, licence)));

@@ -219,7 +219,7 @@ public final class Merchant {
                 });
     }
 
-    /// Turns invoices on until the test ends, and waits until the pages know it.
+    /// Turns invoices on until the test ends, and waits until the frontend knows it.
     public void issueInvoices() {
         changeAccess("invoices", it -> it.put("enabled", true));
     }

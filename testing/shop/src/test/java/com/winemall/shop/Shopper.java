@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
-/// A customer, who does through the API what the pages do.
+/// A customer, who does through the API what the frontend does.
 public final class Shopper {
 
     private final Shop shop;

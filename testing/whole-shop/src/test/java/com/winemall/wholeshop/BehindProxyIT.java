@@ -8,7 +8,7 @@ import static com.winemall.wholeshop.MallExtension.SHOP_URL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.winemall.frontend.Chromium;
+import com.winemall.browser.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.OfferClient;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import com.winemall.frontend.Chromium;
+import com.winemall.browser.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.OfferClient;

@@ -8,7 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
-import com.winemall.frontend.Chromium;
+import com.winemall.browser.Chromium;
 import com.winemall.local.bench.Choice;
 import com.winemall.local.bench.RecordedVisit;
 import com.winemall.local.bench.Sale;

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.frontend.Chromium;
+import com.winemall.browser.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;

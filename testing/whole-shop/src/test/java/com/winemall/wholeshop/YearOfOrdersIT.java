@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.options.LoadState;
-import com.winemall.frontend.Chromium;
+import com.winemall.browser.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Opens each page of the console in a mall with 100,000 orders. [YearOfOrdersBenchmark] times the
-/// requests that the pages make.
+/// requests that the frontend makes.
 ///
 /// Runs last, by its name: the mall's audit does not hold afterwards.
 @Tag(MallExtension.ONE_PROCESS)

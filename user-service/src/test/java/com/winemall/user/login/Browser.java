@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The requests of the pages for a login without a password, with their cookies.
+/// The frontend's requests for a login without a password, with their cookies.
 final class Browser {
 
     final Map<String, String> cookies = new HashMap<>();

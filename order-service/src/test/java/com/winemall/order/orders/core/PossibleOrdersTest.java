@@ -341,7 +341,7 @@ class PossibleOrdersTest {
         };
     }
 
-    /// What pages decide by.
+    /// What the frontend decides by.
     private static List<String> traits(StoredOrder it) {
         var order = it.order;
         var refund = lastRefund(it);
@@ -417,7 +417,7 @@ class PossibleOrdersTest {
     private static String json(StoredOrder it) {
         var refunds = it.refunds.values().stream().map(Refund::state).toList();
         var json = JSON.writeValueAsString(new Possible(OrderView.forStaff(it.order), refunds));
-        // The pages' tests know this wine, and not the other.
+        // The frontend's tests know this wine, and not the other.
         return json.replace(
                 StoredOrder.ALMAVIVA.toString(), "018f0000-0000-7000-8000-000000000001");
     }

@@ -35,7 +35,7 @@ class BeaconSimulatorTest {
                         chain.required("hash").asString(), chain.required("public_key").asString());
     }
 
-    /// The pages' tests verify the same signature with drand's own client.
+    /// The frontend's tests verify the same signature with drand's own client.
     @Test
     void a_round_is_signed_as_drand_signs_it() {
         assertThat(get("/public/777").body().path("signature").asString())

@@ -1,0 +1,88 @@
+package com.winemall.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.shop.Shop.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Users who have not confirmed their address or cannot log in, in a browser.
+@Tag("slow")
+class ConfirmEmailIT extends ShoppingTest {
+
+    @Test
+    void a_user_who_confirms_the_address_on_another_device_can_continue() {
+        merchant.startCampaign(10, 50_000, Map.of());
+        var user = signUp(shop);
+        logInWithForm(user);
+        open("/coupons");
+
+        button("Claim coupon").click();
+        button("Resend link").click();
+        assertThat(page.getByText("The link is on its way.")).isVisible();
+        eventually().until(() -> shop.mailbox().to(user.email()).size() == 2);
+        shop.confirmAddress(user.email());
+        button("Claim coupon").click();
+
+        assertThat(button("Return coupon")).isVisible();
+        assertThat(page.getByText("Please confirm")).isHidden();
+    }
+
+    @Test
+    void an_open_release_asks_for_the_confirmation_before_the_click() {
+        var release = merchant.openSale(merchant.addWine(3), 3, Map.of());
+        var user = signUp(shop);
+        logInWithForm(user);
+        var notice = page.getByText("Confirm your email address now to take part");
+
+        open("/sales/" + release.id());
+        assertThat(notice).isVisible();
+        assertThat(button("Resend link")).isVisible();
+
+        shop.confirmAddress(user.email());
+        page.reload();
+        assertThat(page.locator("button.huge")).isVisible();
+        assertThat(notice).isHidden();
+    }
+
+    @Test
+    void only_a_visitor_is_offered_to_log_in_after_confirming() {
+        var visitor = signUp(shop);
+        var user = signUp(shop);
+        var next = page.getByRole(AriaRole.MAIN).getByRole(AriaRole.LINK);
+
+        page.navigate(shop.awaitLink(visitor.email(), "/confirm"));
+        button("Confirm").click();
+        assertThat(next).hasAttribute("href", "/login");
+
+        logIn(user);
+        page.navigate(shop.awaitLink(user.email(), "/confirm"));
+        button("Confirm").click();
+        assertThat(next).hasAttribute("href", "/");
+    }
+
+    @Test
+    void a_locked_login_lasts_as_long_as_the_server_says() {
+        page.route(
+                "**/api/session",
+                route ->
+                        route.fulfill(
+                                new Route.FulfillOptions()
+                                        .setStatus(429)
+                                        .setHeaders(Map.of("Retry-After", "30"))
+                                        .setContentType("application/problem+json")
+                                        .setBody("{\"status\":429,\"code\":\"LOGIN_LOCKED\"}")));
+        open("/login");
+
+        page.getByLabel("Email address").fill("kim@example.com");
+        page.getByLabel("Password").fill("wrong");
+        page.keyboard().press("Enter");
+
+        assertThat(page.getByRole(AriaRole.ALERT))
+                .hasText("Too many failed login attempts. Please try again in 30 seconds.");
+    }
+}
