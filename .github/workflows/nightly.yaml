@@ -19,7 +19,7 @@ jobs:
           - mall
           - kills -Dmall.rate=100
           - kills -Dmall.rate=100 -Dmall.instances=2
-          - crowds
+          - load
           - replicas
           - update
           - growth

@@ -58,7 +58,7 @@ class TrialOnClusterIT {
         var present = version(Project.ROOT);
         var install = block("--set trial=true").replace("trial=true", "trial=true" + REPLICAS);
         var upgrade =
-                line("in-turns helm upgrade").replaceAll("tag=\\S+", "tag=" + present + REPLICAS);
+                line("staged-rollout helm upgrade").replaceAll("tag=\\S+", "tag=" + present + REPLICAS);
         terminal = new Terminal(directory);
         try (var _ = terminal) {
             terminal.createNamespace("winemall", block("kubectl create namespace"));
@@ -81,7 +81,7 @@ class TrialOnClusterIT {
                     .hasSameSizeAs(firstJobs)
                     .doesNotContain(firstJobs);
 
-            terminal.run(line("in-turns helm rollback"));
+            terminal.run(line("staged-rollout helm rollback"));
             assertThat(servicesOf(previous)).isEqualTo(podsInUpgradeOrder().reversed());
             assertShopSells(wines);
 

@@ -1,20 +1,20 @@
 package com.winemall.starter;
 
-import static com.winemall.test.ArchitectureRules.ADAPTERS_DO_NOT_KNOW_EACH_OTHER;
+import static com.winemall.test.ArchitectureRules.ADAPTERS_ARE_INDEPENDENT;
 import static com.winemall.test.ArchitectureRules.CONTROLLERS_CONTAIN_NO_SQL;
 import static com.winemall.test.ArchitectureRules.ENTITIES_AND_REPOSITORIES_ARE_PUBLIC;
 import static com.winemall.test.ArchitectureRules.FEATURES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.KAFKA_CONSUMERS_ARE_NAMED_LISTENER;
 import static com.winemall.test.ArchitectureRules.NAMES_END_IN_THEIR_ROLE;
-import static com.winemall.test.ArchitectureRules.NAMES_SAY_WHAT_A_THING_IS;
+import static com.winemall.test.ArchitectureRules.NAMES_ARE_SPECIFIC;
 import static com.winemall.test.ArchitectureRules.ONLY_FIRST_COME_WRITES_POOLS;
 import static com.winemall.test.ArchitectureRules.ONLY_REQUEST_HANDLING_CREATES_PROBLEMS;
 import static com.winemall.test.ArchitectureRules.PACKAGES_FORM_NO_CYCLE;
-import static com.winemall.test.ArchitectureRules.ROWS_ARE_READ_AT_ONCE;
+import static com.winemall.test.ArchitectureRules.ROWS_ARE_NOT_STREAMED;
 import static com.winemall.test.ArchitectureRules.SETTINGS_ARE_RECORDS;
 import static com.winemall.test.ArchitectureRules.SQL_NAMES_THE_COLUMNS_OF_TABLES;
-import static com.winemall.test.ArchitectureRules.THE_DOMAIN_KNOWS_NO_TECHNOLOGY;
-import static com.winemall.test.ArchitectureRules.TIME_AND_IDS_ARE_GIVEN;
+import static com.winemall.test.ArchitectureRules.DOMAIN_IS_FREE_OF_INFRASTRUCTURE;
+import static com.winemall.test.ArchitectureRules.TIME_AND_IDS_ARE_INJECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -42,19 +42,19 @@ class ArchitectureTest {
 
     @Test
     void finds_a_domain_that_uses_a_technology() {
-        assertThat(violations(THE_DOMAIN_KNOWS_NO_TECHNOLOGY, planted("domain")))
+        assertThat(violations(DOMAIN_IS_FREE_OF_INFRASTRUCTURE, planted("domain")))
                 .isNotEmpty()
                 .allMatch(violation -> violation.contains("planted.domain.Rack"));
-        assertThat(violations(THE_DOMAIN_KNOWS_NO_TECHNOLOGY, planted("flat"))).isEmpty();
+        assertThat(violations(DOMAIN_IS_FREE_OF_INFRASTRUCTURE, planted("flat"))).isEmpty();
     }
 
     @Test
     void finds_adapters_that_depend_on_each_other() {
-        assertThat(violations(ADAPTERS_DO_NOT_KNOW_EACH_OTHER, planted("adapters")))
+        assertThat(violations(ADAPTERS_ARE_INDEPENDENT, planted("adapters")))
                 .singleElement()
                 .asString()
                 .startsWith("Slice web depends on Slice persistence");
-        assertThat(violations(ADAPTERS_DO_NOT_KNOW_EACH_OTHER, planted("domain"))).isEmpty();
+        assertThat(violations(ADAPTERS_ARE_INDEPENDENT, planted("domain"))).isEmpty();
     }
 
     @Test
@@ -69,7 +69,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @ValueSource(strings = {"AsksTheTime", "MakesAnId", "ReadsTheMillis", "TakesTheSystemClock"})
     void finds_time_and_ids_that_are_not_injected(String culprit) {
-        assertThat(violations(TIME_AND_IDS_ARE_GIVEN, plantedClass("time", culprit))).hasSize(1);
+        assertThat(violations(TIME_AND_IDS_ARE_INJECTED, plantedClass("time", culprit))).hasSize(1);
     }
 
     @ParameterizedTest
@@ -86,7 +86,7 @@ class ArchitectureTest {
                 "AbstractOrder"
             })
     void finds_meaningless_names(String culprit) {
-        assertThat(violations(NAMES_SAY_WHAT_A_THING_IS, plantedClass("names", culprit)))
+        assertThat(violations(NAMES_ARE_SPECIFIC, plantedClass("names", culprit)))
                 .hasSize(1);
     }
 
@@ -144,7 +144,7 @@ class ArchitectureTest {
 
     @Test
     void finds_streams_of_rows() {
-        assertThat(violations(ROWS_ARE_READ_AT_ONCE, planted("rows"))).hasSize(1);
+        assertThat(violations(ROWS_ARE_NOT_STREAMED, planted("rows"))).hasSize(1);
     }
 
     @Test
@@ -169,19 +169,19 @@ class ArchitectureTest {
     void every_rule_is_tested_here() {
         assertThat(Arrays.stream(ArchitectureRules.class.getFields()).map(rule -> rule.getName()))
                 .containsExactlyInAnyOrder(
-                        "THE_DOMAIN_KNOWS_NO_TECHNOLOGY",
-                        "ADAPTERS_DO_NOT_KNOW_EACH_OTHER",
+                        "DOMAIN_IS_FREE_OF_INFRASTRUCTURE",
+                        "ADAPTERS_ARE_INDEPENDENT",
                         "FEATURES_FORM_NO_CYCLE",
                         "PACKAGES_FORM_NO_CYCLE",
                         "ONLY_REQUEST_HANDLING_CREATES_PROBLEMS",
                         "ONLY_FIRST_COME_WRITES_POOLS",
-                        "TIME_AND_IDS_ARE_GIVEN",
-                        "NAMES_SAY_WHAT_A_THING_IS",
+                        "TIME_AND_IDS_ARE_INJECTED",
+                        "NAMES_ARE_SPECIFIC",
                         "CONTROLLERS_CONTAIN_NO_SQL",
                         "NAMES_END_IN_THEIR_ROLE",
                         "KAFKA_CONSUMERS_ARE_NAMED_LISTENER",
                         "SETTINGS_ARE_RECORDS",
-                        "ROWS_ARE_READ_AT_ONCE",
+                        "ROWS_ARE_NOT_STREAMED",
                         "ENTITIES_AND_REPOSITORIES_ARE_PUBLIC",
                         "SQL_NAMES_THE_COLUMNS_OF_TABLES");
     }
@@ -201,18 +201,18 @@ class ArchitectureTest {
         FEATURES_FORM_NO_CYCLE.check(STARTER);
         PACKAGES_FORM_NO_CYCLE.check(STARTER);
         ONLY_REQUEST_HANDLING_CREATES_PROBLEMS.check(STARTER);
-        NAMES_SAY_WHAT_A_THING_IS.check(STARTER);
+        NAMES_ARE_SPECIFIC.check(STARTER);
         CONTROLLERS_CONTAIN_NO_SQL.check(STARTER);
         NAMES_END_IN_THEIR_ROLE.check(STARTER);
         KAFKA_CONSUMERS_ARE_NAMED_LISTENER.check(STARTER);
         SETTINGS_ARE_RECORDS.check(STARTER);
-        ROWS_ARE_READ_AT_ONCE.check(STARTER);
+        ROWS_ARE_NOT_STREAMED.check(STARTER);
         SQL_NAMES_THE_COLUMNS_OF_TABLES.check(STARTER);
     }
 
     @Test
     void only_the_auto_configuration_uses_the_system_clock() {
-        TIME_AND_IDS_ARE_GIVEN.check(
+        TIME_AND_IDS_ARE_INJECTED.check(
                 STARTER.that(
                         DescribedPredicate.not(
                                 JavaClass.Predicates.equivalentTo(

@@ -33,7 +33,7 @@ public final class ArchitectureRules {
     /// technology. Its root package uses none of these technologies. Other features are one
     /// package.
     @ArchTest
-    public static final ArchRule THE_DOMAIN_KNOWS_NO_TECHNOLOGY =
+    public static final ArchRule DOMAIN_IS_FREE_OF_INFRASTRUCTURE =
             noClasses()
                     .that(areTheRootOfAFeatureWithAdapters())
                     .should()
@@ -53,7 +53,7 @@ public final class ArchitectureRules {
 
     /// Adapters depend on the root of their feature, never on each other.
     @ArchTest
-    public static final ArchRule ADAPTERS_DO_NOT_KNOW_EACH_OTHER =
+    public static final ArchRule ADAPTERS_ARE_INDEPENDENT =
             slices().matching("com.winemall.*.*.(kafka|web|persistence|http)..")
                     .should()
                     .notDependOnEachOther()
@@ -98,7 +98,7 @@ public final class ArchitectureRules {
 
     /// Time and ids are injected, so that tests control them.
     @ArchTest
-    public static final ArchRule TIME_AND_IDS_ARE_GIVEN =
+    public static final ArchRule TIME_AND_IDS_ARE_INJECTED =
             noClasses()
                     .should()
                     .accessTargetWhere(
@@ -108,7 +108,7 @@ public final class ArchitectureRules {
                     .allowEmptyShould(true);
 
     @ArchTest
-    public static final ArchRule NAMES_SAY_WHAT_A_THING_IS =
+    public static final ArchRule NAMES_ARE_SPECIFIC =
             classes()
                     .should()
                     .haveNameNotMatching(
@@ -158,7 +158,7 @@ public final class ArchitectureRules {
     /// A stream of rows holds its connection until it is closed. A few unclosed streams exhaust the
     /// connection pool.
     @ArchTest
-    public static final ArchRule ROWS_ARE_READ_AT_ONCE =
+    public static final ArchRule ROWS_ARE_NOT_STREAMED =
             noClasses()
                     .should()
                     .accessTargetWhere(

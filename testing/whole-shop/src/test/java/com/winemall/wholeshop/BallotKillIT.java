@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.local.demo.BallotDemo;
 import com.winemall.local.demo.VerifyBallotScript;
-import com.winemall.local.parts.Part;
+import com.winemall.local.components.Component;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class BallotKillIT {
     @Test
     void a_draw_that_is_killed_ends_with_the_orders_that_the_verifier_computes() throws Exception {
         assumeTrue(VerifyBallotScript.canRun(), "Install Node.js to run the verifier");
-        var instances = MALL.parts().instances("order-service");
+        var instances = MALL.components().instances("order-service");
         var report = new StringWriter();
 
         boolean passed =
@@ -29,7 +29,7 @@ class BallotKillIT {
                                 MALL.client(),
                                 MALL.admin(),
                                 new VerifyBallotScript(MALL.home().project()),
-                                () -> instances.forEach(Part::kill),
+                                () -> instances.forEach(Component::kill),
                                 () -> MALL.starter().start(instances),
                                 new PrintWriter(report))
                         .run();

@@ -62,14 +62,14 @@ class DiscountCodeKillIT {
         eventually().pollInterval(Duration.ofMillis(50)).until(() -> !uses().isEmpty());
         var late = order(customers.subList(USES / 2, CUSTOMERS));
         late.getFirst().join();
-        MALL.part("coupon-service").kill();
+        MALL.component("coupon-service").kill();
         MallExtension.OUT.println("coupon-service killed after " + uses().size() + " uses");
         MALL.reopen();
         early.forEach(CompletableFuture::join);
         late.forEach(CompletableFuture::join);
         awaitOutcomes(USES, CUSTOMERS - USES, 0);
 
-        MALL.part("coupon-service").kill();
+        MALL.component("coupon-service").kill();
         expire(uses().subList(0, EXPIRING));
         MALL.reopen();
         awaitOutcomes(USES - EXPIRING, CUSTOMERS - USES, EXPIRING);

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/// Customers enter a sale and claim coupons, each with two requests, while parts are killed
+/// Customers enter a sale and claim coupons, each with two requests, while components are killed
 /// (SIGKILL) and started again. Every confirmed admission has to be kept, no others may exist, and
 /// the audits have to hold.
 ///
@@ -47,7 +47,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("nightly")
 class FlashSaleKillIT {
 
-    private static final int CUSTOMERS = Integer.getInteger("mall.crowd", 600);
+    private static final int CUSTOMERS = Integer.getInteger("mall.customers", 600);
     private static final int CLICKS = 2;
     private static final int UNITS = CUSTOMERS / 3;
     private static final int COUPONS = CUSTOMERS / 2;
@@ -66,12 +66,12 @@ class FlashSaleKillIT {
         REDIS_WITH_DATA_LOSS;
 
         void inject() {
-            var part = MALL.part(victim());
-            part.kill();
+            var component = MALL.component(victim());
+            component.kill();
             if (this == REDIS_WITH_DATA_LOSS) {
                 deleteData("redis");
             }
-            MALL.starter().start(List.of(part));
+            MALL.starter().start(List.of(component));
         }
 
         private String victim() {
@@ -84,7 +84,7 @@ class FlashSaleKillIT {
     }
 
     static Stream<Fault> faults() {
-        if (!MALL.parts().areSeparate()) {
+        if (!MALL.components().areSeparate()) {
             return Stream.of(Fault.ORDER_SERVICE);
         }
         return Boolean.getBoolean("mall.all")
@@ -94,7 +94,7 @@ class FlashSaleKillIT {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void confirmed_admissions_survive_the_kill_of_any_part(Fault fault) throws InterruptedException {
+    void confirmed_admissions_survive_the_kill_of_any_component(Fault fault) throws InterruptedException {
         var customers = CustomerFactory.create(CUSTOMERS, MALL.admin());
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Flash sale", UNITS);

@@ -26,10 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// ten seconds before the start. Two cores carry these nine processes and 2,000 pages; on a larger
 /// machine, try `-Dmall.pages=10000`.
 @Tag("nightly")
-@Tag("crowd")
+@Tag("load")
 class GatewayCrashUnderLoadIT {
 
-    private static final int PAGES = Integer.getInteger("mall.pages", 2_000);
+    private static final int PAGES = Integer.getInteger("mall.buyers", 2_000);
 
     private static final Duration KILLED_BEFORE = Duration.ofSeconds(10);
 
@@ -38,14 +38,14 @@ class GatewayCrashUnderLoadIT {
     @Test
     void the_clients_of_a_killed_gateway_reconnect_and_all_get_a_response(@TempDir Path directory)
             throws Exception {
-        var gateways = MALL.parts().instances("gateway", 2);
+        var gateways = MALL.components().instances("gateway", 2);
         MALL.scaling().scale("order-service", 2);
         MALL.starter().start(gateways);
         var addresses =
                 gateways.stream()
                         .map(it -> URI.create("http://127.0.0.1:" + it.ports().getFirst()))
                         .toList();
-        var bench = new SaleBench(MALL.parts(), addresses, MALL.client(), MALL.admin(), OUT);
+        var bench = new SaleBench(MALL.components(), addresses, MALL.client(), MALL.admin(), OUT);
         try {
             var plan = bench.plan(Sale.Kind.RELEASE, 1, false, Visitors.returning(PAGES));
             long untilKill =

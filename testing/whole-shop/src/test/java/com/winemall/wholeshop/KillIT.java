@@ -2,6 +2,6 @@ package com.winemall.wholeshop;
 
 import org.junit.jupiter.api.Tag;
 
-/// Kills parts of a mall in which each service has its own process.
+/// Kills components of a mall in which each service has its own process.
 @Tag("nightly")
 class KillIT extends KillsUnderLoad {}

@@ -16,7 +16,7 @@ import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.Part;
+import com.winemall.local.components.Component;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,12 +38,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/// Kills parts of the mall (SIGKILL) during 500 orders or 200 payments, and starts them again.
+/// Kills components of the mall (SIGKILL) during 500 orders or 200 payments, and starts them again.
 /// Every order has to end as expected, the audit to hold, and no customer to get an email twice or
 /// a wrong charge.
 ///
-/// Groups of parts are killed during orders, one group after the other, and the one process during
-/// payments. `-Dmall.all=true` also kills groups during payments, and each part alone. With several
+/// Groups of components are killed during orders, one group after the other, and the one process during
+/// payments. `-Dmall.all=true` also kills groups during payments, and each component alone. With several
 /// instances of each service (see [MallExtension]) the first one is killed. Skipped if another program,
 /// such as a running mall, uses the mall's ports.
 abstract class KillsUnderLoad {
@@ -77,7 +77,7 @@ abstract class KillsUnderLoad {
 
     @ParameterizedTest
     @MethodSource("victimsOfOrders")
-    void every_order_ends_and_no_email_is_sent_twice_when_parts_are_killed(
+    void every_order_ends_and_no_email_is_sent_twice_when_components_are_killed(
             List<List<String>> victims) {
         var load = OrderLoad.create();
         MAILBOX.empty();
@@ -111,7 +111,7 @@ abstract class KillsUnderLoad {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("victimsOfPayments")
-    void every_payment_settles_once_when_parts_are_killed(List<List<String>> victims) {
+    void every_payment_settles_once_when_components_are_killed(List<List<String>> victims) {
         var before = LEDGER.totals();
         var payers = Payers.create();
         var paid = new AtomicInteger();
@@ -138,7 +138,7 @@ abstract class KillsUnderLoad {
     }
 
     static Stream<List<List<String>>> victimsOfOrders() {
-        if (!MALL.parts().areSeparate()) {
+        if (!MALL.components().areSeparate()) {
             return Stream.of(List.of(List.of("redis", "postgres"), List.of("kafka", "gateway")));
         }
         return togetherOrAlone(
@@ -154,7 +154,7 @@ abstract class KillsUnderLoad {
     }
 
     static Stream<List<List<String>>> victimsOfPayments() {
-        if (!MALL.parts().areSeparate()) {
+        if (!MALL.components().areSeparate()) {
             return Stream.of(List.of(List.of("gateway")));
         }
         return Boolean.getBoolean("mall.all")
@@ -163,7 +163,7 @@ abstract class KillsUnderLoad {
                 : Stream.empty();
     }
 
-    /// @param groups the parts of each group in the order in which they are started again
+    /// @param groups the components of each group in the order in which they are started again
     private static Stream<List<List<String>>> togetherOrAlone(List<List<String>> groups) {
         var alone =
                 Boolean.getBoolean("mall.all")
@@ -180,9 +180,9 @@ abstract class KillsUnderLoad {
             enough += between;
             int now = enough;
             await().atMost(TIMEOUT).until(() -> completed.get() >= now);
-            var parts = victims.stream().map(MALL::part).toList();
-            parts.forEach(Part::kill);
-            MALL.starter().start(parts);
+            var components = victims.stream().map(MALL::component).toList();
+            components.forEach(Component::kill);
+            MALL.starter().start(components);
         }
     }
 

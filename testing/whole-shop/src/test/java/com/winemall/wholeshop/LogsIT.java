@@ -40,7 +40,7 @@ class LogsIT {
                     .anySatisfy(
                             line -> assertThat(line.path("traceId").asString()).isEqualTo(trace));
         }
-        for (var service : MALL.parts().services()) {
+        for (var service : MALL.components().services()) {
             assertThat(linesAbout(order, service.name()))
                     .as(service.name())
                     .allSatisfy(

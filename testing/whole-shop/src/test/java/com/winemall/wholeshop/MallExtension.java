@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedResponseException;
-import com.winemall.local.command.PartStarter;
-import com.winemall.local.command.PartStopper;
+import com.winemall.local.command.ComponentStarter;
+import com.winemall.local.command.ComponentStopper;
 import com.winemall.local.command.ServiceScaler;
-import com.winemall.local.parts.MallHome;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
-import com.winemall.local.parts.Probe;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.MallHome;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.Probe;
+import com.winemall.local.components.Settings;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -63,17 +63,17 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         running.serve(context.getTags().contains(ONE_PROCESS));
     }
 
-    /// Starts the parts that a failed test has left dead. Gets a new token for each test, because
+    /// Starts the components that a failed test has left dead. Gets a new token for each test, because
     /// it may expire during the tests on a slow machine.
     @Override
     public void beforeEach(ExtensionContext context) {
         reopen();
     }
 
-    /// Starts the parts that do not run, and gets a new token.
+    /// Starts the components that do not run, and gets a new token.
     void reopen() {
-        parts().registerAll();
-        starter().start(parts().all());
+        components().registerAll();
+        starter().start(components().all());
         logIn();
     }
 
@@ -93,20 +93,20 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         return running.home;
     }
 
-    Parts parts() {
-        return running.parts;
+    Components components() {
+        return running.components;
     }
 
-    Part part(String name) {
-        return parts().find(name).orElseThrow();
+    Component component(String name) {
+        return components().find(name).orElseThrow();
     }
 
-    PartStarter starter() {
-        return new PartStarter(home(), OUT);
+    ComponentStarter starter() {
+        return new ComponentStarter(home(), OUT);
     }
 
     ServiceScaler scaling() {
-        return new ServiceScaler(home(), parts(), OUT);
+        return new ServiceScaler(home(), components(), OUT);
     }
 
     MallClient client() {
@@ -128,11 +128,11 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         eventually().untilAsserted(() -> assertThat(brokenRules()).isEmpty());
     }
 
-    /// Skips the test if another program uses a port of these parts.
-    static void assumeFreePorts(Parts parts) {
-        for (var part : parts.all()) {
-            for (int port : part.ports()) {
-                assumeTrue(Probe.isFree(port), "port " + port + " of " + part.name() + " is taken");
+    /// Skips the test if another program uses a port of these components.
+    static void assumeFreePorts(Components components) {
+        for (var component : components.all()) {
+            for (int port : component.ports()) {
+                assumeTrue(Probe.isFree(port), "port " + port + " of " + component.name() + " is taken");
             }
         }
     }
@@ -141,7 +141,7 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         return eventually(TIMEOUT);
     }
 
-    /// Also retries after error responses: a part that was just started may still have to reconnect
+    /// Also retries after error responses: a component that was just started may still have to reconnect
     /// to another one.
     static ConditionFactory eventually(Duration timeout) {
         return await().atMost(timeout)
@@ -155,7 +155,7 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
 
         private final MallHome home;
         private final MallClient client;
-        private Parts parts;
+        private Components components;
 
         Running() {
             var project =
@@ -166,24 +166,24 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
             home = new MallHome(project, project.resolve("testing/whole-shop/target/killed-mall"));
             client = new MallClient(Addresses.gateway(settings(false)));
             home.deleteData();
-            parts = parts(false);
-            assumeFreePorts(parts);
+            components = components(false);
+            assumeFreePorts(components);
         }
 
         /// Restarts the services in one process, or each in its own, if necessary.
         void serve(boolean oneProcess) {
-            if (oneProcess == parts.areSeparate()) {
-                PartStopper.stopServices(parts);
-                parts = parts(oneProcess);
+            if (oneProcess == components.areSeparate()) {
+                ComponentStopper.stopServices(components);
+                components = components(oneProcess);
             }
-            parts.registerAll();
-            new PartStarter(home, OUT).start(parts.all());
+            components.registerAll();
+            new ComponentStarter(home, OUT).start(components.all());
         }
 
-        private Parts parts(boolean oneProcess) {
+        private Components components(boolean oneProcess) {
             var settings = settings(oneProcess);
             settings.save(home);
-            return new Parts(home, settings, false);
+            return new Components(home, settings, false);
         }
 
         private static Settings settings(boolean oneProcess) {
@@ -191,7 +191,7 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
             if (oneProcess) {
                 return usual.withOneProcess(true);
             }
-            for (var service : Parts.scalable()) {
+            for (var service : Components.scalable()) {
                 usual = usual.withInstances(service, INSTANCES);
             }
             return usual;
@@ -199,7 +199,7 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
 
         @Override
         public void close() {
-            PartStopper.stopAll(parts);
+            ComponentStopper.stopAll(components);
         }
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import com.winemall.wholeshop.monitoring.MonitoringConfig;
 import java.io.IOException;
 import java.net.URI;
@@ -138,10 +138,10 @@ class ObservabilityIT {
     private String scrapes() throws IOException, InterruptedException {
         var all = new StringBuilder();
         try (var http = HttpClient.newHttpClient()) {
-            for (var service : MALL.parts().services()) {
+            for (var service : MALL.components().services()) {
                 int port =
                         service.isGateway()
-                                ? Parts.GATEWAY_METRICS_PORT
+                                ? Components.GATEWAY_METRICS_PORT
                                 : service.ports().getFirst();
                 var address = "http://127.0.0.1:" + port + "/actuator/prometheus";
                 var response =

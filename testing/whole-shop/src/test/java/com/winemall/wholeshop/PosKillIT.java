@@ -28,11 +28,11 @@ class PosKillIT {
     @MethodSource("victims")
     void no_bottle_is_handed_over_twice_while_a_till_sells_the_same_wine(String victim)
             throws InterruptedException {
-        var part = MALL.part(victim);
+        var component = MALL.component(victim);
         Runnable crash =
                 () -> {
-                    part.kill();
-                    MALL.starter().start(List.of(part));
+                    component.kill();
+                    MALL.starter().start(List.of(component));
                 };
         var report = new StringWriter();
         // The till's key needs a recent login.

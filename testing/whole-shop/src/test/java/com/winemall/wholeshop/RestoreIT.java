@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.command.PartStopper;
+import com.winemall.local.command.ComponentStopper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,10 +107,10 @@ class RestoreIT {
 
     /// The provider stays down, so that this shop moves no money.
     private static void theAuditFindsPaidOrdersWithoutStock() {
-        var payments = MALL.part("payments");
+        var payments = MALL.component("payments");
         payments.stop();
         MALL.starter()
-                .start(MALL.parts().all().stream().filter(part -> part != payments).toList());
+                .start(MALL.components().all().stream().filter(component -> component != payments).toList());
         MALL.logIn();
         eventually()
                 .untilAsserted(() ->
@@ -131,13 +131,13 @@ class RestoreIT {
 
     /// Leaves an empty PostgreSQL running, and the services stopped.
     private static void loseDisks() throws IOException {
-        PartStopper.stopServices(MALL.parts());
+        ComponentStopper.stopServices(MALL.components());
         for (var server : List.of("postgres", "kafka", "redis")) {
-            MALL.part(server).stop();
+            MALL.component(server).stop();
             var disk = MALL.home().data().resolve(server);
             Files.move(disk, Files.createTempDirectory(disk.getParent(), "lost").resolve(server));
         }
-        MALL.starter().start(List.of(MALL.part("postgres")));
+        MALL.starter().start(List.of(MALL.component("postgres")));
     }
 
     private static void awaitWorkInProgress(SteadyOrders orders) {

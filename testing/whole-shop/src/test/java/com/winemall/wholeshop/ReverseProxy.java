@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.local.client.MallClient;
-import com.winemall.local.parts.Probe;
+import com.winemall.local.components.Probe;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

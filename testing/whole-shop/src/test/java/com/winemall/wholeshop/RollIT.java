@@ -10,7 +10,7 @@ import com.winemall.local.client.Addresses;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +56,7 @@ class RollIT {
     }
 
     static Stream<String> services() {
-        return all() ? Parts.scalable().stream() : Stream.of("order-service");
+        return all() ? Components.scalable().stream() : Stream.of("order-service");
     }
 
     @ParameterizedTest
@@ -64,7 +64,7 @@ class RollIT {
     void a_killed_instance_fails_only_its_running_requests(String service) {
         MALL.scaling().scale(service, 2);
         try (var orders = begin()) {
-            MALL.parts().instances(service, 2).getLast().kill();
+            MALL.components().instances(service, 2).getLast().kill();
             var detectedAt = Instant.now().plus(DETECTION_TIME);
             awaitMore(orders, 2 * BEFORE);
 
@@ -80,12 +80,12 @@ class RollIT {
     @Test
     void every_order_is_paid_once_while_each_service_loses_an_instance_and_gains_one() {
         var ledger = new LedgerClient(Addresses.PAYMENTS);
-        Parts.scalable().forEach(service -> MALL.scaling().scale(service, 2));
+        Components.scalable().forEach(service -> MALL.scaling().scale(service, 2));
         MALL.logIn();
         long capturedBefore = ledger.totals().captured();
 
         try (var orders = begin()) {
-            for (var service : Parts.scalable()) {
+            for (var service : Components.scalable()) {
                 killOneAndAddOne(service);
                 awaitMore(orders, BEFORE);
             }
@@ -104,21 +104,21 @@ class RollIT {
             assertThat(ledger.totals().captured() - capturedBefore)
                     .isEqualTo(orders.placed().size() * OfferClient.PRICE);
         } finally {
-            Parts.scalable().forEach(RollIT::restoreInstances);
+            Components.scalable().forEach(RollIT::restoreInstances);
         }
     }
 
     /// The new instance has another ID, so Kafka has to reassign the partitions of the killed one.
     private static void killOneAndAddOne(String service) {
-        var instances = MALL.parts().instances(service, 3);
+        var instances = MALL.components().instances(service, 3);
         var remaining = List.of(instances.getFirst(), instances.getLast());
         instances.get(1).kill();
         MALL.starter().start(remaining);
-        MALL.parts().register(service, remaining);
+        MALL.components().register(service, remaining);
     }
 
     private static void restoreInstances(String service) {
-        MALL.scaling().scale(service, MALL.parts().instances(service).size());
+        MALL.scaling().scale(service, MALL.components().instances(service).size());
     }
 
     private static void awaitMore(SteadyOrders orders, int more) {

@@ -8,7 +8,7 @@ import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.Part;
+import com.winemall.local.components.Component;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -43,13 +43,13 @@ class SoldOutKillIT {
     @AutoClose("shutdownNow")
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    private List<Part> gateways;
+    private List<Component> gateways;
     private List<MallClient> clients;
     private String release;
 
     @BeforeEach
     void openRelease() {
-        gateways = MALL.parts().instances("gateway", 2);
+        gateways = MALL.components().instances("gateway", 2);
         MALL.starter().start(gateways);
         clients = gateways.stream().map(it -> client(it.ports().getFirst()).withRetries()).toList();
         var offers = new OfferClient(MALL.client(), MALL.admin());
@@ -92,7 +92,7 @@ class SoldOutKillIT {
                                 .expect(200, 202));
         var second = burst(losers, winners);
         CompletableFuture.anyOf(second.losers().toArray(CompletableFuture[]::new)).join();
-        MALL.part("order-service").kill();
+        MALL.component("order-service").kill();
         MALL.reopen();
 
         assertThat(outcomes(second.winners())).isEqualTo(orders);
@@ -165,7 +165,7 @@ class SoldOutKillIT {
                                 == entries);
     }
 
-    private static double metric(Part gateway, String name) {
+    private static double metric(Component gateway, String name) {
         return client(gateway.ports().get(1))
                 .get("/actuator/prometheus", null)
                 .body()
@@ -177,7 +177,7 @@ class SoldOutKillIT {
     }
 
     private static void signalOrderService(String signal) throws IOException {
-        for (var instance : MALL.parts().instances("order-service", MallExtension.INSTANCES)) {
+        for (var instance : MALL.components().instances("order-service", MallExtension.INSTANCES)) {
             new InstalledProgram(Path.of("/bin/sh"))
                     .run("-c", "kill " + signal + " " + instance.process().orElseThrow().pid());
         }

@@ -4,8 +4,8 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 
 import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.PostgresServer;
-import com.winemall.local.parts.MallHome;
-import com.winemall.local.parts.Part;
+import com.winemall.local.components.MallHome;
+import com.winemall.local.components.Component;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +15,14 @@ import java.time.Duration;
 /// A second PostgreSQL server that follows the mall's by asynchronous streaming replication.
 final class Standby implements AutoCloseable {
 
-    private final Part primary;
+    private final Component primary;
     private final Path primaryData;
     private final Path data;
     private final PostgresServer server;
 
     /// Restarts the mall's server, because a copy of a stopped server is a base backup.
     Standby(MallExtension mall) throws IOException {
-        primary = mall.part("postgres");
+        primary = mall.component("postgres");
         primaryData = mall.home().data().resolve("postgres");
         data = mall.home().data().resolve("standby");
         primary.stop();

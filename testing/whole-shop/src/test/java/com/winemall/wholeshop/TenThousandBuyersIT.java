@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `./mall bench release` as a test.
 @Tag("nightly")
-@Tag("crowd")
+@Tag("load")
 @Tag(MallExtension.ONE_PROCESS)
 class TenThousandBuyersIT {
 
@@ -24,7 +24,7 @@ class TenThousandBuyersIT {
     void all_buyers_get_a_response_and_all_winners_pay() throws Exception {
         var gateway = URI.create("http://127.0.0.1:8080");
         var bench =
-                new SaleBench(MALL.parts(), List.of(gateway), MALL.client(), MALL.admin(), OUT);
+                new SaleBench(MALL.components(), List.of(gateway), MALL.client(), MALL.admin(), OUT);
         var visitors = Visitors.returning(10_000);
 
         assertThat(bench.run(bench.plan(Sale.Kind.RELEASE, 1, false, visitors), false)).isTrue();

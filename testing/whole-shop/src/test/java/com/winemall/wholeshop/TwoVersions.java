@@ -4,12 +4,12 @@ import static com.winemall.wholeshop.MallExtension.OUT;
 import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.winemall.local.command.PartStarter;
-import com.winemall.local.command.PartStopper;
-import com.winemall.local.parts.MallHome;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.command.ComponentStarter;
+import com.winemall.local.command.ComponentStopper;
+import com.winemall.local.components.MallHome;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,10 +29,10 @@ final class TwoVersions implements AutoCloseable {
             Settings.DEFAULT.withPaymentWindow(Duration.ofHours(1));
 
     private final MallHome home = new MallHome(PROJECT, DIRECTORY);
-    private final Parts present = new Parts(home, SETTINGS, false);
-    private final Parts previous =
-            new Parts(new MallHome(PROJECT, PREVIOUS_BUILD, DIRECTORY), SETTINGS, false);
-    private final PartStarter starter = new PartStarter(home, OUT);
+    private final Components present = new Components(home, SETTINGS, false);
+    private final Components previous =
+            new Components(new MallHome(PROJECT, PREVIOUS_BUILD, DIRECTORY), SETTINGS, false);
+    private final ComponentStarter starter = new ComponentStarter(home, OUT);
 
     /// Starts the previous release with empty databases.
     void startPrevious() {
@@ -53,26 +53,26 @@ final class TwoVersions implements AutoCloseable {
         return PREVIOUS_BUILD.resolve("docs/reference/openapi.yaml");
     }
 
-    Part previous(String service) {
+    Component previous(String service) {
         return previous.instances(service, 1).getLast();
     }
 
-    Part present(String service) {
+    Component present(String service) {
         return present.instances(service, 2).getLast();
     }
 
-    void start(Part instance) {
+    void start(Component instance) {
         starter.start(List.of(instance));
     }
 
     /// Sends the requests for a service to another instance, and stops the one that had them.
-    void switchOver(String service, Part from, Part to) {
+    void switchOver(String service, Component from, Component to) {
         register(service, to);
         from.stop();
     }
 
     /// The load balancer finds the gateways that are ready by itself.
-    private void register(String service, Part instance) {
+    private void register(String service, Component instance) {
         if (instance.isGateway()) {
             eventually().until(() -> ReverseProxy.balancesTo(instance.ports().getFirst()));
         } else {
@@ -96,6 +96,6 @@ final class TwoVersions implements AutoCloseable {
 
     @Override
     public void close() {
-        PartStopper.stopAll(present);
+        ComponentStopper.stopAll(present);
     }
 }

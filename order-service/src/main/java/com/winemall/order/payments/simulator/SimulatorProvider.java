@@ -227,7 +227,7 @@ class SimulatorProvider implements PaymentProvider {
                                 intent.path("refunded").asLong(0),
                                 mode(intent),
                                 refunds(intent),
-                                intent.at("/aftermath/disputes")
+                                intent.at("/postCapture/disputes")
                                         .valueStream()
                                         .map(it -> json.treeToValue(it, Dispute.class))
                                         .toList()))
@@ -242,7 +242,7 @@ class SimulatorProvider implements PaymentProvider {
     }
 
     private static Map<String, RefundResponse> refunds(JsonNode intent) {
-        return intent.at("/aftermath/refunds")
+        return intent.at("/postCapture/refunds")
                 .valueStream()
                 .collect(
                         Collectors.toMap(

@@ -76,7 +76,7 @@ class SimulatorProviderTest {
     @Test
     void each_call_succeeds_with_a_key_that_a_retry_reuses() {
         stubAllPosts(
-                200, "{\"aftermath\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"SUCCEEDED\"}]}}");
+                200, "{\"postCapture\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"SUCCEEDED\"}]}}");
 
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized(ORDER.toString()));
         assertThat(provider.capture(CHARGE)).isEqualTo(new Captured());
@@ -101,7 +101,7 @@ class SimulatorProviderTest {
         simulator.respond(
                 REFUND,
                 200,
-                "{\"aftermath\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"PENDING\"}]}}");
+                "{\"postCapture\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"PENDING\"}]}}");
         simulator.respond(REFUND, 409, "{\"code\":\"TOO_MANY_CANCELLATIONS\"}");
 
         assertThat(provider.refund(CHARGE, PART)).isEqualTo(new RefundPending());

@@ -5,7 +5,7 @@ import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class Bench {
     private final PrintWriter out;
 
     public Bench(
-            Parts parts,
+            Components components,
             URI gateway,
             MallClient mall,
             LedgerClient ledger,
@@ -46,7 +46,7 @@ public final class Bench {
         this.offers = new OfferClient(mall, adminToken);
         this.ledger = ledger;
         this.admin = adminToken;
-        this.meter = new Meter(parts, load, out);
+        this.meter = new Meter(components, load, out);
         this.load = load;
         this.out = out;
     }

@@ -1,39 +1,39 @@
 package com.winemall.local.bench;
 
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
-import com.winemall.local.parts.ProcessCost;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.ProcessCost;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// CPU time and memory of all parts at one moment.
+/// CPU time and memory of all components at one moment.
 ///
-/// @param parts the cost per process name; services that share a process are one entry
+/// @param components the cost per process name; services that share a process are one entry
 /// @param generator CPU time of this process, which generates the load
-public record Costs(Map<String, ProcessCost> parts, Duration generator) {
+public record Costs(Map<String, ProcessCost> components, Duration generator) {
 
     /// Simulators and the fault panel, which do not count as the mall's CPU time.
-    static final Set<String> EXCLUDED_FROM_TOTAL = Set.of("simulators", "payments", Parts.FAULT_PANEL);
+    static final Set<String> EXCLUDED_FROM_TOTAL = Set.of("simulators", "payments", Components.FAULT_PANEL);
 
-    public static Costs now(Parts parts) {
+    public static Costs now(Components components) {
         Map<String, ProcessCost> costs = new LinkedHashMap<>();
-        var sharing = parts.areSeparate() ? List.<Part>of() : parts.allServices();
-        for (Part part : parts.all()) {
-            var name = sharing.contains(part) ? "all services" : part.name();
-            part.process().ifPresent(process -> costs.put(name, ProcessCost.of(process)));
+        var sharing = components.areSeparate() ? List.<Component>of() : components.allServices();
+        for (Component component : components.all()) {
+            var name = sharing.contains(component) ? "all services" : component.name();
+            component.process().ifPresent(process -> costs.put(name, ProcessCost.of(process)));
         }
         return new Costs(
                 costs, ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO));
     }
 
-    /// CPU time of a part since an earlier moment, or since its start if it was restarted in
+    /// CPU time of a component since an earlier moment, or since its start if it was restarted in
     /// between.
-    Duration since(Costs earlier, String part) {
-        var now = parts.get(part);
-        var then = earlier.parts.get(part);
+    Duration since(Costs earlier, String component) {
+        var now = components.get(component);
+        var then = earlier.components.get(component);
         if (now == null) {
             return Duration.ZERO;
         }
@@ -42,9 +42,9 @@ public record Costs(Map<String, ProcessCost> parts, Duration generator) {
 
     /// CPU time of the services and their servers.
     public Duration mallSince(Costs earlier) {
-        return parts.keySet().stream()
-                .filter(part -> !EXCLUDED_FROM_TOTAL.contains(part))
-                .map(part -> since(earlier, part))
+        return components.keySet().stream()
+                .filter(component -> !EXCLUDED_FROM_TOTAL.contains(component))
+                .map(component -> since(earlier, component))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
@@ -53,6 +53,6 @@ public record Costs(Map<String, ProcessCost> parts, Duration generator) {
     }
 
     long residentBytes() {
-        return parts.values().stream().mapToLong(ProcessCost::residentBytes).sum();
+        return components.values().stream().mapToLong(ProcessCost::residentBytes).sum();
     }
 }

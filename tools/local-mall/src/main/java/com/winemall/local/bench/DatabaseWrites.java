@@ -1,6 +1,6 @@
 package com.winemall.local.bench;
 
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 record DatabaseWrites(long walBytes, long transactions) {
 
     private static final String URL =
-            "jdbc:postgresql://127.0.0.1:" + Parts.POSTGRES_PORT + "/coupons";
+            "jdbc:postgresql://127.0.0.1:" + Components.POSTGRES_PORT + "/coupons";
     private static final String QUERY =
             "select pg_current_wal_insert_lsn() - '0/0', pg_snapshot_xmax(pg_current_snapshot())";
 

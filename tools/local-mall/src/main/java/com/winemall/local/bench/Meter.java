@@ -1,6 +1,6 @@
 package com.winemall.local.bench;
 
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -9,13 +9,13 @@ import java.util.function.IntPredicate;
 /// Measures throughput, latency and CPU time under a load.
 final class Meter {
 
-    private final Parts parts;
+    private final Components components;
     private final Load load;
     private final PrintWriter out;
 
-    /// @param parts the processes whose CPU time and memory are printed
-    Meter(Parts parts, Load load, PrintWriter out) {
-        this.parts = parts;
+    /// @param components the processes whose CPU time and memory are printed
+    Meter(Components components, Load load, PrintWriter out) {
+        this.components = components;
         this.load = load;
         this.out = out;
     }
@@ -23,9 +23,9 @@ final class Meter {
     /// @param outcome the expected outcome in one word, for the output
     /// @return whether all calls were as expected
     boolean measure(String kind, String outcome, int calls, IntPredicate call) {
-        var before = Costs.now(parts);
+        var before = Costs.now(components);
         var result = load.run(calls, call);
-        var after = Costs.now(parts);
+        var after = Costs.now(components);
         print(kind, outcome, result, before, after);
         return result.failed() == 0;
     }
@@ -36,10 +36,10 @@ final class Meter {
     /// @return the scenario's result
     boolean measureUntilIdle(int orders, BooleanSupplier scenario) {
         var start = DatabaseWrites.whenIdle();
-        var before = Costs.now(parts);
+        var before = Costs.now(components);
         boolean passed = scenario.getAsBoolean();
         var end = DatabaseWrites.whenIdle();
-        var cpu = Costs.now(parts).mallSince(before);
+        var cpu = Costs.now(components).mallSince(before);
         out.printf("    CPU, until idle    %8.2f s per 1,000%n", (double) cpu.toMillis() / orders);
         out.printf(
                 "    write transactions %8.2f per order%n",
@@ -56,15 +56,15 @@ final class Meter {
 
     private void print(String kind, String outcome, Load.Result result, Costs before, Costs after) {
 
-        var perPart = new StringBuilder();
-        for (var part : after.parts().keySet()) {
-            var cpu = after.since(before, part);
-            perPart.append(
+        var perComponent = new StringBuilder();
+        for (var component : after.components().keySet()) {
+            var cpu = after.since(before, component);
+            perComponent.append(
                     "      %-22s %6.2f s per 1,000%s%n"
                             .formatted(
-                                    part,
+                                    component,
                                     perThousand(cpu, result),
-                                    Costs.EXCLUDED_FROM_TOTAL.contains(part)
+                                    Costs.EXCLUDED_FROM_TOTAL.contains(component)
                                             ? "  (excluded from the total)"
                                             : ""));
         }
@@ -89,7 +89,7 @@ final class Meter {
                 perThousand(after.mallSince(before), result),
                 perThousand(after.generatorSince(before), result),
                 after.residentBytes() / (1024 * 1024),
-                perPart);
+                perComponent);
         out.flush();
     }
 

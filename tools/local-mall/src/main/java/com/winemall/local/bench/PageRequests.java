@@ -108,8 +108,8 @@ final class PageRequests {
             body = EntityUtils.toByteArray(response.getEntity());
         }
         for (var cookie : response.getHeaders("Set-Cookie")) {
-            var parts = cookie.getValue().split("[=;]", 3);
-            cookies.put(parts[0], parts[1]);
+            var fields = cookie.getValue().split("[=;]", 3);
+            cookies.put(fields[0], fields[1]);
         }
         seenOpenAt = System.currentTimeMillis();
         var retryAfter = response.getFirstHeader("Retry-After");

@@ -205,8 +205,8 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
     }
 
     @Override
-    public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean isLast) {
-        message.append(part);
+    public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence fragment, boolean isLast) {
+        message.append(fragment);
         if (isLast) {
             var received = JSON.readTree(message.toString());
             message.setLength(0);

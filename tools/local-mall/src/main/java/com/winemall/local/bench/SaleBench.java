@@ -7,9 +7,9 @@ import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.CustomerFactory.Login;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.JvmUsage;
-import com.winemall.local.parts.MallHome;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.JvmUsage;
+import com.winemall.local.components.MallHome;
+import com.winemall.local.components.Components;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -47,7 +47,7 @@ public final class SaleBench {
     private static final long APPROVING_MAX = 45_000;
     private static final long LOSERS_STAY_MAX = 25_000;
 
-    private final Parts parts;
+    private final Components components;
     private final List<URI> gateways;
     private final OfferClient offers;
     private final String admin;
@@ -58,8 +58,8 @@ public final class SaleBench {
 
     /// @param gateways the pages are spread over them; the real ones use the first
     public SaleBench(
-            Parts parts, List<URI> gateways, MallClient mall, String adminToken, PrintWriter out) {
-        this.parts = parts;
+            Components components, List<URI> gateways, MallClient mall, String adminToken, PrintWriter out) {
+        this.components = components;
         this.gateways = gateways;
         this.offers = new OfferClient(mall, adminToken);
         this.admin = adminToken;
@@ -119,7 +119,7 @@ public final class SaleBench {
         if (real == 0) {
             print("  Skipping real browser pages: install Chromium or Chrome.");
         }
-        var beforeArrivals = Costs.now(parts);
+        var beforeArrivals = Costs.now(components);
         Costs beforeCheckouts;
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             threads.execute(
@@ -135,7 +135,7 @@ public final class SaleBench {
                 print("  memory per open page     %d kB", (liveHeap() - heapBefore) / pages / 1000);
             }
             awaitTime(sale.start().plusMillis(THINKING_MIN + REACTION_MAX));
-            beforeCheckouts = Costs.now(parts);
+            beforeCheckouts = Costs.now(components);
             print("  responses so far         %s", results.responses);
         }
         if (sale.isRelease()) {
@@ -228,9 +228,9 @@ public final class SaleBench {
     private void measureWaiting(Sale sale) {
         awaitTime(sale.start().minusMillis(ALL_WAIT).plusSeconds(1));
         long startedAt = now();
-        var before = Costs.now(parts);
+        var before = Costs.now(components);
         awaitTime(sale.start().minusSeconds(3));
-        var after = Costs.now(parts);
+        var after = Costs.now(components);
         double millis = now() - startedAt;
         print(
                 "  cores while waiting      %.2f mall, %.2f load generator",
@@ -241,7 +241,7 @@ public final class SaleBench {
     /// Divides all that the mall has used since that moment, so its compilers, its scheduled tasks
     /// and its emails count, too.
     private void printCpu(String title, Costs before, int times) {
-        var after = Costs.now(parts);
+        var after = Costs.now(components);
         double divisor = Math.max(times, 1);
         print(
                 "  %-24s %.1f ms mall, %.1f ms load generator",
@@ -256,8 +256,8 @@ public final class SaleBench {
 
     /// The bytes of all reachable objects in the services' processes.
     private long liveHeap() {
-        return parts.allServices().stream()
-                .flatMap(part -> part.process().stream())
+        return components.allServices().stream()
+                .flatMap(component -> component.process().stream())
                 .distinct()
                 .mapToLong(JvmUsage::liveHeapOf)
                 .sum();

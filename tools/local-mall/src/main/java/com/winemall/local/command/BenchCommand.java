@@ -7,7 +7,7 @@ import com.winemall.local.bench.Sale;
 import com.winemall.local.bench.Visitors;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.LedgerClient;
-import com.winemall.local.parts.Part;
+import com.winemall.local.components.Component;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -64,7 +64,7 @@ public final class BenchCommand implements Callable<Integer> {
     int orders = 20_000;
 
     @Option(
-            names = "--pages",
+            names = "--buyers",
             description =
                     "For release and coupons: concurrent buyers, of whom one in ten wins (default: ${DEFAULT-VALUE}).")
     int pages = PAGES_MAX;
@@ -125,7 +125,7 @@ public final class BenchCommand implements Callable<Integer> {
         // With a rate, enough clients to keep it.
         var load = new Load(Math.max(clients, 2 * rate), rate);
         return new Bench(
-                context.parts(),
+                context.components(),
                 Addresses.gateway(context.settings()),
                 context.mall(),
                 new LedgerClient(Addresses.PAYMENTS),
@@ -137,7 +137,7 @@ public final class BenchCommand implements Callable<Integer> {
     private boolean benchSale(Context context, Sale.Kind kind) {
         if (pages < PAGES_MIN || pages > PAGES_MAX || lead < LEAD_MIN) {
             throw new CommandFailedException(
-                    "--pages must be between %d and %d, and --lead must be at least %d"
+                    "--buyers must be between %d and %d, and --lead must be at least %d"
                             .formatted(PAGES_MIN, PAGES_MAX, LEAD_MIN));
         }
         if (wines < 1) {
@@ -149,13 +149,13 @@ public final class BenchCommand implements Callable<Integer> {
         }
         var visitors = new Visitors(pages, Duration.ofSeconds(lead), refreshes, passwords);
         var gateways =
-                context.parts().gateways().stream()
-                        .filter(Part::isRunning)
+                context.components().gateways().stream()
+                        .filter(Component::isRunning)
                         .map(it -> URI.create("http://127.0.0.1:" + it.ports().getFirst()))
                         .toList();
         var bench =
                 new SaleBench(
-                        context.parts(),
+                        context.components(),
                         gateways,
                         context.mall(),
                         context.adminToken(),

@@ -19,10 +19,10 @@ import com.winemall.local.demo.ReleaseDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
 import com.winemall.local.demo.SoakDemo;
 import com.winemall.local.demo.VerifyBallotScript;
-import com.winemall.local.parts.JvmUsage;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.JvmUsage;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -133,7 +133,7 @@ public final class DemoCommand implements Callable<Integer> {
                     "An advertised wine sells out. Ads pause and one supplier order "
                             + "is placed. Despite failures and partial and duplicate "
                             + "deliveries, backorders are filled and ads resume.")
-    int shelf() throws InterruptedException {
+    int replenishment() throws InterruptedException {
         var context = Context.current();
         return verdict(new ReplenishmentDemo(context.mall(), context.adminToken(), out()).run());
     }
@@ -143,7 +143,7 @@ public final class DemoCommand implements Callable<Integer> {
                     "5,000 customers each enter a 100-bottle release twice in the "
                             + "same second. Half of the winners pay, and the rest of the stock "
                             + "goes to the waitlist in order.")
-    int rush() throws InterruptedException {
+    int release() throws InterruptedException {
         var context = Context.current();
         var admin = context.adminToken();
         boolean passed;
@@ -251,13 +251,13 @@ public final class DemoCommand implements Callable<Integer> {
                     "The ballot verifier requires Node.js 20 or newer. Install it first.");
         }
         var context = Context.current();
-        var instances = context.parts().instances("order-service");
+        var instances = context.components().instances("order-service");
         return verdict(
                 new BallotDemo(
                                 context.mall(),
                                 context.adminToken(),
                                 new VerifyBallotScript(context.home().project()),
-                                () -> instances.forEach(Part::kill),
+                                () -> instances.forEach(Component::kill),
                                 () -> instances.forEach(it -> restart(context, it)),
                                 out())
                         .run());
@@ -278,14 +278,14 @@ public final class DemoCommand implements Callable<Integer> {
                     int rounds)
             throws InterruptedException {
         var context = Context.current();
-        var parts = context.parts();
-        List<Part> victims = new ArrayList<>();
+        var components = context.components();
+        List<Component> victims = new ArrayList<>();
         Stream.of("kafka", "postgres", "redis", "payments")
-                .map(context::part)
+                .map(context::component)
                 .forEach(victims::add);
         var extraInstances =
-                Parts.scalable().stream()
-                        .flatMap(service -> parts.instances(service).stream().skip(1))
+                Components.scalable().stream()
+                        .flatMap(service -> components.instances(service).stream().skip(1))
                         .toList();
         if (extraInstances.isEmpty() || rounds < SoakDemo.ROUNDS_MIN || !JvmUsage.isAvailable()) {
             throw new CommandFailedException(
@@ -293,28 +293,28 @@ public final class DemoCommand implements Callable<Integer> {
                             .formatted(SoakDemo.ROUNDS_MIN));
         }
         victims.addAll(extraInstances);
-        var survivors = parts.services().stream().filter(it -> !extraInstances.contains(it)).toList();
+        var survivors = components.services().stream().filter(it -> !extraInstances.contains(it)).toList();
         return verdict(
                 new SoakDemo(
                                 context.mall(),
                                 context.adminToken(),
                                 victims,
                                 survivors,
-                                part -> crash(context, part.name()),
+                                component -> crash(context, component.name()),
                                 out())
                         .run(rounds));
     }
 
-    /// Kills a part, and returns when it runs again.
+    /// Kills a component, and returns when it runs again.
     private void crash(Context context, String name) {
-        var part = context.part(name);
-        part.kill();
-        restart(context, part);
+        var component = context.component(name);
+        component.kill();
+        restart(context, component);
     }
 
-    private void restart(Context context, Part part) {
-        part.start();
-        new PartStarter(context.home(), out()).start(context.sameProcess(part));
+    private void restart(Context context, Component component) {
+        component.start();
+        new ComponentStarter(context.home(), out()).start(context.sameProcess(component));
     }
 
     /// Prints whether all checks hold.

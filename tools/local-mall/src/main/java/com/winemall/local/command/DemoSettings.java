@@ -1,7 +1,7 @@
 package com.winemall.local.command;
 
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Settings;
 import java.io.PrintWriter;
 import java.time.Duration;
 
@@ -59,7 +59,7 @@ final class DemoSettings implements AutoCloseable {
     @Override
     public void close() {
         if (restore()) {
-            new PartStarter(original.home(), out).start(original.parts().instances(service));
+            new ComponentStarter(original.home(), out).start(original.components().instances(service));
         }
     }
 
@@ -70,7 +70,7 @@ final class DemoSettings implements AutoCloseable {
             out.printf("restarting %s with %s%n", service, change);
             out.flush();
             changed.settings().save(changed.home());
-            new PartStarter(changed.home(), out).restart(changed.parts().instances(service));
+            new ComponentStarter(changed.home(), out).restart(changed.components().instances(service));
         }
         return this;
     }
@@ -86,7 +86,7 @@ final class DemoSettings implements AutoCloseable {
         out.printf("restarting %s with its previous settings%n", service);
         out.flush();
         original.settings().save(original.home());
-        original.parts().instances(service).parallelStream().forEach(Part::restart);
+        original.components().instances(service).parallelStream().forEach(Component::restart);
         return true;
     }
 }

@@ -3,9 +3,9 @@ package com.winemall.local.command;
 import static java.util.stream.Collectors.joining;
 
 import com.winemall.local.client.CustomerFactory;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
-import com.winemall.local.parts.ProcessCost;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.ProcessCost;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public final class Mall {
                     "bench",
                     "help");
 
-    private static final String PART = "Use order-service#2 for the second instance.";
+    private static final String COMPONENT = "Use order-service#2 for the second instance.";
     private static final int CUSTOMERS_MAX = 10_000;
 
     @Spec CommandSpec spec;
@@ -88,14 +88,14 @@ public final class Mall {
 
     @Command(description = "Stop the mall. Data is kept in .winemall/.")
     void down() {
-        var parts = Context.current().parts();
-        if (parts.all().stream().noneMatch(Part::isRunning)) {
+        var components = Context.current().components();
+        if (components.all().stream().noneMatch(Component::isRunning)) {
             out().println("The mall is not running.");
             return;
         }
         out().println("Stopping the mall");
         long startedAt = System.nanoTime();
-        PartStopper.stopAll(parts);
+        ComponentStopper.stopAll(components);
         out().printf("The mall stopped in %.1f s.%n", (System.nanoTime() - startedAt) / 1e9);
     }
 
@@ -106,14 +106,14 @@ public final class Mall {
         out().printf(
                         "%-22s %-9s %8s %12s %10s %9s%n",
                         "component", "state", "pid", "port", "memory", "CPU");
-        for (var part : Context.current().parts().all()) {
-            var ports = part.ports().stream().map(String::valueOf).collect(joining(","));
-            var process = part.process().orElse(null);
+        for (var component : Context.current().components().all()) {
+            var ports = component.ports().stream().map(String::valueOf).collect(joining(","));
+            var process = component.process().orElse(null);
             if (process == null) {
-                out().printf("%-22s %-9s %8s %12s%n", part.name(), "stopped", "", ports);
+                out().printf("%-22s %-9s %8s %12s%n", component.name(), "stopped", "", ports);
                 continue;
             }
-            out().printf("%-22s %-9s %8d %12s ", part.name(), part.state(), process.pid(), ports);
+            out().printf("%-22s %-9s %8d %12s ", component.name(), component.state(), process.pid(), ports);
             if (!counted.add(process.pid())) {
                 out().println("  (same process)");
                 continue;
@@ -129,7 +129,7 @@ public final class Mall {
 
     @Command(description = "Show the log of a service or server.")
     void logs(
-            @Parameters(paramLabel = "PART", description = PART) String name,
+            @Parameters(paramLabel = "COMPONENT", description = COMPONENT) String name,
             @Option(
                             names = "-n",
                             paramLabel = "<lines>",
@@ -138,7 +138,7 @@ public final class Mall {
                     int lines)
             throws IOException {
         var context = Context.current();
-        var log = context.home().log(context.part(name).name());
+        var log = context.home().log(context.component(name).name());
         if (Files.notExists(log)) {
             throw new CommandFailedException(name + " has no log output yet");
         }
@@ -149,14 +149,14 @@ public final class Mall {
     }
 
     @Command(description = "Kill a service or server (SIGKILL).")
-    void kill(@Parameters(paramLabel = "PART", description = PART) String name) {
+    void kill(@Parameters(paramLabel = "COMPONENT", description = COMPONENT) String name) {
         var context = Context.current();
-        var part = context.part(name);
-        if (!part.isRunning()) {
+        var component = context.component(name);
+        if (!component.isRunning()) {
             throw new CommandFailedException(name + " is not running");
         }
-        var sameProcess = context.sameProcess(part).stream().map(Part::name).toList();
-        part.kill();
+        var sameProcess = context.sameProcess(component).stream().map(Component::name).toList();
+        component.kill();
         out().println(
                         sameProcess.size() == 1
                                 ? name + " was killed"
@@ -164,11 +164,11 @@ public final class Mall {
     }
 
     @Command(description = "Start a stopped service or server and wait until it is ready.")
-    void start(@Parameters(paramLabel = "PART", description = PART) String name) {
+    void start(@Parameters(paramLabel = "COMPONENT", description = COMPONENT) String name) {
         var context = Context.current();
-        var part = context.part(name);
-        part.start();
-        new PartStarter(context.home(), out()).start(context.sameProcess(part));
+        var component = context.component(name);
+        component.start();
+        new ComponentStarter(context.home(), out()).start(context.sameProcess(component));
         out().println(name + " is ready");
     }
 
@@ -178,16 +178,16 @@ public final class Mall {
             @Parameters(
                             index = "1",
                             paramLabel = "N",
-                            description = "From 1 to " + Parts.INSTANCES_MAX)
+                            description = "From 1 to " + Components.INSTANCES_MAX)
                     int count) {
         var context = Context.current();
         context.requireScalable(service);
-        if (count < 1 || count > Parts.INSTANCES_MAX) {
+        if (count < 1 || count > Components.INSTANCES_MAX) {
             throw new CommandFailedException(
-                    "A service must have 1 to " + Parts.INSTANCES_MAX + " instances, not " + count);
+                    "A service must have 1 to " + Components.INSTANCES_MAX + " instances, not " + count);
         }
         context.requireRunning();
-        new ServiceScaler(context.home(), context.parts(), out()).scale(service, count);
+        new ServiceScaler(context.home(), context.components(), out()).scale(service, count);
         context.settings().withInstances(service, count).save(context.home());
         out().printf("%s: %d%n", service, count);
     }
@@ -200,11 +200,11 @@ public final class Mall {
         var context = Context.current();
         context.requireScalable(service);
         context.requireRunning();
-        if (context.parts().instances(service).stream().noneMatch(Part::isRunning)) {
+        if (context.components().instances(service).stream().noneMatch(Component::isRunning)) {
             throw new CommandFailedException(
                     service + " is not running; start it with ./mall start " + service);
         }
-        new ServiceScaler(context.home(), context.parts(), out()).roll(service);
+        new ServiceScaler(context.home(), context.components(), out()).roll(service);
         out().println(service + " was replaced");
     }
 

@@ -2,13 +2,13 @@ package com.winemall.local.command;
 
 import java.time.Duration;
 
-/// Distinguishes a part that starts slowly on a busy machine from a stalled one, by the CPU time it
-/// uses. A JVM that only waits for another part uses a little, too.
+/// Distinguishes a component that starts slowly on a busy machine from a stalled one, by the CPU time it
+/// uses. A JVM that only waits for another component uses a little, too.
 final class Progress {
 
     static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
 
-    /// Counts as progress. An idle part takes longer than [#STALL_TIMEOUT] for it.
+    /// Counts as progress. An idle component takes longer than [#STALL_TIMEOUT] for it.
     private static final Duration STEP = Duration.ofSeconds(15);
 
     private Duration lastAt = Duration.ZERO;

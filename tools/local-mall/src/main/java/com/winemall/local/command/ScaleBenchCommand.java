@@ -1,10 +1,10 @@
 package com.winemall.local.command;
 
 import com.winemall.embedded.TcpProxy;
-import com.winemall.local.parts.MallHome;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.MallHome;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.Settings;
 import com.winemall.local.scale.ScaleBench;
 import com.winemall.local.scale.Scenario;
 import java.io.IOException;
@@ -63,24 +63,24 @@ final class ScaleBenchCommand implements Callable<Integer> {
         validate(context);
         var project = checkout == null ? context.home().project() : checkout.toAbsolutePath();
         var home = new MallHome(project, context.home().directory().resolve("scale"));
-        var parts = new Parts(home, Settings.DEFAULT, false);
+        var components = new Components(home, Settings.DEFAULT, false);
         var out = spec.commandLine().getOut();
-        var starter = new PartStarter(home, out);
+        var starter = new ComponentStarter(home, out);
         Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> UpCommand.stop(starter, parts), "stop"));
+                .addShutdownHook(new Thread(() -> UpCommand.stop(starter, components), "stop"));
         // An earlier benchmark may have been killed.
-        PartStopper.stopAll(parts);
+        ComponentStopper.stopAll(components);
         MallHome.deleteRecursively(home.logs());
-        try (var postgres = TcpProxy.to(Parts.POSTGRES_PORT)) {
+        try (var postgres = TcpProxy.to(Components.POSTGRES_PORT)) {
             configureServices(home, postgres);
-            var bench = new ScaleBench(parts, postgres, Duration.ofMillis(latency), orders, out);
+            var bench = new ScaleBench(components, postgres, Duration.ofMillis(latency), orders, out);
             for (var scenario : scenarios) {
                 out.printf("%s: %d orders, %d ms per round trip%n", scenario, orders, latency);
                 home.deleteData();
                 starter.start(bench.servers(scenario));
                 starter.start(bench.instances(scenario));
                 bench.run(scenario);
-                PartStopper.stopAll(parts);
+                ComponentStopper.stopAll(components);
             }
         }
         return 0;
@@ -92,7 +92,7 @@ final class ScaleBenchCommand implements Callable<Integer> {
                     "--orders must be between %d and %d, and --latency between 0 and %d"
                             .formatted(ORDERS_MIN, ORDERS_MAX, LATENCY_MAX));
         }
-        if (context.parts().all().stream().anyMatch(Part::isRunning)) {
+        if (context.components().all().stream().anyMatch(Component::isRunning)) {
             throw new CommandFailedException(
                     "This benchmark needs the mall's ports; run ./mall down first");
         }

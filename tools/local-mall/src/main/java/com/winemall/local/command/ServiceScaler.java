@@ -1,8 +1,8 @@
 package com.winemall.local.command;
 
-import com.winemall.local.parts.MallHome;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.MallHome;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,23 +12,23 @@ import java.util.List;
 /// gateway has read it.
 public final class ServiceScaler {
 
-    private final Parts parts;
-    private final PartStarter starter;
+    private final Components components;
+    private final ComponentStarter starter;
     private final PrintWriter out;
 
-    public ServiceScaler(MallHome home, Parts parts, PrintWriter out) {
-        this.parts = parts;
-        this.starter = new PartStarter(home, out);
+    public ServiceScaler(MallHome home, Components components, PrintWriter out) {
+        this.components = components;
+        this.starter = new ComponentStarter(home, out);
         this.out = out;
     }
 
     /// Returns when exactly this number of instances runs and all are ready.
     public void scale(String service, int count) {
-        var desired = parts.instances(service, count);
+        var desired = components.instances(service, count);
         starter.start(desired);
-        parts.register(service, desired);
-        parts.instances(service, Parts.INSTANCES_MAX + 1).stream()
-                .filter(part -> !desired.contains(part) && part.isRunning())
+        components.register(service, desired);
+        components.instances(service, Components.INSTANCES_MAX + 1).stream()
+                .filter(component -> !desired.contains(component) && component.isRunning())
                 .toList()
                 .reversed()
                 .forEach(this::stop);
@@ -37,28 +37,28 @@ public final class ServiceScaler {
     /// Replaces one instance after the other. An additional instance runs meanwhile, and is stopped
     /// at the end. If a new instance does not become ready, the others go on.
     public void roll(String service) {
-        var instances = parts.instances(service);
-        var all = parts.instances(service, instances.size() + 1);
+        var instances = components.instances(service);
+        var all = components.instances(service, instances.size() + 1);
         var surgeInstance = all.getLast();
         starter.start(List.of(surgeInstance));
-        parts.register(service, all);
+        components.register(service, all);
         for (var instance : instances) {
-            List<Part> others = new ArrayList<>(all);
+            List<Component> others = new ArrayList<>(all);
             others.remove(instance);
-            parts.register(service, others);
+            components.register(service, others);
             stop(instance);
             starter.start(List.of(instance));
-            parts.register(service, all);
+            components.register(service, all);
         }
-        parts.register(service, instances);
+        components.register(service, instances);
         stop(surgeInstance);
     }
 
-    private void stop(Part part) {
+    private void stop(Component component) {
         long startedAt = System.nanoTime();
-        part.stop();
+        component.stop();
         out.printf(
-                "  %-22s stopped after %4.1f s%n", part.name(), (System.nanoTime() - startedAt) / 1e9);
+                "  %-22s stopped after %4.1f s%n", component.name(), (System.nanoTime() - startedAt) / 1e9);
         out.flush();
     }
 }

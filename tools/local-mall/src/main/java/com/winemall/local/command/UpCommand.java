@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.toMap;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.UnexpectedResponseException;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.Settings;
 import com.winemall.local.wines.SampleOrders;
 import com.winemall.local.wines.SampleShop;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// Starts all parts and returns when they are ready.
+/// Starts all components and returns when they are ready.
 @Command(
         name = "up",
         description = "Start all services and their infrastructure, with sample data.")
@@ -78,61 +78,61 @@ public final class UpCommand implements Runnable {
         var before = Context.current();
         var context = before.with(settings());
         if (fresh || !context.settings().equals(before.settings())) {
-            stopOld(before.parts(), context.settings().port() != before.settings().port(), out);
+            stopOld(before.components(), context.settings().port() != before.settings().port(), out);
         }
         if (fresh) {
             context.home().deleteData();
         }
         context.settings().save(context.home());
-        context.parts().registerAll();
+        context.components().registerAll();
         out.println("Starting the mall:");
-        var starter = new PartStarter(context.home(), out);
+        var starter = new ComponentStarter(context.home(), out);
         Runnable open =
                 () -> {
                     start(context, starter, out);
-                    context.parts().makeStartCaches();
+                    context.components().makeStartCaches();
                     printAddresses(context, out, (System.nanoTime() - startedAt) / 1e9);
                 };
-        PartStarter.requireFreePorts(context.parts().all());
+        ComponentStarter.requireFreePorts(context.components().all());
         if (foreground) {
-            Foreground.run(open, () -> stop(starter, context.parts()));
+            Foreground.run(open, () -> stop(starter, context.components()));
         } else {
             open.run();
         }
     }
 
-    /// If no service starts, the other parts are stopped again. If only some services start, they
+    /// If no service starts, the other components are stopped again. If only some services start, they
     /// go on, and the failure lists the others. A mall in the foreground always ends with this
     /// process.
-    private void start(Context context, PartStarter starter, PrintWriter out) {
-        var parts = context.parts();
-        var idle = parts.all().stream().filter(part -> !part.isRunning()).toList();
+    private void start(Context context, ComponentStarter starter, PrintWriter out) {
+        var components = context.components();
+        var idle = components.all().stream().filter(component -> !component.isRunning()).toList();
         try {
-            var infrastructure = starter.begin(parts.infrastructure());
-            infrastructure.await(parts.beforeServices());
-            var services = starter.begin(parts.services());
+            var infrastructure = starter.begin(components.infrastructure());
+            infrastructure.await(components.beforeServices());
+            var services = starter.begin(components.services());
             infrastructure.await();
             services.await();
             addSamples(context, out);
-            starter.launch(parts.faultPanel());
+            starter.launch(components.faultPanel());
         } catch (RuntimeException e) {
             if (!foreground) {
-                cleanUp(starter, parts, idle, out);
+                cleanUp(starter, components, idle, out);
             }
             throw e;
         }
     }
 
     /// Stops a mall that may still be starting.
-    static void stop(PartStarter starter, Parts parts) {
+    static void stop(ComponentStarter starter, Components components) {
         starter.cancel();
-        PartStopper.stopAll(parts);
+        ComponentStopper.stopAll(components);
     }
 
     private static void cleanUp(
-            PartStarter starter, Parts parts, List<Part> started, PrintWriter out) {
+            ComponentStarter starter, Components components, List<Component> started, PrintWriter out) {
         starter.cancel();
-        if (parts.services().stream().anyMatch(Part::isRunning)) {
+        if (components.services().stream().anyMatch(Component::isRunning)) {
             out.println(
                     """
                     Startup is incomplete. Other processes are still running: ./mall status lists them,
@@ -140,7 +140,7 @@ public final class UpCommand implements Runnable {
                     """);
         } else {
             out.println("Startup failed; stopping the processes that were started");
-            PartStopper.stop(started);
+            ComponentStopper.stop(started);
         }
         out.flush();
     }
@@ -171,26 +171,26 @@ public final class UpCommand implements Runnable {
     }
 
     private Map<String, Integer> scale() {
-        if (instances < 1 || instances > Parts.INSTANCES_MAX) {
+        if (instances < 1 || instances > Components.INSTANCES_MAX) {
             throw new CommandFailedException(
                     "--instances must be between 1 and %d, not %d"
-                            .formatted(Parts.INSTANCES_MAX, instances));
+                            .formatted(Components.INSTANCES_MAX, instances));
         }
         return instances == 1
                 ? Map.of()
-                : Parts.scalable().stream().collect(toMap(identity(), _ -> instances));
+                : Components.scalable().stream().collect(toMap(identity(), _ -> instances));
     }
 
     /// @param moved whether the gateway's port changes, which other services need to know
-    private void stopOld(Parts parts, boolean moved, PrintWriter out) {
+    private void stopOld(Components components, boolean moved, PrintWriter out) {
         boolean everything = fresh || moved;
-        var old = everything ? parts.all() : parts.allServices();
-        if (old.stream().anyMatch(Part::isRunning)) {
+        var old = everything ? components.all() : components.allServices();
+        if (old.stream().anyMatch(Component::isRunning)) {
             out.println("Settings have changed; stopping the running mall");
             if (everything) {
-                PartStopper.stopAll(parts);
+                ComponentStopper.stopAll(components);
             } else {
-                PartStopper.stopServices(parts);
+                ComponentStopper.stopServices(components);
             }
         }
     }
@@ -258,7 +258,7 @@ public final class UpCommand implements Runnable {
                 Addresses.FAULT_PANEL,
                 Addresses.ADMIN_EMAIL,
                 Addresses.ADMIN_PASSWORD,
-                context.parts().redisVersion(),
+                context.components().redisVersion(),
                 format(context.settings().paymentWindow()));
         out.flush();
     }

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// 500 customers, an allocation of 300 bottles. Some take all, some a part, some decline, sleep or
+/// 500 customers, an allocation of 300 bottles. Some take all, some a component, some decline, sleep or
 /// close their accounts, and order-service is killed while they order. The rest goes to the
 /// requests.
 public final class AllocationDemo extends Demo {

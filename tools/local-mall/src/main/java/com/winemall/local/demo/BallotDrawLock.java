@@ -1,6 +1,6 @@
 package com.winemall.local.demo;
 
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -10,7 +10,7 @@ import java.sql.SQLException;
 final class BallotDrawLock implements AutoCloseable {
 
     private static final String DATABASE =
-            "jdbc:postgresql://127.0.0.1:" + Parts.POSTGRES_PORT + "/orders";
+            "jdbc:postgresql://127.0.0.1:" + Components.POSTGRES_PORT + "/orders";
 
     private final Connection connection;
 

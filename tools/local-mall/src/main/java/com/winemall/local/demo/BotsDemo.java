@@ -4,7 +4,7 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.BindException;
@@ -215,7 +215,7 @@ public final class BotsDemo extends Demo {
 
     /// Reads from the gateway's metrics how often each share and each total has rejected a client.
     private static Map<String, Long> quotaRejections() {
-        var metrics = new MallClient(URI.create("http://127.0.0.1:" + Parts.GATEWAY_METRICS_PORT));
+        var metrics = new MallClient(URI.create("http://127.0.0.1:" + Components.GATEWAY_METRICS_PORT));
         Map<String, Long> counts = new TreeMap<>();
         REJECTIONS.matcher(metrics.get("/actuator/prometheus", null).expect(200).body().asString())
                 .results()

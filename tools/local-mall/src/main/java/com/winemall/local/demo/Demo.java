@@ -3,7 +3,7 @@ package com.winemall.local.demo;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -228,7 +228,7 @@ abstract class Demo {
     ///
     /// @return whether the Redis of the local mall has confirmed it
     static boolean flushRedis() throws IOException {
-        try (var redis = new Socket(InetAddress.getLoopbackAddress(), Parts.REDIS_PORT)) {
+        try (var redis = new Socket(InetAddress.getLoopbackAddress(), Components.REDIS_PORT)) {
             redis.getOutputStream().write("FLUSHALL\r\n".getBytes(StandardCharsets.US_ASCII));
             return redis.getInputStream().read() == '+';
         }

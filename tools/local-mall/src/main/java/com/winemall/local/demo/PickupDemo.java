@@ -6,7 +6,7 @@ import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.MallResponse;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.Settings;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

@@ -5,8 +5,8 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.parts.JvmUsage;
-import com.winemall.local.parts.Part;
+import com.winemall.local.components.JvmUsage;
+import com.winemall.local.components.Component;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,9 +63,9 @@ public final class SoakDemo extends Demo {
         }
     }
 
-    private final List<Part> victims;
-    private final Consumer<Part> crash;
-    private final Map<Part, List<JvmUsage>> usages = new LinkedHashMap<>();
+    private final List<Component> victims;
+    private final Consumer<Component> crash;
+    private final Map<Component, List<JvmUsage>> usages = new LinkedHashMap<>();
     private final Map<String, Integer> visits = new ConcurrentSkipListMap<>();
     private final Map<String, Integer> failures = new ConcurrentSkipListMap<>();
 
@@ -75,14 +75,14 @@ public final class SoakDemo extends Demo {
     public SoakDemo(
             MallClient mall,
             String adminToken,
-            List<Part> victims,
-            List<Part> survivors,
-            Consumer<Part> crash,
+            List<Component> victims,
+            List<Component> survivors,
+            Consumer<Component> crash,
             PrintWriter out) {
         super(mall.withRetries(), adminToken, out);
         this.victims = victims;
         this.crash = crash;
-        survivors.forEach(part -> usages.put(part, new ArrayList<>()));
+        survivors.forEach(component -> usages.put(component, new ArrayList<>()));
     }
 
     /// @param rounds the number of rounds of about three minutes; at least [#ROUNDS_MIN]
@@ -101,7 +101,7 @@ public final class SoakDemo extends Demo {
                     "audit violations after round " + round,
                     0,
                     this::brokenRules);
-            usages.forEach((part, all) -> all.add(JvmUsage.of(part.process().orElseThrow())));
+            usages.forEach((component, all) -> all.add(JvmUsage.of(component.process().orElseThrow())));
         }
         step("After %d minutes: %s", Duration.between(startedAt, Instant.now()).toMinutes(), visits);
         check("failed visits", 0, failures.values().stream().mapToInt(it -> it).sum());
@@ -111,7 +111,7 @@ public final class SoakDemo extends Demo {
         return finish();
     }
 
-    private void runRound(Part victim) throws InterruptedException {
+    private void runRound(Component victim) throws InterruptedException {
         var offers = new OfferClient(mall, admin);
         var shelf = offers.wine("Everyday", CUSTOMERS);
         var release = offers.release("Soak", offers.wine("Soak", BOTTLES), BOTTLES);
@@ -220,13 +220,13 @@ public final class SoakDemo extends Demo {
     /// A leak raises the lowest value of several rounds, and a busy moment does not.
     private void checkGrowth(String description, ToLongFunction<JvmUsage> figure) {
         step("After each round, the %s:", description);
-        usages.forEach((part, all) -> {
+        usages.forEach((component, all) -> {
             var values = all.stream().map(figure::applyAsLong).toList();
-            out.printf("  %-22s %s%n", part.name(), values);
+            out.printf("  %-22s %s%n", component.name(), values);
             long early = lowest(values.subList(1, values.size()));
             long late = lowest(values.reversed());
             check(
-                    "%s of %s within %d %%".formatted(description, part.name(), GROWTH_PERCENT_MAX),
+                    "%s of %s within %d %%".formatted(description, component.name(), GROWTH_PERCENT_MAX),
                     100 * late <= (100 + GROWTH_PERCENT_MAX) * early);
         });
     }

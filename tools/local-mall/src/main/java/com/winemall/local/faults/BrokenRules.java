@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the rules of the shop's audit that are broken. Orders wait while a part is down, and some
+/// Counts the rules of the shop's audit that are broken. Orders wait while a component is down, and some
 /// rules hold again only after the orders went on: a rule is broken if it has not held for two
-/// minutes in which all parts were ready.
+/// minutes in which all components were ready.
 final class BrokenRules {
 
     /// A saga resends a command after a minute at most.
@@ -20,7 +20,7 @@ final class BrokenRules {
     private @Nullable Instant checkedAt;
 
     /// @param failing the rules that did not hold in an audit
-    /// @param areAllReady whether all parts were ready
+    /// @param areAllReady whether all components were ready
     synchronized void add(Set<String> failing, boolean areAllReady, Instant now) {
         checkedAt = now;
         if (!areAllReady) {

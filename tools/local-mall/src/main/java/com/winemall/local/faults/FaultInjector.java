@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.toList;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.parts.MallHome;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.MallHome;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -63,14 +63,14 @@ final class FaultInjector {
 
     /// Returns false if the process does not exist or does not offer this now.
     synchronized boolean inject(Fault fault, String process) {
-        var parts = processes().get(process);
-        if (parts == null || !target(process, parts).faults().contains(fault)) {
+        var components = processes().get(process);
+        if (components == null || !target(process, components).faults().contains(fault)) {
             return false;
         }
         switch (fault) {
-            case KILL -> parts.forEach(Part::kill);
-            case START -> parts.forEach(Part::start);
-            case CUT_OFF -> parts.forEach(part -> part.process().ifPresent(this::cutOff));
+            case KILL -> components.forEach(Component::kill);
+            case START -> components.forEach(Component::start);
+            case CUT_OFF -> components.forEach(component -> component.process().ifPresent(this::cutOff));
             case SLOW_SUPPLIER -> produceIn(SLOW);
             case FAST_SUPPLIER -> produceIn(NORMAL);
             case DECLINE_CARDS -> areCardsDeclined = true;
@@ -79,18 +79,18 @@ final class FaultInjector {
         return true;
     }
 
-    private Map<String, List<Part>> processes() {
+    private Map<String, List<Component>> processes() {
         // Demos change the settings.
         var settings = Settings.load(home).orElse(Settings.DEFAULT);
-        return new Parts(home, settings)
+        return new Components(home, settings)
                 .all().stream()
-                        .filter(part -> !part.name().equals(Parts.FAULT_PANEL))
-                        .collect(groupingBy(Part::processName, LinkedHashMap::new, toList()));
+                        .filter(component -> !component.name().equals(Components.FAULT_PANEL))
+                        .collect(groupingBy(Component::processName, LinkedHashMap::new, toList()));
     }
 
-    /// @param parts the components that run in the process
-    private Target target(String name, List<Part> parts) {
-        if (!parts.getFirst().isRunning()) {
+    /// @param components the components that run in the process
+    private Target target(String name, List<Component> components) {
+        if (!components.getFirst().isRunning()) {
             return new Target(name, "stopped", List.of(Fault.START));
         }
         var shell = cutOff;
@@ -98,8 +98,8 @@ final class FaultInjector {
             return new Target(name, "cut off", List.of());
         }
         var state =
-                parts.stream()
-                        .map(Part::state)
+                components.stream()
+                        .map(Component::state)
                         .filter(it -> !it.equals(READY))
                         .findFirst()
                         .orElse(READY);

@@ -2,7 +2,7 @@ package com.winemall.local.faults;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.local.parts.MallHome;
+import com.winemall.local.components.MallHome;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package com.winemall.local.scale;
 
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /// Publishes backlogs to Kafka, and observes their consumer groups.
 final class BrokerClient implements AutoCloseable {
 
-    private static final String SERVERS = "127.0.0.1:" + Parts.KAFKA_PORT;
+    private static final String SERVERS = "127.0.0.1:" + Components.KAFKA_PORT;
 
     private final Admin admin = Admin.create(Map.of("bootstrap.servers", SERVERS));
 

@@ -1,6 +1,6 @@
 package com.winemall.local.scale;
 
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -16,7 +16,7 @@ final class DatabaseClient implements AutoCloseable {
     DatabaseClient(String name) throws SQLException {
         this.connection =
                 DriverManager.getConnection(
-                        "jdbc:postgresql://127.0.0.1:" + Parts.POSTGRES_PORT + "/" + name,
+                        "jdbc:postgresql://127.0.0.1:" + Components.POSTGRES_PORT + "/" + name,
                         name,
                         name);
     }

@@ -1,8 +1,8 @@
 package com.winemall.local.scale;
 
 import com.winemall.embedded.TcpProxy;
-import com.winemall.local.parts.Part;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,7 +19,7 @@ public final class ScaleBench {
     /// The size of warm-up backlogs. With large ones, cold instances would exceed their timeouts.
     private static final int SMALL_BACKLOG = 400;
 
-    private final Parts parts;
+    private final Components components;
     private final TcpProxy postgres;
     private final Duration latency;
     private final int orders;
@@ -28,20 +28,20 @@ public final class ScaleBench {
     /// @param postgres the proxy through which the services connect
     /// @param latency the time added to each round trip
     public ScaleBench(
-            Parts parts, TcpProxy postgres, Duration latency, int orders, PrintWriter out) {
-        this.parts = parts;
+            Components components, TcpProxy postgres, Duration latency, int orders, PrintWriter out) {
+        this.components = components;
         this.postgres = postgres;
         this.latency = latency;
         this.orders = orders;
         this.out = out;
     }
 
-    public List<Part> servers(Scenario scenario) {
-        return scenario.servers().stream().map(name -> parts.find(name).orElseThrow()).toList();
+    public List<Component> servers(Scenario scenario) {
+        return scenario.servers().stream().map(name -> components.find(name).orElseThrow()).toList();
     }
 
-    public List<Part> instances(Scenario scenario) {
-        return parts.instances(scenario.service, INSTANCES.getFirst());
+    public List<Component> instances(Scenario scenario) {
+        return components.instances(scenario.service, INSTANCES.getFirst());
     }
 
     /// Measures a scenario whose [#servers] and [#instances] are ready.
@@ -70,13 +70,13 @@ public final class ScaleBench {
     }
 
     private void scaleDown(Scenario scenario, int count, BrokerClient broker) {
-        instances(scenario).parallelStream().skip(count).forEach(Part::stop);
+        instances(scenario).parallelStream().skip(count).forEach(Component::stop);
         scenario.workload().inputs().forEach(input -> broker.awaitStable(input, count));
     }
 
     private List<StageTimer.Stage> drain(
             Workload workload, int size, BrokerClient broker, DatabaseClient database) {
-        var timer = new StageTimer(parts, broker);
+        var timer = new StageTimer(components, broker);
         workload.run(
                 Backlog.of(size, broker.partitions(workload.inputs().getFirst())), database, timer);
         return timer.stages();

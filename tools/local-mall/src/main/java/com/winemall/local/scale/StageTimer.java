@@ -2,7 +2,7 @@ package com.winemall.local.scale;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.winemall.local.bench.Costs;
-import com.winemall.local.parts.Parts;
+import com.winemall.local.components.Components;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +14,10 @@ final class StageTimer {
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     private final List<Stage> stages = new ArrayList<>();
     private final BrokerClient broker;
-    private final Parts parts;
+    private final Components components;
 
-    StageTimer(Parts parts, BrokerClient broker) {
-        this.parts = parts;
+    StageTimer(Components components, BrokerClient broker) {
+        this.components = components;
         this.broker = broker;
     }
 
@@ -26,14 +26,14 @@ final class StageTimer {
     }
 
     void time(String name, int orders, Runnable work) {
-        var before = Costs.now(parts);
+        var before = Costs.now(components);
         // Each call returns the load since the previous one.
         host.getCpuLoad();
         long startedAt = System.nanoTime();
         work.run();
         double seconds = (System.nanoTime() - startedAt) / 1e9;
         double hostCpu = host.getCpuLoad();
-        double cpuSeconds = Costs.now(parts).mallSince(before).toMillis() / 1e3;
+        double cpuSeconds = Costs.now(components).mallSince(before).toMillis() / 1e3;
         stages.add(
                 new Stage(
                         name,

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

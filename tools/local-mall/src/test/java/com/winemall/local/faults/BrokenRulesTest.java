@@ -35,7 +35,7 @@ class BrokenRulesTest {
     }
 
     @Test
-    void the_time_begins_when_all_parts_are_ready() {
+    void the_time_begins_when_all_components_are_ready() {
         rules.add(Set.of("stock"), true, START);
         rules.add(Set.of("stock"), false, START.plusSeconds(10));
         rules.add(Set.of("stock"), true, LATER);

@@ -3,8 +3,8 @@ package com.winemall.local.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.local.parts.MallHome;
-import com.winemall.local.parts.Settings;
+import com.winemall.local.components.MallHome;
+import com.winemall.local.components.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -35,7 +35,7 @@ class BankController {
         return intent;
     }
 
-    record RefundChange(Aftermath.RefundStatus status) {}
+    record RefundChange(PostCapture.RefundStatus status) {}
 
-    record DisputeChange(Aftermath.DisputeStatus status) {}
+    record DisputeChange(PostCapture.DisputeStatus status) {}
 }

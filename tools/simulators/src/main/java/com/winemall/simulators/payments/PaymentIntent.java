@@ -29,7 +29,7 @@ record PaymentIntent(
         Instant createdAt,
         Instant updatedAt,
         @Nullable Terms terms,
-        Aftermath aftermath) {
+        PostCapture postCapture) {
 
     enum Status {
         /// New, or the last authorization was declined.
@@ -74,7 +74,7 @@ record PaymentIntent(
         requireNonNull(status);
         requireNonNull(createdAt);
         requireNonNull(updatedAt);
-        requireNonNull(aftermath);
+        requireNonNull(postCapture);
     }
 
     /// Decides about a movement. Pure: no clock and no I/O.
@@ -117,7 +117,7 @@ record PaymentIntent(
                 at,
                 at,
                 null,
-                Aftermath.NONE);
+                PostCapture.NONE);
     }
 
     private Decision authorize(
@@ -156,7 +156,7 @@ record PaymentIntent(
                         requested.expectsTest(),
                         Card.of(requested.token()),
                         Card.fingerprintOf(requested.token())),
-                aftermath);
+                postCapture);
     }
 
     private Decision capture(long requested, Instant at) {
@@ -196,45 +196,45 @@ record PaymentIntent(
         if (refunded + requested.amount() > captured) {
             return Decision.rejected(Rejection.REFUND_TOO_LARGE);
         }
-        if (aftermath.forbidsRefunds()) {
+        if (postCapture.forbidsRefunds()) {
             return Decision.rejected(Rejection.DISPUTED);
         }
-        if (aftermath.cancellations() >= Aftermath.CANCELLATIONS_MAX) {
+        if (postCapture.cancellations() >= PostCapture.CANCELLATIONS_MAX) {
             return Decision.rejected(Rejection.TOO_MANY_CANCELLATIONS);
         }
         var card = terms == null ? Card.GOOD : terms.card();
         if (card == Card.REFUND_REFUSED) {
-            return new Decision(after(aftermath.withRejectedRefund(), refunded, at), Rejection.REFUND_REFUSED);
+            return new Decision(after(postCapture.withRejectedRefund(), refunded, at), Rejection.REFUND_REFUSED);
         }
         var refund =
-                new Aftermath.Refund(
+                new PostCapture.Refund(
                         Objects.requireNonNullElse(
-                                requested.name(), "refund-" + aftermath.cancellations()),
+                                requested.name(), "refund-" + postCapture.cancellations()),
                         requested.amount(),
                         card == Card.REFUND_PENDING
-                                ? Aftermath.RefundStatus.PENDING
-                                : Aftermath.RefundStatus.SUCCEEDED);
-        return Decision.accepted(after(aftermath.with(refund), refunded + requested.amount(), at));
+                                ? PostCapture.RefundStatus.PENDING
+                                : PostCapture.RefundStatus.SUCCEEDED);
+        return Decision.accepted(after(postCapture.with(refund), refunded + requested.amount(), at));
     }
 
     /// The bank decides about the last refund. Also one that had succeeded can fail.
-    Decision endRefund(Aftermath.RefundStatus end, Instant at) {
-        var refunds = aftermath.refunds();
-        if (refunds.isEmpty() || refunds.getLast().status() == Aftermath.RefundStatus.FAILED) {
+    Decision endRefund(PostCapture.RefundStatus end, Instant at) {
+        var refunds = postCapture.refunds();
+        if (refunds.isEmpty() || refunds.getLast().status() == PostCapture.RefundStatus.FAILED) {
             return Decision.rejected(Rejection.NO_REFUND);
         }
-        long reversed = end == Aftermath.RefundStatus.FAILED ? refunds.getLast().amount() : 0;
-        return Decision.accepted(after(aftermath.withLastRefund(end), refunded - reversed, at));
+        long reversed = end == PostCapture.RefundStatus.FAILED ? refunds.getLast().amount() : 0;
+        return Decision.accepted(after(postCapture.withLastRefund(end), refunded - reversed, at));
     }
 
-    Decision dispute(Aftermath.DisputeStatus to, Instant at) {
+    Decision dispute(PostCapture.DisputeStatus to, Instant at) {
         return status == Status.CAPTURED
                 ? Decision.accepted(
-                        after(aftermath.withDispute(to, captured - refunded, at), refunded, at))
+                        after(postCapture.withDispute(to, captured - refunded, at), refunded, at))
                 : Decision.rejected(Rejection.NOT_CAPTURED);
     }
 
-    private PaymentIntent after(Aftermath next, long nowRefunded, Instant at) {
+    private PaymentIntent after(PostCapture next, long nowRefunded, Instant at) {
         return new PaymentIntent(
                 id,
                 amount,
@@ -271,6 +271,6 @@ record PaymentIntent(
                 createdAt,
                 at,
                 terms,
-                aftermath);
+                postCapture);
     }
 }

@@ -46,12 +46,12 @@ class BankTest {
     @Test
     void a_pending_refund_fails_and_the_shop_is_notified() {
         paidWith("tok_refund_pending");
-        assertThat(refund("r-1").body().at("/aftermath/refunds/0/status").asString())
+        assertThat(refund("r-1").body().at("/postCapture/refunds/0/status").asString())
                 .isEqualTo("PENDING");
 
         var failed = bank("/last-refund", "FAILED").body();
 
-        assertThat(failed.at("/aftermath/refunds/0/status").asString()).isEqualTo("FAILED");
+        assertThat(failed.at("/postCapture/refunds/0/status").asString()).isEqualTo("FAILED");
         assertThat(failed.path("refunded").asLong()).isZero();
         // The other tests cause notifications with the same body, so this one is found by its id.
         var id = "o-1-" + Instant.parse(failed.path("updatedAt").asString()).toEpochMilli();
@@ -69,11 +69,11 @@ class BankTest {
         paidWith("tok_refund_refused");
 
         var codes =
-                IntStream.rangeClosed(0, Aftermath.CANCELLATIONS_MAX)
+                IntStream.rangeClosed(0, PostCapture.CANCELLATIONS_MAX)
                         .mapToObj(i -> refund("r-" + i).code())
                         .toList();
 
-        assertThat(codes.subList(0, Aftermath.CANCELLATIONS_MAX)).containsOnly("REFUND_REFUSED");
+        assertThat(codes.subList(0, PostCapture.CANCELLATIONS_MAX)).containsOnly("REFUND_REFUSED");
         assertThat(codes.getLast()).isEqualTo("TOO_MANY_CANCELLATIONS");
     }
 
@@ -82,7 +82,7 @@ class BankTest {
         assertThat(bank("/dispute", "OPEN").status()).isEqualTo(404);
         paidWith("tok_ok");
 
-        assertThat(bank("/dispute", "OPEN").body().at("/aftermath/disputes/0/amount").asLong())
+        assertThat(bank("/dispute", "OPEN").body().at("/postCapture/disputes/0/amount").asLong())
                 .isEqualTo(1_000);
 
         assertThat(refund("r-1").code()).isEqualTo("DISPUTED");

@@ -71,7 +71,7 @@ class PaymentsSimulatorTest {
                         "createdAt",
                         "updatedAt",
                         "terms",
-                        "aftermath");
+                        "postCapture");
         assertThat(intent.path("id").asString()).isEqualTo("o-1");
         assertThat(intent.path("amount").asInt()).isEqualTo(AMOUNT);
         assertThat(intent.path("attempt").asInt()).isEqualTo(1);

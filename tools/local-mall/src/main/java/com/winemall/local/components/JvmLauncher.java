@@ -1,0 +1,261 @@
+package com.winemall.local.components;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The commands that start the mall's JVMs.
+final class JvmLauncher {
+
+    /// The module with the application that runs all services.
+    static final String ALL_IN_ONE = "deploy/all-in-one";
+
+    /// The module with the simulators.
+    static final String SIMULATORS = "tools/simulators";
+
+    /// How long a service still serves requests after it was asked to stop. Several times longer
+    /// than the gateway needs to read the changed list (`winemall.instances.read-every`), but
+    /// short, because `down` waits for it.
+    private static final String DRAIN = "500ms";
+
+    private final MallHome home;
+    private final Settings settings;
+    private final boolean usesStartCaches;
+    private final InstanceRegistry registry;
+    private final Predicate<String> isRunning;
+    private final Map<String, ServiceApp> apps = new ConcurrentHashMap<>();
+
+    /// @param isRunning whether a process of this module runs, perhaps from an older build
+    JvmLauncher(
+            MallHome home,
+            Settings settings,
+            boolean usesStartCaches,
+            InstanceRegistry registry,
+            Predicate<String> isRunning) {
+        this.home = home;
+        this.settings = settings;
+        this.usesStartCaches = usesStartCaches;
+        this.registry = registry;
+        this.isRunning = isRunning;
+    }
+
+    static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    /// Starts a JVM that writes to the log of this component.
+    ///
+    /// @param command the `java` arguments
+    ProcessHandle start(String component, List<String> command) {
+        var fullCommand = Stream.concat(Stream.of(java()), command.stream()).toList();
+        var log = Redirect.appendTo(home.log(component).toFile());
+        try {
+            var builder =
+                    new ProcessBuilder(fullCommand)
+                            .directory(home.directory().toFile())
+                            .redirectOutput(log)
+                            .redirectError(log);
+            // By default glibc has eight arenas for each core, and each keeps freed memory.
+            builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
+            var process = builder.start();
+            process.getOutputStream().close();
+            return process.toHandle();
+        } catch (IOException e) {
+            throw new UncheckedIOException(component + " cannot be started", e);
+        }
+    }
+
+    /// Each service has its own log file. The file of the process has only lines that belong to no
+    /// service.
+    List<String> allInOne() {
+        var command = cached("all-in-one", allInOneOptions());
+        command.add("-Dlogback.configurationFile=logback-files.xml");
+        command.add("-Dwinemall.logs=" + home.logs());
+        command.add(app(ALL_IN_ONE).mainClass());
+        command.add("@" + AllInOneProcess.settingsFile(home));
+        return command;
+    }
+
+    List<String> kafka(String... arguments) {
+        var command = cached("kafka", kafkaOptions());
+        command.add(KafkaMain.class.getName());
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    List<String> simulators(String... arguments) {
+        var command = cached("simulators", simulatorsOptions());
+        command.add(app(SIMULATORS).mainClass());
+        command.add("--data=" + home.data());
+        command.add("--local-bar=" + LocalBar.write(home, settings.port()));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /// The command that runs a small program of this module.
+    List<String> local(String mainClass, String... arguments) {
+        var command = options("local-mall", heap(8, 16, 64), ownClassPath());
+        command.add(mainClass);
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /// Makes the start caches that are missing, in the background. The running mall is not
+    /// involved.
+    void makeStartCaches() {
+        if (!usesStartCaches) {
+            return;
+        }
+        new StartCache(home, "kafka", kafkaOptions()).makeInBackground();
+        new StartCache(home, "simulators", simulatorsOptions()).makeInBackground();
+        if (settings.oneProcess()) {
+            new StartCache(home, "all-in-one", allInOneOptions()).makeInBackground();
+        }
+    }
+
+    private List<String> cached(String program, List<String> options) {
+        List<String> command = new ArrayList<>(options);
+        if (usesStartCaches) {
+            command.addAll(new StartCache(home, program, options).use());
+        }
+        return command;
+    }
+
+    private List<String> allInOneOptions() {
+        return options("all-in-one", heap(192, 448, 768), app(ALL_IN_ONE).classPath());
+    }
+
+    private List<String> kafkaOptions() {
+        return options("kafka", heap(24, 72, 192), ownClassPath());
+    }
+
+    private List<String> simulatorsOptions() {
+        return options("simulators", heap(12, 32, 128), app(SIMULATORS).classPath());
+    }
+
+    List<String> allInOneSettings() {
+        List<String> lines = new ArrayList<>(commonSettings());
+        for (var service : MallService.values()) {
+            var prefix = "--" + service.id + ":";
+            lines.add(prefix + "server.port=" + port(service, 1));
+            lines.add(prefix + "winemall.messaging.instance-id=" + service.id + "-1");
+        }
+        return lines;
+    }
+
+    int port(MallService service, int instance) {
+        return service == MallService.GATEWAY && instance == 1
+                ? settings.port()
+                : service.port(instance);
+    }
+
+    List<String> service(MallService service, int instance) {
+        var app = app(service.id);
+        var command =
+                options(service.id, List.of("-Xmx" + service.heapMegabytes + "m"), app.classPath());
+        command.add(app.mainClass());
+        command.add("--server.port=" + port(service, instance));
+        command.add("--winemall.metrics.port=" + MallService.gatewayMetricsPort(instance));
+        command.add("--winemall.messaging.instance-id=" + service.id + "-" + instance);
+        command.addAll(commonSettings());
+        command.addAll(serviceAddresses(service));
+        return command;
+    }
+
+    /// Settings for all services. Each uses those that it knows.
+    private List<String> commonSettings() {
+        List<String> command = new ArrayList<>();
+        command.add(
+                "--spring.profiles.active="
+                        + (settings.hasProductionLimits() ? "local" : "local,wide-limits"));
+        command.add("--server.address=127.0.0.1");
+        command.add("--winemall.web.drain=" + DRAIN);
+        // Kafka starts at the same time. A service that did not wait for it would create no topics.
+        command.add("--spring.kafka.admin.operation-timeout=30s");
+        command.add("--winemall.orders.payment-window=" + settings.paymentWindow());
+        command.add(
+                "--winemall.orders.unattended-payment-window="
+                        + settings.unattendedPaymentWindow());
+
+        command.add("--winemall.shop.adult-check=" + settings.adultCheck());
+        // An argument would override the variable, which the services inherit.
+        if (System.getenv("WINEMALL_SHOP_URL") == null) {
+            command.add("--winemall.shop.url=http://localhost:" + settings.port());
+        }
+        command.add("--winemall.instances.file=" + registry.file());
+        command.add("--winemall.frontend.local-bar=" + LocalBar.write(home, settings.port()));
+        return command;
+    }
+
+    /// Addresses for calls between services, with all possible instances: callers try one after the
+    /// other.
+    private static List<String> serviceAddresses(MallService caller) {
+        List<String> settings = new ArrayList<>();
+        settings.add(
+                "--winemall.tokens.keys="
+                        + MallService.USER_SERVICE.allAddresses("/.well-known/jwks.json"));
+        // The gateway takes the instances from the instance registry instead.
+        if (caller == MallService.GATEWAY) {
+            return settings;
+        }
+        for (var service : MallService.values()) {
+            if (service != MallService.GATEWAY) {
+                settings.add(
+                        "--winemall.services." + service.id + ".address=" + service.allAddresses(""));
+            }
+        }
+        return settings;
+    }
+
+    private ServiceApp app(String module) {
+        return apps.computeIfAbsent(
+                module, _ -> ServiceApp.of(home, module, isRunning.test(module)));
+    }
+
+    private static String ownClassPath() {
+        return System.getProperty("java.class.path");
+    }
+
+    /// Sizes in megabytes. By itself the JVM would begin with a heap that fits the machine, not the
+    /// program, and fill it with garbage.
+    ///
+    /// @param young the part for new objects. Garbage that outlives it is not collected before the
+    ///   heap has grown to `max`, so a smaller one takes more memory, not less.
+    private static List<String> heap(int young, int initial, int max) {
+        return List.of("-Xmn" + young + "m", "-Xms" + initial + "m", "-Xmx" + max + "m");
+    }
+
+    private List<String> options(String program, List<String> heap, String classPath) {
+        List<String> options = new ArrayList<>(optionsOfImage(home.project(), program));
+        options.addAll(heap);
+        options.addAll(List.of("-cp", classPath));
+        return options;
+    }
+
+    /// Returns the options with which an image would start this program on this machine.
+    static List<String> optionsOfImage(Path project, String program) {
+        var script = project.resolve("deploy/images/jvm-options").toAbsolutePath().normalize();
+        try {
+            var process =
+                    new ProcessBuilder(script.toString(), program)
+                            .redirectError(Redirect.INHERIT)
+                            .start();
+            try (var output = process.inputReader()) {
+                var options = output.lines().toList();
+                if (process.onExit().join().exitValue() != 0) {
+                    throw new IllegalStateException(script + " has failed");
+                }
+                return options;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(script + " cannot be run", e);
+        }
+    }
+}
