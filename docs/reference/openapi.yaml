@@ -30590,7 +30590,7 @@ components:
           - PAY_AT_PICKUP_CHOSEN
           - PAY_BY_TRANSFER_CHOSEN
           - MONEY_RECEIVED
-          - MONEY_REFUNDED
+          - MONEY_REPAID
           - MONEY_CORRECTED
           - OFFLINE_PAYMENT_ACCEPTED
           - OFFLINE_PAYMENT_COMPLETED

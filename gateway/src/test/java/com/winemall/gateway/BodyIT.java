@@ -152,7 +152,8 @@ class BodyIT {
                     "Host: localhost",
                     "Connection: close");
 
-            var response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            var response =
+                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(response).startsWith("HTTP/1.1 400 ").contains("INVALID_REQUEST");
         }
@@ -175,7 +176,8 @@ class BodyIT {
                     "{}",
                     "0");
 
-            var response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            var response =
+                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(response).startsWith("HTTP/1.1 400 ");
         }

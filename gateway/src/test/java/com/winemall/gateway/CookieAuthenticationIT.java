@@ -148,6 +148,7 @@ class CookieAuthenticationIT {
     }
 
     private int handshake(String header, String value) {
-        return TestWebSocket.status(() -> TestWebSocket.with(port, "Cookie", cookie, header, value));
+        return TestWebSocket.status(
+                () -> TestWebSocket.with(port, "Cookie", cookie, header, value));
     }
 }

@@ -111,6 +111,7 @@ class DirectRoutesIT {
 
     @Test
     void a_document_has_no_web_socket() {
-        assertThat(TestWebSocket.status(() -> TestWebSocket.ofVisitor(port, "/basket"))).isEqualTo(400);
+        assertThat(TestWebSocket.status(() -> TestWebSocket.ofVisitor(port, "/basket")))
+                .isEqualTo(400);
     }
 }

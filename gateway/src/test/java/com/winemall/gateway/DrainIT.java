@@ -31,7 +31,8 @@ class DrainIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"/api/products", "/basket"})
-    void a_stopping_gateway_responds_and_then_closes_the_connection(String path) throws IOException {
+    void a_stopping_gateway_responds_and_then_closes_the_connection(String path)
+            throws IOException {
         var request =
                 "GET %s HTTP/1.1\r\nHost: shop\r\nX-Forwarded-For: %s\r\n\r\n"
                         .formatted(path, Client.freshAddress());

@@ -333,7 +333,8 @@ class EntriesIT {
             await().atMost(TIMEOUT).until(() -> batches.size() == 1);
             threads.execute(() -> enter("{}", "Idempotency-Key", "before"));
             awaitWaiting(2);
-            socket.send(Map.of("type", "enter", "id", 7, "path", path, "key", "click", "quantity", 2));
+            socket.send(
+                    Map.of("type", "enter", "id", 7, "path", path, "key", "click", "quantity", 2));
             awaitWaiting(3);
             threads.execute(() -> enter("{}", "Idempotency-Key", "after"));
             awaitWaiting(4);

@@ -23,7 +23,8 @@ final class FakeBackends {
     static final FakeService COUPONS = new FakeService("coupon-service");
     static final FakeService ORCHESTRATOR = new FakeService("order-orchestrator");
     static final FakeService NOTIFICATIONS = new FakeService("notification-service");
-    static final NetworkFault REDIS = new NetworkFault(FreePorts.next(), Backends.get().redisPort());
+    static final NetworkFault REDIS =
+            new NetworkFault(FreePorts.next(), Backends.get().redisPort());
 
     private static final Path INSTANCES = fileToBe();
 

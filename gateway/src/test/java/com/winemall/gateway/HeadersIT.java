@@ -103,7 +103,8 @@ class HeadersIT {
         var response = Client.of(port).get("/api/products", "Origin", "http://localhost:5173");
 
         assertThat(response.status()).isEqualTo(200);
-        assertThat(response.header("Access-Control-Allow-Origin")).isEqualTo("http://localhost:5173");
+        assertThat(response.header("Access-Control-Allow-Origin"))
+                .isEqualTo("http://localhost:5173");
         assertThat(response.header("Access-Control-Expose-Headers")).contains("X-Request-Id");
         assertThat(response.header("Vary")).contains("Origin");
     }
@@ -123,7 +124,8 @@ class HeadersIT {
                                 .method("OPTIONS", BodyPublishers.noBody()));
 
         assertThat(response.status()).isEqualTo(200);
-        assertThat(response.header("Access-Control-Allow-Origin")).isEqualTo("https://shop.example");
+        assertThat(response.header("Access-Control-Allow-Origin"))
+                .isEqualTo("https://shop.example");
         assertThat(response.header("Access-Control-Allow-Methods")).contains("POST");
         assertThat(response.header("Access-Control-Allow-Headers")).contains("idempotency-key");
         assertThat(response.header("Access-Control-Max-Age")).isEqualTo("3600");

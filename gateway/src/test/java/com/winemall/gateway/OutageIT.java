@@ -51,7 +51,8 @@ class OutageIT {
                 .allSatisfy(response -> {
                     assertThat(response.status()).isEqualTo(503);
                     assertThat(response.code()).isEqualTo("SERVICE_UNAVAILABLE");
-                    assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
+                    assertThat(response.header("Content-Type"))
+                            .isEqualTo("application/problem+json");
                     assertThat(response.header("Retry-After")).isEqualTo("2");
                 });
         assertThat(status("/api/orders")).isEqualTo(200);

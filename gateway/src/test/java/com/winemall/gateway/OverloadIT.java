@@ -47,12 +47,15 @@ class OverloadIT {
 
         assertThat(poll.code()).isEqualTo("SERVICE_UNAVAILABLE");
         assertThat(poll.header("Retry-After")).isEqualTo("2");
-        assertThat(TestWebSocket.status(() -> TestWebSocket.ofVisitor(port, "/api/live"))).isEqualTo(503);
+        assertThat(TestWebSocket.status(() -> TestWebSocket.ofVisitor(port, "/api/live")))
+                .isEqualTo(503);
         assertThat(Client.of(port).get("/basket", BROWSER).status()).isEqualTo(200);
         var picture = "/api/shop/pictures/" + "0".repeat(32) + ".png";
         assertThat(Client.of(port).get(picture).status()).isEqualTo(503);
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(200);
-        assertThat(TestWebSocket.status(() -> TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer()))))
+        assertThat(
+                        TestWebSocket.status(
+                                () -> TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer()))))
                 .isEqualTo(101);
     }
 
@@ -138,8 +141,8 @@ class OverloadIT {
 
     private void letWait(int entries) {
         IntStream.range(0, entries)
-                .forEach(
-                        i -> load.countEntry(at("10.0.%d.%d".formatted(i / 250, i % 250)), response));
+                .forEach(i ->
+                        load.countEntry(at("10.0.%d.%d".formatted(i / 250, i % 250)), response));
     }
 
     private static com.winemall.gateway.server.Client at(String address) {

@@ -167,14 +167,15 @@ class RateLimitIT {
                         .mapToObj(_ -> client.getAsCustomer("/api/orders"))
                         .toList();
 
-        assertThat(responses.subList(0, ADDRESS_BURST)).allMatch(response -> response.status() == 200);
+        assertThat(responses.subList(0, ADDRESS_BURST))
+                .allMatch(response -> response.status() == 200);
         assertThat(responses).anyMatch(response -> response.status() == 429);
         assertThat(Client.of(port).getAsCustomer("/api/orders").status()).isEqualTo(200);
         assertThat(limitedLocally()).isGreaterThan(before);
     }
 
-    /// Without Redis the handshake completes at once, before the web server has read the
-    /// request's end.
+    /// Without Redis the handshake completes at once, before the web server has read the request's
+    /// end.
     @Test
     void a_websocket_that_was_opened_without_redis_outlives_the_request_timeout()
             throws IOException {

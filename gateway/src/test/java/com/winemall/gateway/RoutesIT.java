@@ -228,7 +228,8 @@ class RoutesIT {
 
     @Test
     void a_large_response_passes_completely() {
-        var response = Client.of(port).getAsCustomer("/api/orders/1", FakeService.PADDING, "300000");
+        var response =
+                Client.of(port).getAsCustomer("/api/orders/1", FakeService.PADDING, "300000");
 
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.json().path("padding").asString()).hasSize(300_000);

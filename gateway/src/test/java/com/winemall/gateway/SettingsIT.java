@@ -106,7 +106,8 @@ class SettingsIT {
         var wine = "/api/products/" + UUID.randomUUID();
         var price = new AtomicInteger(1);
         PRODUCTS.script(wine, _ -> Mono.just(Map.of("price", price.get())));
-        try (var visitor = TestWebSocket.ofVisitor(port, "/api/live").watching(wine, "/api/holiday");
+        try (var visitor =
+                        TestWebSocket.ofVisitor(port, "/api/live").watching(wine, "/api/holiday");
                 var user = TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer()));
                 var adult = TestWebSocket.ofUser(port, Tokens.ofAnAdult(Client.newCustomer()))) {
             Stream.of(visitor, user.watching(wine), adult.watching(wine))

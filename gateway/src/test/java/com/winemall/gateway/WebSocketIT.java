@@ -97,7 +97,8 @@ class WebSocketIT {
     void the_connections_of_a_customer_are_limited() {
         var last = Stream.generate(this::open).limit(10).toList().getLast().watching();
 
-        var rejection = TestWebSocket.rejection(() -> TestWebSocket.ofUser(port, token)).orElseThrow();
+        var rejection =
+                TestWebSocket.rejection(() -> TestWebSocket.ofUser(port, token)).orElseThrow();
         last.close();
 
         assertThat(rejection.statusCode()).isEqualTo(429);
@@ -290,7 +291,8 @@ class WebSocketIT {
 
     @Test
     void a_page_can_watch_only_what_is_shared_with_it() {
-        var socket = visitor().watching("/api/orders", "/api/stores", release + "/entries", release);
+        var socket =
+                visitor().watching("/api/orders", "/api/stores", release + "/entries", release);
         var user = open().watching("/api/stores");
 
         user.await("resource");

@@ -37,8 +37,8 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Messages are handled, emails are sent and requests served while a newer version's migration
-/// adds columns.
+/// Messages are handled, emails are sent and requests served while a newer version's migration adds
+/// columns.
 @NotificationTest
 // The next test gets a database that this one has not changed.
 @DirtiesContext

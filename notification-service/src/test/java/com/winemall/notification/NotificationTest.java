@@ -17,7 +17,12 @@ import org.springframework.test.context.TestPropertySource;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @ServiceTest
-@Import({RunningClock.class, ExternalServices.class, TestSns.Verification.class, EmailSending.class})
+@Import({
+    RunningClock.class,
+    ExternalServices.class,
+    TestSns.Verification.class,
+    EmailSending.class
+})
 @TestPropertySource(
         properties = {
             "winemall.shop.url=" + ExternalServices.SHOP_URL,

@@ -16,8 +16,8 @@ import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.AnnouncementCorrectionJob;
 import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.provider.ses.SesServer;
-import com.winemall.notification.reminder.ReminderJob;
 import com.winemall.notification.reminder.PeakLoadGauges;
+import com.winemall.notification.reminder.ReminderJob;
 import com.winemall.notification.sending.EmailSending;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.WineLookup;
@@ -193,7 +193,12 @@ class RemindersAndAnnouncementsIT {
                 .contains("you asked us to remind you", "₩70,000", "/sales/" + release);
         assertThat(email(subscribed, 1).text()).contains("Unsubscribe from emails about this wine");
         assertThat(
-                        call(GET, "/api/release-reminders", TestTokens.customer(requester), null, 200)
+                        call(
+                                        GET,
+                                        "/api/release-reminders",
+                                        TestTokens.customer(requester),
+                                        null,
+                                        200)
                                 .findValuesAsString("saleId"))
                 .containsExactly(release.toString());
     }
@@ -270,7 +275,8 @@ class RemindersAndAnnouncementsIT {
         opensIn(Duration.ofDays(1));
         corrections.run();
         corrections.run();
-        assertThat(email(notified, 3).text()).contains("rescheduled since our last email", "Opens: ");
+        assertThat(email(notified, 3).text())
+                .contains("rescheduled since our last email", "Opens: ");
         store(now.plus(Duration.ofDays(1)), "Corked.");
         corrections.run();
 

@@ -715,7 +715,9 @@ class CatalogueIT {
                                 .returnResult(ValidationProblem.class)
                                 .getResponseBody();
 
-                assertThat(problem.errors()).extracting(ValidationProblem.FieldError::field).contains(field);
+                assertThat(problem.errors())
+                        .extracting(ValidationProblem.FieldError::field)
+                        .contains(field);
             }
         }
     }

@@ -10,8 +10,8 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.reply.StockReply.StockReserved;
-import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -99,7 +99,8 @@ class ImportReversalIT {
         var id = imported("", "id,price\n%s,39000\n%s,39000\n%s,39000".formatted(all.toArray()));
         wines.change(all.get(0), Map.of("description", "Plums")).expectStatus().isOk();
         order(all.get(1));
-        commands.handle(List.of(StockCommands.earmark(new SaleId(UUID.randomUUID()), all.get(2), 2, 1)));
+        commands.handle(
+                List.of(StockCommands.earmark(new SaleId(UUID.randomUUID()), all.get(2), 2, 1)));
 
         assertThat(undo(id)).isEqualTo("3 undone, 0 kept");
 
@@ -171,7 +172,8 @@ class ImportReversalIT {
         var id = imported("", list(7, 9_000));
         var added = added();
         order(added.get(0));
-        commands.handle(List.of(StockCommands.earmark(new SaleId(UUID.randomUUID()), added.get(1), 2, 1)));
+        commands.handle(
+                List.of(StockCommands.earmark(new SaleId(UUID.randomUUID()), added.get(1), 2, 1)));
         wines.change(added.get(2), Map.of("description", "Plums")).expectStatus().isOk();
         wines.photograph(added.get(3), Wines.photo("png", 8)).expectStatus().isNoContent();
         wines.receive(added.get(4), 6, "pallet").expectStatus().isOk();
@@ -286,7 +288,8 @@ class ImportReversalIT {
     }
 
     private void order(ProductId wine) {
-        var command = StockCommands.reserve(new OrderId(UUID.randomUUID()), null, new OrderLine(wine, 1));
+        var command =
+                StockCommands.reserve(new OrderId(UUID.randomUUID()), null, new OrderLine(wine, 1));
         assertThat(commands.handle(List.of(command)).getFirst().message())
                 .isInstanceOf(StockReserved.class);
     }

@@ -14,8 +14,8 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.ProductCommand;
-import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.test.TestTokens;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +100,11 @@ class OfferedWinesIT {
         var first = allot(sale, wine, 6, null, 1);
         replyTo(first);
 
-        List.of(StockCommands.reduce(sale, 1, 2), first, StockCommands.reduce(sale, 1, 5), StockCommands.reduce(sale, 1, 2))
+        List.of(
+                        StockCommands.reduce(sale, 1, 2),
+                        first,
+                        StockCommands.reduce(sale, 1, 5),
+                        StockCommands.reduce(sale, 1, 2))
                 .forEach(this::replyTo);
 
         assertThat(wines.stock(wine)).isEqualTo(new Wines.Stock(wine, 1, 0, 0, 1, 0, 1, 0));

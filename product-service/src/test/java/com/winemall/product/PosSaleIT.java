@@ -17,13 +17,13 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply.StockTaken;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.PosSaleSources;
 import com.winemall.product.stock.PosSaleSources.FromOrder;
 import com.winemall.product.stock.PosSaleSources.FromSale;
 import com.winemall.product.stock.ReceiveStockHandler;
 import com.winemall.product.stock.RecordPosSaleHandler;
 import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -168,7 +168,8 @@ class PosSaleIT {
         var wine = wines.add(1);
         var one = new OrderLine(wine, 1);
         var order = new OrderId(UUID.randomUUID());
-        commands.handle(List.of(StockCommands.reserve(order, null, one), StockCommands.commit(order, one)));
+        commands.handle(
+                List.of(StockCommands.reserve(order, null, one), StockCommands.commit(order, one)));
         posSales.writeOff(wine, 1, "count 1", "Counted");
         awaitShort(wine, order);
 
@@ -200,7 +201,10 @@ class PosSaleIT {
         awaitShort(wine, paid);
         all_invariants_hold();
         wines.receive(wine, 5, "delivery").expectStatus().isOk();
-        commands.handle(List.of(StockCommands.returnStock(paid, one), StockCommands.returnAllotment(sale, 2)));
+        commands.handle(
+                List.of(
+                        StockCommands.returnStock(paid, one),
+                        StockCommands.returnAllotment(sale, 2)));
         assertThat(wines.stock(wine).available()).isEqualTo(5);
     }
 

@@ -18,9 +18,9 @@ import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.StockCommands;
 import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.product.stock.StockCommands;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -314,7 +314,8 @@ class StockUpdateIT {
     }
 
     @Test
-    void an_invalid_check_digit_is_rejected_unless_it_is_stored_already(@Autowired JdbcClient jdbc) {
+    void an_invalid_check_digit_is_rejected_unless_it_is_stored_already(
+            @Autowired JdbcClient jdbc) {
         var invalid = "5012345678918";
         wines.change(wine, Map.of("barcode", invalid)).expectStatus().isBadRequest();
 

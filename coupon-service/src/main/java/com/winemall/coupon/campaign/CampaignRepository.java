@@ -81,8 +81,8 @@ public class CampaignRepository {
         return true;
     }
 
-    /// Ends the campaign permanently. A second call keeps the first reason, but can still revoke the
-    /// coupons.
+    /// Ends the campaign permanently. A second call keeps the first reason, but can still revoke
+    /// the coupons.
     @Transactional
     public void close(CampaignId id, CustomerId by, String reason, boolean revoke) {
         var definition = definitions.findLockedById(id.value()).orElse(null);

@@ -124,7 +124,8 @@ public class DiscountCodeRepository {
 
     /// Locks the codes until the transaction ends. Their uses are counted by later statements,
     /// which see what was committed while this one waited for its locks.
-    public List<DiscountCodeUsage> lock(Collection<PromoCode> promoCodes, Set<CustomerId> customers) {
+    public List<DiscountCodeUsage> lock(
+            Collection<PromoCode> promoCodes, Set<CustomerId> customers) {
         return read(CURRENT + "for no key update", promoCodes, customers);
     }
 

@@ -24,7 +24,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// A customer's claim. The gateway sends all new claims in batches to [ClaimBatchController], which returns the responses that are described here.
+/// A customer's claim. The gateway sends all new claims in batches to [ClaimBatchController], which
+/// returns the responses that are described here.
 @RestController
 @RequestMapping("/api/coupon-campaigns/{campaignId}/claims")
 class ClaimController {
@@ -115,7 +116,8 @@ class ClaimController {
         }
     }
 
-    /// The receipt has its own endpoint, because each signature is different and a retried claim must get the same response.
+    /// The receipt has its own endpoint, because each signature is different and a retried claim
+    /// must get the same response.
     ///
     /// @param campaignId the campaign ID
     @Operation(

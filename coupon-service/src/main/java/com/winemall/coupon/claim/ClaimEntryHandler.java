@@ -112,8 +112,10 @@ class ClaimEntryHandler implements EntryApi<Claim> {
         var campaignId = new CampaignId(poolId);
         var fingerprint = idempotency.fingerprint("POST", pathOf(campaignId.toString()), "");
         Map<@Nullable IdempotencyKey, StoredResponse> storedResponses = new HashMap<>();
-        idempotencyKeyRepository.findAll(all.stream().flatMap(claim -> Stream.ofNullable(claim.key())).toList())
-                .forEach(storedResponse -> storedResponses.put(storedResponse.key(), storedResponse));
+        idempotencyKeyRepository
+                .findAll(all.stream().flatMap(claim -> Stream.ofNullable(claim.key())).toList())
+                .forEach(storedResponse ->
+                        storedResponses.put(storedResponse.key(), storedResponse));
         var newClaims = all.stream().filter(it -> !storedResponses.containsKey(it.key())).toList();
         var outcomes = claims.claim(campaignId, newClaims).iterator();
 
@@ -122,7 +124,9 @@ class ClaimEntryHandler implements EntryApi<Claim> {
         for (var claim : all) {
             var storedResponse = storedResponses.get(claim.key());
             if (storedResponse != null) {
-                decisions.add(new Decision.Response(() -> idempotency.replay(storedResponse, fingerprint)));
+                decisions.add(
+                        new Decision.Response(
+                                () -> idempotency.replay(storedResponse, fingerprint)));
                 continue;
             }
             var outcome = outcomes.next();

@@ -86,7 +86,8 @@ public class ClaimService {
                             .map(code -> new Claimed(ClaimResponse.assigned(code), false));
             case AdmissionResult.AlreadyIn _ -> existingClaim(campaignId, customerId);
             case AdmissionResult.Waitlisted it ->
-                    Optional.of(new Claimed(ClaimResponse.waitlisted(it.position()), it.replayed()));
+                    Optional.of(
+                            new Claimed(ClaimResponse.waitlisted(it.position()), it.replayed()));
             case AdmissionResult.NotOpen _, AdmissionResult.Closed _, AdmissionResult.Paused _ ->
                     Optional.of(new ClaimOutcome.NotOpen());
             case AdmissionResult.NotReady _, AdmissionResult.Rejected _ ->

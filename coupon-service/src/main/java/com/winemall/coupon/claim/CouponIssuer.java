@@ -153,7 +153,8 @@ class CouponIssuer implements PoolOwner {
         return coupons.titles(people.stream().map(poolId).collect(toSet()));
     }
 
-    /// Defers the events until after peak load, because they only lead to emails and to updates of other browser tabs. Consumers find the latest event by its version.
+    /// Defers the events until after peak load, because they only lead to emails and to updates of
+    /// other browser tabs. Consumers find the latest event by its version.
     private void publish(Stream<? extends CouponEvent> events) {
         outbox.addAfterSpike(events.map(CouponIssuer::outgoing).toList());
     }

@@ -72,7 +72,8 @@ class CouponReturnController {
         attempts.requireAttemptLeft(caller.id(), network);
         boolean isReturned =
                 NormalizedCode.parse(code)
-                        .filter(parsed -> transaction.execute(_ -> returnCoupon(parsed, caller.id())))
+                        .filter(parsed ->
+                                transaction.execute(_ -> returnCoupon(parsed, caller.id())))
                         .isPresent();
         if (!isReturned) {
             attempts.recordFailures(Map.of(caller.id(), 1, network, 1));

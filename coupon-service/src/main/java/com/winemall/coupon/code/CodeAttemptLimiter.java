@@ -24,9 +24,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.annotation.Validated;
 
-/// Limits the guessing of coupons and discount codes. Invalid codes are counted for the customer and
-/// for the client's network, over ten minutes. A valid code does not reset the count: otherwise one
-/// coupon would be enough to guess without a limit.
+/// Limits the guessing of coupons and discount codes. Invalid codes are counted for the customer
+/// and for the client's network, over ten minutes. A valid code does not reset the count: otherwise
+/// one coupon would be enough to guess without a limit.
 @Component
 public class CodeAttemptLimiter implements RetentionPolicyProvider {
 
@@ -41,8 +41,8 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
         this.settings = settings;
     }
 
-    /// Looks up a code for a request, and counts a miss as an invalid code. The lookup must not lock
-    /// codes: the saga locks them before the counters.
+    /// Looks up a code for a request, and counts a miss as an invalid code. The lookup must not
+    /// lock codes: the saga locks them before the counters.
     ///
     /// @param customer null for a visitor
     /// @param network a [com.winemall.starter.web.ClientNetwork]

@@ -34,8 +34,8 @@ class CouponCommandListener implements PollListener<CouponCommand> {
         return "redemption";
     }
 
-    /// After a data loss a coupon may look unused although an order has it, so redemptions get no reply. Their sagas retry them, and end as OVERDUE unless the data loss is resolved in
-    /// time.
+    /// After a data loss a coupon may look unused although an order has it, so redemptions get no
+    /// reply. Their sagas retry them, and end as OVERDUE unless the data loss is resolved in time.
     @Override
     public List<Outgoing> onPoll(List<Received<CouponCommand>> poll) {
         return handleAll(

@@ -41,8 +41,8 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
         /// The coupon was rejected. The rejection is final for this order.
         record Rejected(PromoCodeProblem problem) implements State {}
 
-        /// The order has ended. The row is retained, so that a `RedeemCoupon` that arrives after the
-        /// `ReturnCoupon` is rejected.
+        /// The order has ended. The row is retained, so that a `RedeemCoupon` that arrives after
+        /// the `ReturnCoupon` is rejected.
         ///
         /// @param previous the earlier redemption, or null if the coupon was never redeemed
         record Returned(@Nullable Redeemed previous) implements State {}

@@ -76,8 +76,8 @@ public final class RedemptionBatch {
         return customers;
     }
 
-    /// Sets how many invalid codes each customer may still try. Beyond that limit, every code but the
-    /// customer's own coupons is reported as UNKNOWN, so that guessing reveals nothing.
+    /// Sets how many invalid codes each customer may still try. Beyond that limit, every code but
+    /// the customer's own coupons is reported as UNKNOWN, so that guessing reveals nothing.
     public void limitAttempts(Map<CustomerId, Integer> left) {
         attemptsLeft.putAll(left);
     }

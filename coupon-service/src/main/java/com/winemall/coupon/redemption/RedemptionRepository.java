@@ -222,7 +222,8 @@ class RedemptionRepository {
         return switch (row.getString("state")) {
             case "REDEEMED" -> Objects.requireNonNull(redeemed);
             case "RETURNED" -> new State.Returned(redeemed);
-            case "REJECTED" -> new State.Rejected(PromoCodeProblem.valueOf(row.getString("problem")));
+            case "REJECTED" ->
+                    new State.Rejected(PromoCodeProblem.valueOf(row.getString("problem")));
             case String other ->
                     throw new IllegalStateException("unknown redemption state " + other);
         };

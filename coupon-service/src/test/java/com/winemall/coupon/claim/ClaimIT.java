@@ -357,7 +357,8 @@ class ClaimIT {
 
         assertThat(responses.stream().filter(response -> response.status() == 201)).hasSize(1);
         assertThat(responses.stream().filter(response -> response.status() == 200)).hasSize(49);
-        assertThat(responses.stream().map(response -> response.text("couponCode")).distinct()).hasSize(1);
+        assertThat(responses.stream().map(response -> response.text("couponCode")).distinct())
+                .hasSize(1);
         assertThat(mall.look(campaign).path("remaining").asInt()).isEqualTo(99);
     }
 

@@ -138,7 +138,9 @@ class DiscountCodeIT {
         create(Map.of("usesMax", 1));
 
         assertThat(handle(earlier)).isEqualTo(reply);
-        assertThat(handler.handle(List.of(order(anna), returnCoupon(earlier.orderId()), order(anna))))
+        assertThat(
+                        handler.handle(
+                                List.of(order(anna), returnCoupon(earlier.orderId()), order(anna))))
                 .hasExactlyElementsOfTypes(
                         CouponRedeemed.class, CouponReturned.class, CouponRejected.class);
     }

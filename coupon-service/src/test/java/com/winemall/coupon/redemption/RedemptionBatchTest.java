@@ -74,7 +74,10 @@ class RedemptionBatchTest {
                         OTHER_ORDER, CODE, new State.Rejected(PromoCodeProblem.BELOW_MINIMUM));
         var batch =
                 new RedemptionBatch(
-                        NOW.plusSeconds(3_600), List.of(), List.of(), List.of(redemption, rejection));
+                        NOW.plusSeconds(3_600),
+                        List.of(),
+                        List.of(),
+                        List.of(redemption, rejection));
 
         assertThat(batch.handle(redeem(ORDER, "c1", ANNA, 5_000)))
                 .isEqualTo(redeemed(ORDER, "c1", 777));

@@ -257,7 +257,8 @@ class RedemptionIT {
         handler.handle(guesses);
         handler.handle(guesses);
         for (int i = 0; i < 4; i++) {
-            assertThat(rejectionOf(anna, new PromoCode("GUESS"))).isEqualTo(PromoCodeProblem.UNKNOWN);
+            assertThat(rejectionOf(anna, new PromoCode("GUESS")))
+                    .isEqualTo(PromoCodeProblem.UNKNOWN);
         }
 
         assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);

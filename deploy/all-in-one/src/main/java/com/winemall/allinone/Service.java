@@ -53,7 +53,8 @@ enum Service {
             if (colon < 0) {
                 common.put(name, argument);
             } else if (name.substring(0, colon).equals("--" + id)) {
-                specific.put("--" + name.substring(colon + 1), "--" + argument.substring(colon + 1));
+                specific.put(
+                        "--" + name.substring(colon + 1), "--" + argument.substring(colon + 1));
             }
         }
         // Spring would join the values of two arguments with the same name.

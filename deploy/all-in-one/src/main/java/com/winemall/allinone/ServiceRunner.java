@@ -16,7 +16,8 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/// Runs one service. A failed start is retried, as a cluster restarts a container. The other services keep running meanwhile.
+/// Runs one service. A failed start is retried, as a cluster restarts a container. The other
+/// services keep running meanwhile.
 final class ServiceRunner {
 
     private static final Logger log = LoggerFactory.getLogger(ServiceRunner.class);

@@ -116,8 +116,8 @@ class DocumentsTest {
                 .isSubsetOf(openApi().get("components").get("schemas").keySet());
     }
 
-    /// The integration tests check that each operation declares the codes that it returns.
-    /// This finds misspelt codes, wrong statuses, and codes that no operation declares.
+    /// The integration tests check that each operation declares the codes that it returns. This
+    /// finds misspelt codes, wrong statuses, and codes that no operation declares.
     @Test
     void the_problem_codes_of_the_api_are_those_of_the_services() {
         var definition = Pattern.compile("new Problem\\(\\s*\"(\\w+)\",\\s*(\\d+)");

@@ -56,7 +56,8 @@ final class ImageCheck implements Check {
             return;
         }
         var name = versioned.group(1);
-        if (name.startsWith(REPOSITORY) && !shop.images().contains(name.substring(REPOSITORY.length()))) {
+        if (name.startsWith(REPOSITORY)
+                && !shop.images().contains(name.substring(REPOSITORY.length()))) {
             violations.add("%s runs %s, which is not built here".formatted(workload, name));
         }
         if ((workload.isService() || workload.isMigration())

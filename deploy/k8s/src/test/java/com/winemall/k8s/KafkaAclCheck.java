@@ -63,7 +63,8 @@ final class KafkaAclCheck implements Check {
         // Every service keeps the heartbeat of its database as an offset of this topic, and all
         // but the owner of the settings consume it.
         add(needed, Topics.ORDER_SETTINGS.name(), "Describe", "Read");
-        service.deadLetterTopics().forEach(topic -> add(needed, topic, "Describe", "Read", "Write"));
+        service.deadLetterTopics()
+                .forEach(topic -> add(needed, topic, "Describe", "Read", "Write"));
         if (service.name().equals("order-service")) {
             // Its resends wait for the consumer lag of the whole saga.
             add(needed, Topics.ORCHESTRATOR_REPLIES.name(), "Describe");
@@ -94,11 +95,13 @@ final class KafkaAclCheck implements Check {
                         .map(acl -> acl.at("/resource/name").asText())
                         .toList();
         if (!groups.equals(List.of(service.name() + "."))) {
-            violations.add("%s may read as %s, and is %s.*".formatted(user, groups, service.name()));
+            violations.add(
+                    "%s may read as %s, and is %s.*".formatted(user, groups, service.name()));
         }
     }
 
-    private static void add(Map<String, Set<String>> permissions, String topic, String... operations) {
+    private static void add(
+            Map<String, Set<String>> permissions, String topic, String... operations) {
         permissions.computeIfAbsent(topic, _ -> new TreeSet<>()).addAll(List.of(operations));
     }
 }

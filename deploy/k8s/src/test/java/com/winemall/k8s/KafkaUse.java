@@ -65,7 +65,8 @@ record KafkaUse(List<Subscription> subscriptions, Set<String> producedTopics) {
                 producedTopics.addAll(producedBy(model, ""));
             }
         }
-        subscriptions.sort(Comparator.comparing(Subscription::topic).thenComparing(Subscription::consumer));
+        subscriptions.sort(
+                Comparator.comparing(Subscription::topic).thenComparing(Subscription::consumer));
         return new KafkaUse(List.copyOf(subscriptions), producedTopics);
     }
 

@@ -53,7 +53,11 @@ final class NetworkPolicyCheck implements Check {
     }
 
     private static void evaluate(
-            Call call, boolean isMade, boolean maySend, boolean mayReceive, Set<String> violations) {
+            Call call,
+            boolean isMade,
+            boolean maySend,
+            boolean mayReceive,
+            Set<String> violations) {
         if (isMade && !maySend) {
             violations.add(call + ", and no egress policy allows it");
         }

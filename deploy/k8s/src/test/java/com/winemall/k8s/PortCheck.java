@@ -63,12 +63,14 @@ final class PortCheck implements Check {
                             }
                             if (workload.isService()
                                     && PROBE_PATHS.containsKey(probe)
-                                    && !definition.at("/httpGet/path")
+                                    && !definition
+                                            .at("/httpGet/path")
                                             .asText()
                                             .equals(PROBE_PATHS.get(probe))) {
                                 violations.add(
                                         "%s: %s does not probe %s"
-                                                .formatted(workload, probe, PROBE_PATHS.get(probe)));
+                                                .formatted(
+                                                        workload, probe, PROBE_PATHS.get(probe)));
                             }
                         }));
     }

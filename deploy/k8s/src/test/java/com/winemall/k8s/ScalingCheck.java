@@ -34,8 +34,7 @@ final class ScalingCheck implements Check {
                     .filter(metric -> !exists(metric))
                     .forEach(metric ->
                             violations.add(
-                                    "%s queries %s, which is no metric"
-                                            .formatted(scaled, metric)));
+                                    "%s queries %s, which is no metric".formatted(scaled, metric)));
         }
         return violations;
     }

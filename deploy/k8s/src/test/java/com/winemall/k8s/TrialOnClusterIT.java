@@ -58,7 +58,8 @@ class TrialOnClusterIT {
         var present = version(Project.ROOT);
         var install = block("--set trial=true").replace("trial=true", "trial=true" + REPLICAS);
         var upgrade =
-                line("staged-rollout helm upgrade").replaceAll("tag=\\S+", "tag=" + present + REPLICAS);
+                line("staged-rollout helm upgrade")
+                        .replaceAll("tag=\\S+", "tag=" + present + REPLICAS);
         terminal = new Terminal(directory);
         try (var _ = terminal) {
             terminal.createNamespace("winemall", block("kubectl create namespace"));

@@ -45,7 +45,8 @@ class ApiKeyTokenExchanger {
     private final AsyncCache<String, Exchanged> cache;
 
     @Autowired
-    ApiKeyTokenExchanger(ServiceClient serviceClient, Authenticator authenticator, JsonMapper json) {
+    ApiKeyTokenExchanger(
+            ServiceClient serviceClient, Authenticator authenticator, JsonMapper json) {
         this(
                 body -> serviceClient.post(USER_SERVICE, KeyExchange.PATH, Map.of(), body),
                 authenticator::verify,

@@ -121,11 +121,17 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                     PublicPaths.include(exchange.getRequest())
                             ? chain.filter(exchange)
                             : problems.write(
-                                    exchange, GatewayProblem.UNAUTHENTICATED, Anonymous.REJECTION_DETAIL);
+                                    exchange,
+                                    GatewayProblem.UNAUTHENTICATED,
+                                    Anonymous.REJECTION_DETAIL);
             case InvalidToken _ ->
-                    problems.write(exchange, GatewayProblem.UNAUTHENTICATED, InvalidToken.REJECTION_DETAIL);
+                    problems.write(
+                            exchange,
+                            GatewayProblem.UNAUTHENTICATED,
+                            InvalidToken.REJECTION_DETAIL);
             case CrossSiteRequest _ ->
-                    problems.write(exchange, GatewayProblem.FORBIDDEN, CrossSiteRequest.REJECTION_DETAIL);
+                    problems.write(
+                            exchange, GatewayProblem.FORBIDDEN, CrossSiteRequest.REJECTION_DETAIL);
             case KeysUnavailable _ -> problems.unavailable(exchange);
         };
     }

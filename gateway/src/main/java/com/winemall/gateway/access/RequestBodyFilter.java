@@ -65,7 +65,8 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     }
 
     /// Reads the body and passes it on. If the body is too large or incomplete, it responds with a
-    /// problem document instead. The result fails with [QuotaExceededException] if the body quota is exhausted.
+    /// problem document instead. The result fails with [QuotaExceededException] if the body quota
+    /// is exhausted.
     ///
     /// @param then the callback, which receives the body and an exchange that can replay it
     public Mono<Void> read(

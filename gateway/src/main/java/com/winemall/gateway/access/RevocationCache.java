@@ -86,8 +86,10 @@ public class RevocationCache {
     Mono<Void> poll() {
         long now = System.nanoTime();
         boolean isFullReload = now - fullReloadAtNanos >= FULL_RELOAD_INTERVAL.toNanos();
-        var query = isFullReload ? "" : "?seconds=" + OVERLAP.plusNanos(now - readAtNanos).toSeconds();
-        return serviceClient.get(USER_SERVICE, "/revocations" + query, Map.of())
+        var query =
+                isFullReload ? "" : "?seconds=" + OVERLAP.plusNanos(now - readAtNanos).toSeconds();
+        return serviceClient
+                .get(USER_SERVICE, "/revocations" + query, Map.of())
                 .doOnNext(response -> {
                     merge(response);
                     readAtNanos = now;

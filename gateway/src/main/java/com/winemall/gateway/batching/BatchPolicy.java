@@ -57,7 +57,8 @@ final class BatchPolicy {
         return includesBacklog;
     }
 
-    /// Batches shrink after a rejection, and stay small while bulk rejections clear most of the queue.
+    /// Batches shrink after a rejection, and stay small while bulk rejections clear most of the
+    /// queue.
     ///
     /// @param queued the number of entries that were behind the batch when it was sent
     void onResponse(EntryBatchClient.Outcomes outcomes, int queued) {

@@ -52,7 +52,8 @@ class EntryBatchClient {
         sent.increment();
         var entries = batch.stream().map(it -> new Arrived(it.entry(), it.arrivedAt())).toList();
         var lines =
-                serviceClient.postForLines(
+                serviceClient
+                        .postForLines(
                                 kind.upstream(), kind.batches(), body(entries, backlog, watermark))
                         .blockOptional()
                         .orElseThrow();
@@ -69,7 +70,8 @@ class EntryBatchClient {
 
     private Replies read(PoolKind kind, ServiceClient.Response response) {
         if (!response.isOk()) {
-            throw new IllegalStateException(kind.upstream() + " returned status " + response.status());
+            throw new IllegalStateException(
+                    kind.upstream() + " returned status " + response.status());
         }
         return json.readValue(response.body(), Replies.class);
     }
@@ -77,7 +79,8 @@ class EntryBatchClient {
     /// Sends only the watermark. It uses a separate circuit breaker, because it succeeds even on an
     /// instance that cannot decide entries.
     Mono<Void> report(PoolKind kind, Instant watermark) {
-        return serviceClient.post(
+        return serviceClient
+                .post(
                         new Upstream(kind.upstream().service(), TimeoutProfile.LIVE),
                         kind.batches(),
                         Map.of(),
@@ -95,8 +98,8 @@ class EntryBatchClient {
 
     /// @param immediate the immediate outcome of each entry
     /// @param afterCommit the final outcome of each entry that was [EntryOutcome.Pending]
-    /// @param rejectedBacklog the indexes of the rejected [Backlog] items; null if the service has no
-    ///   use for a backlog, as in a release with a waitlist
+    /// @param rejectedBacklog the indexes of the rejected [Backlog] items; null if the service has
+    ///   no use for a backlog, as in a release with a waitlist
     /// @param isSoldOut whether the last entry was rejected as sold out
     record Outcomes(
             List<EntryOutcome> immediate,

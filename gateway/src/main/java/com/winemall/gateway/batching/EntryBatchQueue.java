@@ -100,8 +100,8 @@ final class EntryBatchQueue {
         return receive(entry, new CompletableFuture<>());
     }
 
-    /// This method is synchronized so that a later sequence number never gets an earlier time, and no
-    /// watermark passes an entry that has its time already.
+    /// This method is synchronized so that a later sequence number never gets an earlier time, and
+    /// no watermark passes an entry that has its time already.
     private synchronized Waiting receive(Entry entry, CompletableFuture<EntryOutcome> outcome) {
         var waiting = new Waiting(++lastSequence, clock.instant(), entry, outcome);
         undecided.add(waiting);
@@ -209,7 +209,9 @@ final class EntryBatchQueue {
         if (indexes != null && !indexes.isEmpty()) {
             var items = indexes.stream().mapToObj(backlog.items()::get).toList();
             var rejected = items.stream().map(Backlog.Item::waiting).toList();
-            apply(rejected, items.stream().map(it -> outcomes.immediate().get(it.sameAs())).toList());
+            apply(
+                    rejected,
+                    items.stream().map(it -> outcomes.immediate().get(it.sameAs())).toList());
             source.removeAll(new HashSet<>(rejected));
         }
     }
@@ -222,8 +224,7 @@ final class EntryBatchQueue {
         for (var waiting : batch) {
             switch (next.next()) {
                 case EntryOutcome.Pending _ -> pending.add(waiting);
-                case EntryOutcome.Retry(var after, var waitsFor) ->
-                        retry(waiting, after, waitsFor);
+                case EntryOutcome.Retry(var after, var waitsFor) -> retry(waiting, after, waitsFor);
                 case EntryOutcome outcome -> {
                     decided(waiting);
                     completions.add(() -> waiting.outcome().complete(outcome));

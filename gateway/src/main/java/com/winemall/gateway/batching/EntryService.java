@@ -68,8 +68,8 @@ public class EntryService {
         }
     }
 
-    /// Submits an entry that came on a WebSocket. The arguments have the same meaning
-    /// as in the HTTP request for an entry.
+    /// Submits an entry that came on a WebSocket. The arguments have the same meaning as in the
+    /// HTTP request for an entry.
     ///
     /// @param token the access token; null for an anonymous visitor
     /// @return a future that always completes with a response
@@ -82,7 +82,8 @@ public class EntryService {
             @Nullable String ticket) {
         var kind = PoolKind.of(path).orElse(null);
         if (token == null) {
-            return reject(source, GatewayProblem.UNAUTHENTICATED, Identity.Anonymous.REJECTION_DETAIL);
+            return reject(
+                    source, GatewayProblem.UNAUTHENTICATED, Identity.Anonymous.REJECTION_DETAIL);
         }
         if (kind == null || !Entry.isPlain(key) || !Entry.isPlain(ticket)) {
             return reject(
@@ -106,15 +107,17 @@ public class EntryService {
         var waiting = Objects.requireNonNull(queues.get(entry.kind())).receive(entry);
         var verified = source.token();
         var caller =
-                verified == null ? authenticator.verify(entry.token()) : authenticator.recheck(verified);
+                verified == null
+                        ? authenticator.verify(entry.token())
+                        : authenticator.recheck(verified);
         caller.flatMap(identity -> check(waiting, identity, source))
                 .subscribe(
                         waiting.outcome()::complete, e -> waiting.outcome().complete(rejection(e)));
         return waiting.outcome();
     }
 
-    /// Completes with the rejection, or empty if the entry has joined the queue. The rate limits also
-    /// count entries with an invalid token.
+    /// Completes with the rejection, or empty if the entry has joined the queue. The rate limits
+    /// also count entries with an invalid token.
     private Mono<EntryOutcome> check(Waiting waiting, Identity identity, EntrySource source) {
         var client =
                 new Client(
@@ -138,7 +141,9 @@ public class EntryService {
         if (customer == null) {
             return Mono.just(
                     new EntryOutcome.Rejected(
-                            GatewayProblem.UNAUTHENTICATED, Identity.InvalidToken.REJECTION_DETAIL, null));
+                            GatewayProblem.UNAUTHENTICATED,
+                            Identity.InvalidToken.REJECTION_DETAIL,
+                            null));
         }
         if (waiting.entry().isTooLarge()) {
             var detail = "The body, the key or the ticket is too long for an entry";

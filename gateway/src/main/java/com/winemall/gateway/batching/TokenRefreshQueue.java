@@ -118,7 +118,8 @@ class TokenRefreshQueue {
     private void send(List<Waiting> batch) {
         Mono.fromCallable(
                         () -> json.writeValueAsBytes(batch.stream().map(Waiting::refresh).toList()))
-                .flatMap(body -> serviceClient.post(USERS, "/batches/token-refreshes", Map.of(), body))
+                .flatMap(body ->
+                        serviceClient.post(USERS, "/batches/token-refreshes", Map.of(), body))
                 .single()
                 .doOnNext(response -> complete(batch, response))
                 .doFinally(_ -> permits.release())

@@ -76,7 +76,8 @@ class TokenRefreshRoute implements DirectRoute {
             return exchange.tooManyRequests(delay);
         }
         if (!AccessCookie.isSameOrigin(exchange)) {
-            return exchange.reject(GatewayProblem.FORBIDDEN, Identity.CrossSiteRequest.REJECTION_DETAIL);
+            return exchange.reject(
+                    GatewayProblem.FORBIDDEN, Identity.CrossSiteRequest.REJECTION_DETAIL);
         }
         var token = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");
         if (token == null || !TOKEN.matcher(token).matches()) {

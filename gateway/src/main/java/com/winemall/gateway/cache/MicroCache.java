@@ -134,7 +134,8 @@ public class MicroCache {
                                 MicroCacheRequest.HEADER,
                                 "true")
                         : Map.of();
-        return serviceClient.get(new Upstream(resource.service, TimeoutProfile.LIVE), path, headers)
+        return serviceClient
+                .get(new Upstream(resource.service, TimeoutProfile.LIVE), path, headers)
                 .doOnNext(response -> {
                     if (response.isOk()) {
                         recent.put(path, response);

@@ -16,9 +16,9 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
-/// Serves the frontend's requests from the [MicroCache]. Staff and other API clients bypass
-/// it. Only 200 responses are served: on any other status, or if the caller lacks access, the
-/// request is routed as usual. If the service does not respond, the result is a 503.
+/// Serves the frontend's requests from the [MicroCache]. Staff and other API clients bypass it.
+/// Only 200 responses are served: on any other status, or if the caller lacks access, the request
+/// is routed as usual. If the service does not respond, the result is a 503.
 @Component
 class MicroCacheRoute implements DirectRoute {
 
@@ -56,8 +56,8 @@ class MicroCacheRoute implements DirectRoute {
             return exchange.fallThrough();
         }
         var query = exchange.query();
-        return microCache.get(
-                        query.isEmpty() ? exchange.path() : exchange.path() + "?" + query, reader)
+        return microCache
+                .get(query.isEmpty() ? exchange.path() : exchange.path() + "?" + query, reader)
                 .filter(ServiceClient.Response::isOk)
                 .map(response -> send(exchange, response))
                 .onErrorComplete(QuotaExceededException.class)

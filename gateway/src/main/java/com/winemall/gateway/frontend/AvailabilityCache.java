@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Caches for the [WaitingPage] whether the release that a visitor waits for is sold out. It calls no
-/// service, because the open pages of that release keep its state in the [MicroCache]. A release
+/// Caches for the [WaitingPage] whether the release that a visitor waits for is sold out. It calls
+/// no service, because the open pages of that release keep its state in the [MicroCache]. A release
 /// with tiers counts as open, because a later tier may have bottles.
 @Component
 class AvailabilityCache {

@@ -24,8 +24,8 @@ import org.springframework.web.util.HtmlUtils;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The single-page apps built by the `frontend` module: the storefront, the console and the page that
-/// hosts a payment provider's window.
+/// The single-page apps built by the `frontend` module: the storefront, the console and the page
+/// that hosts a payment provider's window.
 final class Bundle {
 
     /// Where the browser finds the assets. The names of scripts and styles contain a hash of their

@@ -48,7 +48,8 @@ class CatalogueClient {
         return one("/api/sales/", id);
     }
 
-    /// Returns the story of a release. A page can do without one, so an allocation and a failure both return a story without fields.
+    /// Returns the story of a release. A page can do without one, so an allocation and a failure
+    /// both return a story without fields.
     Mono<JsonNode> story(String releaseId) {
         return parsed(cache.getRecent("/api/sales/" + releaseId + "/story", null))
                 .onErrorComplete()
@@ -115,7 +116,8 @@ class CatalogueClient {
 
     private Mono<JsonNode> page(UpstreamService service, String path) {
         var upstream = new Upstream(service, TimeoutProfile.LIVE);
-        return parsed(serviceClient.get(upstream, path, Map.of())).map(page -> page.path("content"));
+        return parsed(serviceClient.get(upstream, path, Map.of()))
+                .map(page -> page.path("content"));
     }
 
     private static Mono<JsonNode> parsed(Mono<ServiceClient.Response> call) {

@@ -116,7 +116,8 @@ class CrawlerRoutes {
                                         %s</urlset>
                                         """
                                                 .formatted(urls)))
-                // CatalogueClient has logged the cause. An incomplete sitemap is not sent, because search engines might drop the missing pages.
+                // CatalogueClient has logged the cause. An incomplete sitemap is not sent, because
+                // search engines might drop the missing pages.
                 .onErrorResume(_ ->
                         ServerResponse.status(HttpStatus.SERVICE_UNAVAILABLE)
                                 .header(HttpHeaders.RETRY_AFTER, "60")

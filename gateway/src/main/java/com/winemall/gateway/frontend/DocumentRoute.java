@@ -27,8 +27,8 @@ class DocumentRoute implements DirectRoute {
     private static final Pattern ID = Pattern.compile("[\\w.-]+");
     private static final Pattern LANGUAGE = Pattern.compile("(?:^|&)lang=([^&]+)");
 
-    /// The landing pages of a traffic spike. All others skip the [WaitingRoom]: checkout, orders, the
-    /// console, one-time links, and the return from a provider.
+    /// The landing pages of a traffic spike. All others skip the [WaitingRoom]: checkout, orders,
+    /// the console, one-time links, and the return from a provider.
     private static final Set<String> LANDING_PAGES =
             Set.of(
                     "/",
@@ -129,7 +129,8 @@ class DocumentRoute implements DirectRoute {
                 .flatMap(document ->
                         exchange.send(
                                 document.status().value(),
-                                document.prepareResponse(exchange.headers(), exchange.responseHeaders())));
+                                document.prepareResponse(
+                                        exchange.headers(), exchange.responseHeaders())));
     }
 
     private @Nullable Language languageIn(String query) {

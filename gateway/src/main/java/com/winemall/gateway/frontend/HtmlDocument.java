@@ -22,7 +22,8 @@ record HtmlDocument(HttpStatus status, CompressedBody content, String policy, bo
 
     /// Sets the headers of the response, and returns its body.
     byte[] prepareResponse(HttpHeaders request, HttpHeaders response) {
-        boolean isGzipped = CompressedBody.acceptsGzip(request.getFirst(HttpHeaders.ACCEPT_ENCODING));
+        boolean isGzipped =
+                CompressedBody.acceptsGzip(request.getFirst(HttpHeaders.ACCEPT_ENCODING));
         if (isGzipped) {
             response.set(HttpHeaders.CONTENT_ENCODING, "gzip");
         }

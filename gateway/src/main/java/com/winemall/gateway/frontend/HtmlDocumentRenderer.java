@@ -121,7 +121,8 @@ class HtmlDocumentRenderer {
     private Mono<HtmlDocument> render(Variant variant, Moment now, @Nullable Jwt user) {
         var address = variant.address();
         var entryPoint = entryPointOf(address);
-        // CatalogueClient has logged the cause of an error. The document is served anyway, and its script then fetches the data itself.
+        // CatalogueClient has logged the cause of an error. The document is served anyway, and its
+        // script then fetches the data itself.
         var head =
                 heads.html(address)
                         .map(html -> new HeadFragment(html, true))

@@ -11,8 +11,8 @@ import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
-/// Serves the logo and the picture of a sale, which every visitor loads during a spike. Errors, and the
-/// requests that need CORS headers, are left to [ShopController].
+/// Serves the logo and the picture of a sale, which every visitor loads during a spike. Errors, and
+/// the requests that need CORS headers, are left to [ShopController].
 @Component
 class PictureRoute implements DirectRoute {
 

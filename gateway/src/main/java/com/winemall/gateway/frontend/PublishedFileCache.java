@@ -73,7 +73,8 @@ class PublishedFileCache {
     }
 
     private <T> Mono<T> read(String path, Class<T> type, Quota.Lease lease) {
-        return serviceClient.get(OWNER, path, Map.of())
+        return serviceClient
+                .get(OWNER, path, Map.of())
                 .doOnTerminate(lease::close)
                 .onErrorMap(cause ->
                         new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, null, cause))

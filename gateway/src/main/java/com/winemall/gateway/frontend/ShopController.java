@@ -143,7 +143,10 @@ class ShopController {
     /// @param text the text published in the console; null if there is none
     /// @param requested the requested version; null for the current one
     private Mono<LegalTextView> viewOf(
-            String section, @Nullable LegalText text, LegalFiles files, @Nullable String requested) {
+            String section,
+            @Nullable LegalText text,
+            LegalFiles files,
+            @Nullable String requested) {
         var version = requested == null ? inForce(text, files) : requested;
         List<String> versions = new ArrayList<>();
         var wording = Mono.justOrEmpty(files.versions().get(version));

@@ -21,7 +21,8 @@ public class AdmissionJob implements SmartLifecycle {
     /// The room stays in use for this long, so that a shared cache is not refilled in a short lull.
     private static final Duration COOL_DOWN = Duration.ofSeconds(5);
 
-    /// For this long after buyers had to wait, arrivals get only idle processor time. A spike of entries is followed by the winners' sagas and checkouts, whose delay the gateway would see
+    /// For this long after buyers had to wait, arrivals get only idle processor time. A spike of
+    /// entries is followed by the winners' sagas and checkouts, whose delay the gateway would see
     /// too late.
     private static final Duration BUYERS_FIRST = Duration.ofSeconds(15);
 

@@ -51,7 +51,10 @@ public class LoadBalancer {
     /// services would always reach the same instance of each.
     private final Map<Upstream, AtomicInteger> counters = new ConcurrentHashMap<>();
 
-    LoadBalancer(ServiceDiscovery serviceDiscovery, CircuitBreakerRegistry breakers, QuotaFactory quotas) {
+    LoadBalancer(
+            ServiceDiscovery serviceDiscovery,
+            CircuitBreakerRegistry breakers,
+            QuotaFactory quotas) {
         this.hasShares = quotas.hasShares();
         this.serviceDiscovery = serviceDiscovery;
         this.breakers = breakers;
@@ -68,7 +71,8 @@ public class LoadBalancer {
     /// @param client the client whose request is proxied; null for the gateway's own requests
     <T> Mono<T> call(Upstream upstream, @Nullable Client client, Function<URI, Mono<T>> call) {
         var addresses = serviceDiscovery.of(upstream.service());
-        int counter = counters.computeIfAbsent(upstream, _ -> new AtomicInteger()).getAndIncrement();
+        int counter =
+                counters.computeIfAbsent(upstream, _ -> new AtomicInteger()).getAndIncrement();
         int first = Math.floorMod(counter, addresses.size());
         return call(upstream, client, addresses, first, addresses.size(), call);
     }

@@ -70,7 +70,8 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
     /// Returns whether the service responded.
     private Mono<Boolean> readFrom(UpstreamService service) {
         var path = "/shop-settings?after=" + current.version();
-        return serviceClient.get(new Upstream(service, TimeoutProfile.LIVE), path, Map.of())
+        return serviceClient
+                .get(new Upstream(service, TimeoutProfile.LIVE), path, Map.of())
                 .map(response -> {
                     if (response.isOk()) {
                         current = SavedSettings.read(response.body(), initial);

@@ -119,12 +119,15 @@ public class ServiceBulkhead {
     private Pool<Object> join(Group group, int share) {
         return groupQueues
                 .compute(
-                        group, (_, queue) -> queue == null ? new GroupQueue(pool(share), 1) : queue.plus(1))
+                        group,
+                        (_, queue) ->
+                                queue == null ? new GroupQueue(pool(share), 1) : queue.plus(1))
                 .permits();
     }
 
     private void leave(Group group) {
-        groupQueues.computeIfPresent(group, (_, queue) -> queue.requests() == 1 ? null : queue.plus(-1));
+        groupQueues.computeIfPresent(
+                group, (_, queue) -> queue.requests() == 1 ? null : queue.plus(-1));
     }
 
     private static InstrumentedPool<Object> pool(int size) {

@@ -32,7 +32,8 @@ public enum TimeoutProfile {
     /// Operator requests that fan out to several services.
     OPERATIONS(Duration.ofSeconds(15)),
     AUDIT(Duration.ofSeconds(55)),
-    /// Unbounded exports, streamed as fast as the client reads, and bulk imports and edits of wines.
+    /// Unbounded exports, streamed as fast as the client reads, and bulk imports and edits of
+    /// wines.
     EXPORT(Duration.ofMinutes(10)),
     /// The public logs of sales. The list of a large ballot takes minutes on a phone, so these
     /// downloads wait in a queue of their own.

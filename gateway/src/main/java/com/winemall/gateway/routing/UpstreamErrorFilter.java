@@ -45,7 +45,9 @@ class UpstreamErrorFilter implements GlobalFilter, Ordered {
         var complete = new CompleteResponse(response, timeouts.ofShortBody());
         return chain.filter(exchange.mutate().response(complete).build())
                 .onErrorResume(failure ->
-                        response.isCommitted() ? Mono.error(failure) : respondUnavailable(exchange, failure));
+                        response.isCommitted()
+                                ? Mono.error(failure)
+                                : respondUnavailable(exchange, failure));
     }
 
     private Mono<Void> respondUnavailable(ServerWebExchange exchange, Throwable failure) {

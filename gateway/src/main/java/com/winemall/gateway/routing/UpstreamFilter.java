@@ -25,7 +25,10 @@ class UpstreamFilter implements GlobalFilter, Ordered {
     private final LoadBalancer loadBalancer;
     private final ServiceTimeoutPolicy timeouts;
 
-    UpstreamFilter(ServiceBulkhead serviceBulkhead, LoadBalancer loadBalancer, ServiceTimeoutPolicy timeouts) {
+    UpstreamFilter(
+            ServiceBulkhead serviceBulkhead,
+            LoadBalancer loadBalancer,
+            ServiceTimeoutPolicy timeouts) {
         this.serviceBulkhead = serviceBulkhead;
         this.loadBalancer = loadBalancer;
         this.timeouts = timeouts;
@@ -40,7 +43,8 @@ class UpstreamFilter implements GlobalFilter, Ordered {
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         var upstream = Upstream.of(exchange);
         Client client = exchange.getRequiredAttribute(Client.ATTRIBUTE);
-        return serviceBulkhead.execute(upstream, client, () -> send(upstream, client, exchange, chain));
+        return serviceBulkhead.execute(
+                upstream, client, () -> send(upstream, client, exchange, chain));
     }
 
     private Mono<Void> send(

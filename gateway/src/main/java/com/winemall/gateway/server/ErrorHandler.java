@@ -69,9 +69,9 @@ class ErrorHandler implements ErrorWebExceptionHandler {
         return problems.write(exchange, GatewayProblem.INTERNAL_ERROR, "The error was logged");
     }
 
-    /// When the response is complete or the client has disconnected, Reactor Netty 1.3.9 replaces the
-    /// exchange's channel with one that has no event loop. Another thread that has not yet returned
-    /// from writing the response then gets an [IllegalStateException]. Issue 3591 of
+    /// When the response is complete or the client has disconnected, Reactor Netty 1.3.9 replaces
+    /// the exchange's channel with one that has no event loop. Another thread that has not yet
+    /// returned from writing the response then gets an [IllegalStateException]. Issue 3591 of
     /// reactor/reactor-netty reports the same exception for the library's HTTP client.
     private static boolean hasEnded(ServerWebExchange exchange) {
         Connection connection =

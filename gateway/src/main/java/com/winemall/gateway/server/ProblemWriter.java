@@ -32,7 +32,8 @@ public class ProblemWriter {
         describe(problem, headers);
         var request = exchange.getRequest();
         var document =
-                rejection(problem, detail, request.getURI().getRawPath(), Client.addressOf(request));
+                rejection(
+                        problem, detail, request.getURI().getRawPath(), Client.addressOf(request));
         headers.setContentLength(document.length);
         return response.writeWith(Mono.just(response.bufferFactory().wrap(document)));
     }
@@ -58,7 +59,8 @@ public class ProblemWriter {
     }
 
     /// Returns the document for a client, and reports it to the [RejectionLog].
-    public byte[] rejection(GatewayProblem problem, String detail, String path, InetAddress client) {
+    public byte[] rejection(
+            GatewayProblem problem, String detail, String path, InetAddress client) {
         rejections.record(problem, path, client);
         return document(problem, detail, path);
     }

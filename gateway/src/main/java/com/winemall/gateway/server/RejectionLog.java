@@ -55,8 +55,8 @@ final class RejectionLog {
         }
     }
 
-    /// Returns how many rejections were omitted since the last line, or empty if this one is omitted,
-    /// too.
+    /// Returns how many rejections were omitted since the last line, or empty if this one is
+    /// omitted, too.
     private synchronized OptionalLong takeLine(String network) {
         long now = TimeUnit.MILLISECONDS.toMinutes(clock.millis());
         if (now != minute) {

@@ -6,8 +6,8 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /// Adds security headers, the trace id under which the request is found in the logs, and the
-/// server's time in milliseconds. The frontend's countdowns need that time, because the header `Date`
-/// has only seconds.
+/// server's time in milliseconds. The frontend's countdowns need that time, because the header
+/// `Date` has only seconds.
 @Component
 @Order(2)
 class ResponseHeadersFilter implements RequestFilter {

@@ -18,7 +18,8 @@ public class ServerConfiguration {
 
     /// The web server finds a request's client and origin, so all filters and routes see the same.
     @Bean
-    NettyServerCustomizer clientAndOrigin(ClientAddressResolver clientAddressResolver, ShopOrigin shop) {
+    NettyServerCustomizer clientAndOrigin(
+            ClientAddressResolver clientAddressResolver, ShopOrigin shop) {
         return server ->
                 server.forwarded((connection, request) ->
                         shop.apply(clientAddressResolver.forwarded(connection, request), request));
@@ -33,7 +34,8 @@ public class ServerConfiguration {
 
     /// With epoll, Netty 4.2 accepts only one connection in each round of an event loop, because it
     /// concludes from the number of bytes read that no others wait. On busy processors, thousands
-    /// would then wait in the kernel, where the gateway cannot distinguish a payment from a page load.
+    /// would then wait in the kernel, where the gateway cannot distinguish a payment from a page
+    /// load.
     @Bean
     NettyServerCustomizer promptAccepting() {
         var accepting = new ServerChannelRecvByteBufAllocator();

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Fans out one resource's state to many clients at a fixed rate. Updates are conflated: a client may
-/// skip states, but always gets the latest.
+/// Fans out one resource's state to many clients at a fixed rate. Updates are conflated: a client
+/// may skip states, but always gets the latest.
 ///
 /// A change is urgent, and is sent faster, unless it affects only the [#COUNTERS].
 final class Broadcast {
@@ -42,7 +42,8 @@ final class Broadcast {
 
     /// Subscribes a client and sends it the current state, even if it already has it.
     ///
-    /// @param isImmediate whether to send immediately, instead of in the next tick's scan of all clients
+    /// @param isImmediate whether to send immediately, instead of in the next tick's scan of all
+    ///   clients
     void add(WebSocketConnection connection, boolean isImmediate) {
         var sent = isImmediate ? latest : NOTHING;
         if (!sent.equals(NOTHING)) {

@@ -39,16 +39,16 @@ class SubscriptionPublisher {
 
     private static final Duration TICK = Duration.ofMillis(250);
 
-    /// The cool-down after an overload, in ticks. Clients have just received their responses, and the
-    /// winners' orders need the CPU.
+    /// The cool-down after an overload, in ticks. Clients have just received their responses, and
+    /// the winners' orders need the CPU.
     private static final int RECOVERY_TICKS = 12;
 
-    /// All clients together can watch at most this many paths, because each path costs a service one
-    /// request a second.
+    /// All clients together can watch at most this many paths, because each path costs a service
+    /// one request a second.
     private static final int WATCHES_MAX = 200;
 
-    /// A watch is charged to one client's quota and is free for the others, so a popular release can
-    /// always be watched.
+    /// A watch is charged to one client's quota and is free for the others, so a popular release
+    /// can always be watched.
     private static final int PER_ADDRESS_MAX = 20;
 
     private static final int PER_CALLER_MAX = 10;
@@ -87,7 +87,10 @@ class SubscriptionPublisher {
         for (var path : paths) {
             watches.compute(
                     path,
-                    (_, watch) -> watch == null ? begin(path, connection) : watch.with(connection, isImmediate));
+                    (_, watch) ->
+                            watch == null
+                                    ? begin(path, connection)
+                                    : watch.with(connection, isImmediate));
         }
     }
 
@@ -149,9 +152,9 @@ class SubscriptionPublisher {
             return this;
         }
 
-        /// Removes the clients. If one was the holder, another client takes over. Returns null if no
-        /// client can, which ends this watch; a frame without a body then makes the remaining clients
-        /// poll.
+        /// Removes the clients. If one was the holder, another client takes over. Returns null if
+        /// no client can, which ends this watch; a frame without a body then makes the remaining
+        /// clients poll.
         @Nullable Watch without(List<WebSocketConnection> removed) {
             removed.forEach(broadcast::remove);
             if (!removed.contains(holder)) {
@@ -170,8 +173,8 @@ class SubscriptionPublisher {
             return null;
         }
 
-        /// Removes the clients that may no longer read this path. The frame without a body makes them
-        /// poll, and they then receive the gateway's error response.
+        /// Removes the clients that may no longer read this path. The frame without a body makes
+        /// them poll, and they then receive the gateway's error response.
         private void removeUnauthorized() {
             var readers = cache.readersOf(path);
             if (readers.size() == AccessLevel.values().length) {

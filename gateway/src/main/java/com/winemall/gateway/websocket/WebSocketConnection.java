@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.Jwt;
 
-/// One client's WebSocket. Sending is thread-safe and non-blocking: frames go into a bounded buffer,
-/// and a slow consumer that fills it is disconnected.
+/// One client's WebSocket. Sending is thread-safe and non-blocking: frames go into a bounded
+/// buffer, and a slow consumer that fills it is disconnected.
 final class WebSocketConnection {
 
     private static final Duration FRAME_WINDOW = Duration.ofSeconds(10);
@@ -73,8 +73,8 @@ final class WebSocketConnection {
         this.onClose = onClose;
     }
 
-    /// Returns the source for the next entry of this client; only the first one has a permit already.
-    /// It must be called on the client's event loop.
+    /// Returns the source for the next entry of this client; only the first one has a permit
+    /// already. It must be called on the client's event loop.
     EntrySource source() {
         var source = new EntrySource(address, !hasEntered, token);
         hasEntered = true;
@@ -142,7 +142,8 @@ final class WebSocketConnection {
         return !isClosed.get();
     }
 
-    /// Pings the client when it is time, and closes a silent connection. Only one thread calls this.
+    /// Pings the client when it is time, and closes a silent connection. Only one thread calls
+    /// this.
     void keepAlive(ConnectionSettings settings, long nowNanos) {
         if (nowNanos - lastReceivedNanos > settings.pongTimeout().toNanos()) {
             close(CloseReason.UNRESPONSIVE);
@@ -177,8 +178,9 @@ final class WebSocketConnection {
         }
     }
 
-    /// Reactor Netty does not know of a close frame that is written to the channel, and would send a second one after the client's reply. Chromium then logs an error, and reports the
-    /// code 1006 instead of ours.
+    /// Reactor Netty does not know of a close frame that is written to the channel, and would send
+    /// a second one after the client's reply. Chromium then logs an error, and reports the code
+    /// 1006 instead of ours.
     private static final class SingleCloseFrame extends ChannelOutboundHandlerAdapter {
 
         private boolean isSent;

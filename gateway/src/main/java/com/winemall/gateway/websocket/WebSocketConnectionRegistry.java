@@ -70,7 +70,8 @@ class WebSocketConnectionRegistry implements OrderFeedClient.Listener, SmartLife
             Clock clock) {
         this.settings = settings;
         this.quota =
-                quotas.create("websockets", settings.max(), PER_ADDRESS_MAX, VISITORS_PER_ADDRESS_MAX);
+                quotas.create(
+                        "websockets", settings.max(), PER_ADDRESS_MAX, VISITORS_PER_ADDRESS_MAX);
         this.feed = feed;
         this.subscriptionPublisher = subscriptionPublisher;
         this.revocations = revocations;
@@ -136,7 +137,8 @@ class WebSocketConnectionRegistry implements OrderFeedClient.Listener, SmartLife
                     (_, others) ->
                             with(connection, token, Objects.requireNonNullElse(others, List.of())));
         }
-        // The connection is removed in a separate task. A failed write can close the channel inside a
+        // The connection is removed in a separate task. A failed write can close the channel inside
+        // a
         // `compute` for the same customer, and such calls must not be nested.
         channel.closeFuture()
                 .addListener(_ -> channel.eventLoop().execute(() -> remove(connection, lease)));
@@ -146,7 +148,8 @@ class WebSocketConnectionRegistry implements OrderFeedClient.Listener, SmartLife
         return connection;
     }
 
-    private List<WebSocketConnection> with(WebSocketConnection connection, Jwt token, List<WebSocketConnection> others) {
+    private List<WebSocketConnection> with(
+            WebSocketConnection connection, Jwt token, List<WebSocketConnection> others) {
         if (others.size() >= settings.perCustomerMax()) {
             connection.close(CloseReason.TOO_MANY_CONNECTIONS);
             return others;
@@ -181,7 +184,8 @@ class WebSocketConnectionRegistry implements OrderFeedClient.Listener, SmartLife
 
     @Override
     public void changed(OrderFeedClient.Update update) {
-        // Unlike `get`, `computeIfPresent` waits while a connection of this customer is being added. This
+        // Unlike `get`, `computeIfPresent` waits while a connection of this customer is being
+        // added. This
         // update may contain the current orders that the new connection has subscribed to.
         byCustomer.computeIfPresent(
                 update.customerId(),
@@ -244,8 +248,8 @@ class WebSocketConnectionRegistry implements OrderFeedClient.Listener, SmartLife
         feed.start(this);
     }
 
-    /// Closes all connections, which makes the clients reconnect. Otherwise the web server's shutdown
-    /// would wait for these connections, as it does for requests in progress.
+    /// Closes all connections, which makes the clients reconnect. Otherwise the web server's
+    /// shutdown would wait for these connections, as it does for requests in progress.
     @Override
     public void stop() {
         checking.dispose();

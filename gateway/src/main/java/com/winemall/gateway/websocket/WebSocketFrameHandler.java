@@ -22,7 +22,10 @@ class WebSocketFrameHandler {
     private final Clock clock;
 
     WebSocketFrameHandler(
-            SubscriptionPublisher subscriptionPublisher, EntryService entries, JsonMapper json, Clock clock) {
+            SubscriptionPublisher subscriptionPublisher,
+            EntryService entries,
+            JsonMapper json,
+            Clock clock) {
         this.subscriptionPublisher = subscriptionPublisher;
         this.entries = entries;
         this.json = json;
@@ -49,7 +52,8 @@ class WebSocketFrameHandler {
     private void watch(WebSocketConnection connection, JsonNode request) {
         connection.send("{\"type\":\"watching\",\"now\":" + clock.millis() + "}");
         subscriptionPublisher.replace(
-                connection, request.path("paths").valueStream().map(it -> it.stringValue("")).toList());
+                connection,
+                request.path("paths").valueStream().map(it -> it.stringValue("")).toList());
     }
 
     private void enter(WebSocketConnection connection, JsonNode request) {

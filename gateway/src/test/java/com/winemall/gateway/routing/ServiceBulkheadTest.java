@@ -117,7 +117,8 @@ class ServiceBulkheadTest {
     }
 
     private CompletableFuture<String> request(Upstream upstream, String name, String address) {
-        return serviceBulkhead.execute(
+        return serviceBulkhead
+                .execute(
                         upstream,
                         new Client(null, InetAddress.ofLiteral(address)),
                         () ->

@@ -50,7 +50,9 @@ class ClientAddressResolverTest {
 
     private String client(String remote, String... forwardedFor) throws UnknownHostException {
         var headers = new DefaultHttpHeaders().add("X-Forwarded-For", List.of(forwardedFor));
-        return clientAddressResolver.client(InetAddress.getByName(remote), headers).getHostAddress();
+        return clientAddressResolver
+                .client(InetAddress.getByName(remote), headers)
+                .getHostAddress();
     }
 
     private static ClientAddressResolver.Settings settings(String... networks) {

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class BroadcastTest {
 
-    private static final int CONNECTIONS = Broadcast.URGENT_FRAMES_PER_TICK + Broadcast.FRAMES_PER_TICK;
+    private static final int CONNECTIONS =
+            Broadcast.URGENT_FRAMES_PER_TICK + Broadcast.FRAMES_PER_TICK;
 
     private final Broadcast broadcast = new Broadcast();
     private final List<EmbeddedChannel> channels =
@@ -24,7 +25,8 @@ class BroadcastTest {
     void connect() {
         var first = publish("SOLD_OUT", 100);
         var address = InetAddress.getLoopbackAddress();
-        channels.forEach(it -> broadcast.add(new WebSocketConnection(it, address, null, _ -> {}), true));
+        channels.forEach(
+                it -> broadcast.add(new WebSocketConnection(it, address, null, _ -> {}), true));
         assertThat(framesOfTick(true)).hasSize(CONNECTIONS).containsOnly(first);
     }
 

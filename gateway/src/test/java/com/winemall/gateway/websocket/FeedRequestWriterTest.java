@@ -17,7 +17,8 @@ class FeedRequestWriterTest {
     @Test
     void requests_go_at_once_until_they_exceed_the_threshold_and_then_together() {
         channel.freezeTime();
-        IntStream.range(0, FeedRequestWriter.BATCHING_THRESHOLD).forEach(_ -> requests.add("early"));
+        IntStream.range(0, FeedRequestWriter.BATCHING_THRESHOLD)
+                .forEach(_ -> requests.add("early"));
         requests.add("one");
         requests.add("two");
         assertThat(sent()).hasSize(FeedRequestWriter.BATCHING_THRESHOLD).containsOnly("early\n");

@@ -4,8 +4,8 @@ import static com.winemall.audit.AuditRule.Consequence.HOLD;
 import static com.winemall.audit.AuditRule.Consequence.NO_HOLD;
 import static com.winemall.audit.RepairKind.PUBLISH_OUTCOME;
 import static com.winemall.audit.RepairKind.REBUILD_POOL;
-import static com.winemall.audit.RepairKind.RETRY_ALLOTMENT;
 import static com.winemall.audit.RepairKind.RESYNC;
+import static com.winemall.audit.RepairKind.RETRY_ALLOTMENT;
 import static com.winemall.audit.RepairKind.SETTLE_ORDER;
 import static com.winemall.audit.SubjectKind.ANNOUNCEMENT;
 import static com.winemall.audit.SubjectKind.CAMPAIGN;
@@ -22,7 +22,8 @@ import com.winemall.settings.Messages;
 import java.time.Duration;
 import java.util.Set;
 
-/// The rules of the consistency audit. Each declares the subject of its violations, whether they put an order on hold, its grace period in seconds, and its repairs (ADR 69).
+/// The rules of the consistency audit. Each declares the subject of its violations, whether they
+/// put an order on hold, its grace period in seconds, and its repairs (ADR 69).
 ///
 /// The name of a constant is the rule's ID in findings, metrics and the HTTP API. Its description
 /// is in `messages/audit-rules.properties`, and is for display only.

@@ -189,7 +189,8 @@ class GoldenJsonTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static void collectFields(Object holder, Map<Class<?>, List<Set<String>>> fieldsByType) {
+    private static void collectFields(
+            Object holder, Map<Class<?>, List<Set<String>>> fieldsByType) {
         Set<String> present = new HashSet<>();
         for (var component : holder.getClass().getRecordComponents()) {
             var value = Vocabulary.valueOf(component, holder);

@@ -93,7 +93,8 @@ class MessageCompatibilityTest {
         return missing;
     }
 
-    private static void collect(String path, JsonNode previous, JsonNode sent, List<String> missing) {
+    private static void collect(
+            String path, JsonNode previous, JsonNode sent, List<String> missing) {
         if (previous.getNodeType() != sent.getNodeType()) {
             missing.add(path);
         } else if (previous instanceof ObjectNode object) {

@@ -658,7 +658,9 @@ final class Samples {
         add(
                 Topics.ORDER_NOTICES,
                 new SaleNotice.BallotListed(SALE, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
-        add(Topics.ORDER_REPLIES, new WinnerNotified(new CommandId(ORDER + "/notified"), ORDER, AT));
+        add(
+                Topics.ORDER_REPLIES,
+                new WinnerNotified(new CommandId(ORDER + "/notified"), ORDER, AT));
         add(
                 Topics.ORDER_NOTICES,
                 new BallotLost(SALE, CUSTOMER, 0, "12월 배정", LATER, false, AT, null));

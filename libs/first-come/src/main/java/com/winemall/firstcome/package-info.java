@@ -6,8 +6,8 @@
 /// Between the two, decisions are entries of a Redis stream; if an instance dies, another one
 /// stores its entries.
 ///
-/// Start reading in `admission`, and continue in `reconciliation`. Both work with the values of `pool`, on
-/// `redis` and `postgres`.
+/// Start reading in `admission`, and continue in `reconciliation`. Both work with the values of
+/// `pool`, on `redis` and `postgres`.
 @NullMarked
 package com.winemall.firstcome;
 

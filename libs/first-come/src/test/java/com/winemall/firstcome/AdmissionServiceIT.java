@@ -176,8 +176,10 @@ class AdmissionServiceIT {
         assertThat(admitted.stream().map(Admission::number))
                 .containsExactlyInAnyOrderElementsOf(numbers(100));
         assertThat(admitted.stream().map(Admission::person)).doesNotHaveDuplicates();
-        assertThat(results.stream().filter(AdmissionResult.AlreadyIn.class::isInstance)).hasSize(100);
-        assertThat(results.stream().filter(AdmissionResult.SoldOut.class::isInstance)).hasSize(3_800);
+        assertThat(results.stream().filter(AdmissionResult.AlreadyIn.class::isInstance))
+                .hasSize(100);
+        assertThat(results.stream().filter(AdmissionResult.SoldOut.class::isInstance))
+                .hasSize(3_800);
         assertThat(wares(pool)).isEqualTo(100);
         assertInOrderOfArrival(pool);
         assertNoDrift(pool);
@@ -651,7 +653,10 @@ class AdmissionServiceIT {
         var terms = terms(10);
         var pool = open(new PoolTerms(terms.poolId(), 10, 3, true, 0, terms.opensAt(), null));
         var now = terms.opensAt().plusSeconds(60);
-        var kept = List.of(new Holdback(now.minusSeconds(30), 9), new Holdback(now.plusSeconds(600), 6));
+        var kept =
+                List.of(
+                        new Holdback(now.minusSeconds(30), 9),
+                        new Holdback(now.plusSeconds(600), 6));
         var first = new Wave(3, terms.opensAt(), kept);
         var second = new Wave(1, now.plusSeconds(600), kept);
 
@@ -725,7 +730,9 @@ class AdmissionServiceIT {
 
         // Redis does not learn of this before the customers arrive.
         jdbc.sql("update pool_item set quantity = 10 where pool_id = ?").param(pool).update();
-        var results = TestPools.concurrently(people(40), person -> decide(service, pool, arrival(person)));
+        var results =
+                TestPools.concurrently(
+                        people(40), person -> decide(service, pool, arrival(person)));
 
         assertThat(results).filteredOn(AdmissionResult.Admitted.class::isInstance).hasSize(6);
         awaitWares(pool, 10);
@@ -799,7 +806,8 @@ class AdmissionServiceIT {
                                         it -> lottery.lotOf(Lottery.pseudonym(pool, it))))
                         .toList();
         for (int i = 0; i < 5; i++) {
-            var confirmed = (AdmissionResult.Admitted) decide(service, pool, arrival(inOrder.get(i)));
+            var confirmed =
+                    (AdmissionResult.Admitted) decide(service, pool, arrival(inOrder.get(i)));
             assertThat(confirmed.replayed()).isFalse();
             assertThat(confirmed.admission().number()).isEqualTo(i + 1);
             assertThat(confirmed.admission().arrivedAt()).isEqualTo(opening);
@@ -1175,7 +1183,8 @@ class AdmissionServiceIT {
         enter(pool, people(2));
         var clock = new TestClock(TestClock.now());
         var watch = new ConsistencyMonitor(audits, pools, clock, limits, new SimpleMeterRegistry());
-        Runnable compare = () -> watch.compare(poolRepository.ofItems(List.of(pool)), Map.of(), Set.of());
+        Runnable compare =
+                () -> watch.compare(poolRepository.ofItems(List.of(pool)), Map.of(), Set.of());
 
         compare.run();
         assertThat(changeFirstQuantity(pool, 2)).isEqualTo(1);

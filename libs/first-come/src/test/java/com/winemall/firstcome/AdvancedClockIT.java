@@ -127,6 +127,8 @@ class AdvancedClockIT {
 
     private List<Admission> awaitWinners() {
         return await().atMost(TIMEOUT)
-                .until(() -> admissionRepository.admitted(pool, 0, 1), winners -> !winners.isEmpty());
+                .until(
+                        () -> admissionRepository.admitted(pool, 0, 1),
+                        winners -> !winners.isEmpty());
     }
 }

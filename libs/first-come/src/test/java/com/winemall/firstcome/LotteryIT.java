@@ -320,7 +320,9 @@ class LotteryIT {
     }
 
     private List<UUID> winners() {
-        return admissionRepository.admitted(pool, 0, Integer.MAX_VALUE).stream().map(Admission::person).toList();
+        return admissionRepository.admitted(pool, 0, Integer.MAX_VALUE).stream()
+                .map(Admission::person)
+                .toList();
     }
 
     private String key(String part) {

@@ -86,7 +86,9 @@ final class ModelPool {
             long least =
                     Math.min(minimum, items.stream().mapToLong(it -> it.possibleFor(person)).sum());
             long units =
-                    lines.stream().mapToLong(it -> it.freeFor(person, requestedUnits(it).units())).sum();
+                    lines.stream()
+                            .mapToLong(it -> it.freeFor(person, requestedUnits(it).units()))
+                            .sum();
             if (!fitting.isEmpty() && units < least) {
                 return "BELOW_MINIMUM " + least;
             }

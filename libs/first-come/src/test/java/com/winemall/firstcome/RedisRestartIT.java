@@ -32,8 +32,8 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/// Redis is killed during a traffic spike and restarted from its append-only file, which may lack the last
-/// second.
+/// Redis is killed during a traffic spike and restarted from its append-only file, which may lack
+/// the last second.
 @ServiceTest
 @DirtiesContext
 class RedisRestartIT {

@@ -193,9 +193,9 @@ class ScriptsAgainstModelIT {
                     .containsExactlyElementsOf(batch.stream().map(this::enterModel).toList());
         }
 
-        /// A bulk rejection must be what the model would have returned to each of these people alone,
-        /// whatever other gateways have sent and whichever units have come back since the gateway's
-        /// last batch.
+        /// A bulk rejection must be what the model would have returned to each of these people
+        /// alone, whatever other gateways have sent and whichever units have come back since the
+        /// gateway's last batch.
         private void rejectBacklog() {
             var backlog = people.stream().map(it -> new BacklogEntry(0, it, anyRequest())).toList();
             var oneOfEach = model.items.stream().map(_ -> 1).toList();
@@ -249,7 +249,8 @@ class ScriptsAgainstModelIT {
                     request.isEmpty() ? null : request,
                     model.items.stream()
                             .map(it ->
-                                    new Arrival.Line(it.position, requested.get(it.position), 1, null))
+                                    new Arrival.Line(
+                                            it.position, requested.get(it.position), 1, null))
                             .toList(),
                     model.minimum,
                     acceptsFewer,

@@ -76,7 +76,8 @@ class ValkeyFailoverIT {
         @Test
         @Order(2)
         void nothing_confirmed_is_lost_when_the_same_process_is_promoted_again(
-                @Autowired JdbcPoolRepository poolRepository, @Autowired TransactionOperations transaction) {
+                @Autowired JdbcPoolRepository poolRepository,
+                @Autowired TransactionOperations transaction) {
             failOver(
                     "ONE_ADDRESS, there and back",
                     valkey,

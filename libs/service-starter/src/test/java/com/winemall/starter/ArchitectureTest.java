@@ -2,18 +2,18 @@ package com.winemall.starter;
 
 import static com.winemall.test.ArchitectureRules.ADAPTERS_ARE_INDEPENDENT;
 import static com.winemall.test.ArchitectureRules.CONTROLLERS_CONTAIN_NO_SQL;
+import static com.winemall.test.ArchitectureRules.DOMAIN_IS_FREE_OF_INFRASTRUCTURE;
 import static com.winemall.test.ArchitectureRules.ENTITIES_AND_REPOSITORIES_ARE_PUBLIC;
 import static com.winemall.test.ArchitectureRules.FEATURES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.KAFKA_CONSUMERS_ARE_NAMED_LISTENER;
-import static com.winemall.test.ArchitectureRules.NAMES_END_IN_THEIR_ROLE;
 import static com.winemall.test.ArchitectureRules.NAMES_ARE_SPECIFIC;
+import static com.winemall.test.ArchitectureRules.NAMES_END_IN_THEIR_ROLE;
 import static com.winemall.test.ArchitectureRules.ONLY_FIRST_COME_WRITES_POOLS;
 import static com.winemall.test.ArchitectureRules.ONLY_REQUEST_HANDLING_CREATES_PROBLEMS;
 import static com.winemall.test.ArchitectureRules.PACKAGES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.ROWS_ARE_NOT_STREAMED;
 import static com.winemall.test.ArchitectureRules.SETTINGS_ARE_RECORDS;
 import static com.winemall.test.ArchitectureRules.SQL_NAMES_THE_COLUMNS_OF_TABLES;
-import static com.winemall.test.ArchitectureRules.DOMAIN_IS_FREE_OF_INFRASTRUCTURE;
 import static com.winemall.test.ArchitectureRules.TIME_AND_IDS_ARE_INJECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,8 +86,7 @@ class ArchitectureTest {
                 "AbstractOrder"
             })
     void finds_meaningless_names(String culprit) {
-        assertThat(violations(NAMES_ARE_SPECIFIC, plantedClass("names", culprit)))
-                .hasSize(1);
+        assertThat(violations(NAMES_ARE_SPECIFIC, plantedClass("names", culprit))).hasSize(1);
     }
 
     @Test

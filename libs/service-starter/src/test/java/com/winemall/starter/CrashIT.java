@@ -259,7 +259,9 @@ class CrashIT {
     }
 
     private static boolean isDone(CompletableFuture<Response> announcement) {
-        return announcement.handle((response, _) -> response != null && response.status() == 200).join();
+        return announcement
+                .handle((response, _) -> response != null && response.status() == 200)
+                .join();
     }
 
     private static Set<UUID> effects() {

@@ -322,7 +322,8 @@ class DeadLetterIT {
         assertThat(reported.get(0).get("topic").asString()).isEqualTo("coupon.commands");
         assertThat(reported.get(0).get("consumer").asString()).isEqualTo("notes");
         assertThat(reported.get(0).get("waiting").asLong()).isEqualTo(waiting);
-        assertThat(Instant.parse(reported.get(0).get("oldestAt").asString())).isBefore(TestClock.now());
+        assertThat(Instant.parse(reported.get(0).get("oldestAt").asString()))
+                .isBefore(TestClock.now());
         awaitGauge(waiting);
 
         for (var letter : find("status=WAITING&size=100")) {

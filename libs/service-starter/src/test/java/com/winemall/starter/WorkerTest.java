@@ -67,7 +67,8 @@ class WorkerTest {
                     @Override
                     protected void work() {
                         for (var item = take(queue); item != null; item = take(queue)) {
-                            recorded.add(Thread.currentThread().isInterrupted() ? "interrupted" : item);
+                            recorded.add(
+                                    Thread.currentThread().isInterrupted() ? "interrupted" : item);
                         }
                     }
                 };

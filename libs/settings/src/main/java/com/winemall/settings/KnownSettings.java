@@ -81,7 +81,9 @@ public final class KnownSettings {
         var pairs = letterPairs(name);
         return Stream.concat(
                         settings.stream().map(KnownSetting::variable), scriptVariables.stream())
-                .max(Comparator.comparingDouble(candidate -> similarity(pairs, letterPairs(candidate))))
+                .max(
+                        Comparator.comparingDouble(
+                                candidate -> similarity(pairs, letterPairs(candidate))))
                 .orElseThrow();
     }
 

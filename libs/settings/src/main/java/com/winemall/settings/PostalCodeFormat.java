@@ -26,8 +26,8 @@ public final class PostalCodeFormat {
     private static final Pattern RANGE_SIGN = Pattern.compile("\\.{2,}|~| - ");
     private static final Pattern BEFORE_FIRST_DIGIT = Pattern.compile("^\\D+(?=\\d)");
 
-    /// The countries whose codes consist of an area, a district, a sector and a unit, as Royal Mail defines them: `PH`, `16`, `5` and `AA` in `PH16 5AA`. A district may end with a
-    /// letter.
+    /// The countries whose codes consist of an area, a district, a sector and a unit, as Royal Mail
+    /// defines them: `PH`, `16`, `5` and `AA` in `PH16 5AA`. A district may end with a letter.
     private static final Set<String> BRITISH = Set.of("GB", "GG", "IM", "JE");
 
     private static final Pattern BRITISH_PARTS =

@@ -21,7 +21,8 @@ public final class ServiceKeys {
 
     /// @throws InvalidSettingException if there is no key, or if one is unusable
     public ServiceKeys(Environment environment) {
-        var setting = environment.getProperty(PROPERTY, LocalMall.isOn(environment) ? LOCAL_KEY : "");
+        var setting =
+                environment.getProperty(PROPERTY, LocalMall.isOn(environment) ? LOCAL_KEY : "");
         var keys = Stream.of(setting.split(",", -1)).map(String::strip).toList();
         this.accepted = keys.stream().map(key -> checked(key, environment)).toList();
         this.sent = keys.getFirst();

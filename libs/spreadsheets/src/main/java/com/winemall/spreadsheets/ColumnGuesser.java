@@ -50,7 +50,8 @@ final class ColumnGuesser {
         for (var row : top) {
             long fieldCount = knownFields(row);
             // One known word may as well be a value, or a heading above the table.
-            if (fieldCount > most && (fieldCount > 1 || (hasOnlyWords(row) && spansTable(row, top)))) {
+            if (fieldCount > most
+                    && (fieldCount > 1 || (hasOnlyWords(row) && spansTable(row, top)))) {
                 best = row;
                 most = fieldCount;
             }

@@ -28,7 +28,8 @@ public final class ColumnMapping {
                 choice.titleRow() != null
                         ? row(rows, choice.titleRow())
                         : top(rows).stream()
-                                .filter(it -> savedMappings.containsKey(TitledSheet.fingerprint(it)))
+                                .filter(it ->
+                                        savedMappings.containsKey(TitledSheet.fingerprint(it)))
                                 .findFirst()
                                 .orElseGet(() -> guesser.titles(top(rows)));
         var sheet = TitledSheet.of(rows, titles);

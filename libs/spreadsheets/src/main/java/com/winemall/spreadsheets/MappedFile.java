@@ -82,7 +82,8 @@ public final class MappedFile {
         return sheet.titles().cell(columns.getOrDefault(field, -1));
     }
 
-    /// Returns the titles of all columns, by which an import can detect which application wrote the file.
+    /// Returns the titles of all columns, by which an import can detect which application wrote the
+    /// file.
     public List<String> titles() {
         return sheet.titles().cells();
     }

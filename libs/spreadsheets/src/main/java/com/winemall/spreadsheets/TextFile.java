@@ -82,9 +82,9 @@ final class TextFile {
         return cells.rows();
     }
 
-    /// The first line alone does not determine the separator, because it may be a heading. Nor does the
-    /// total count, because addresses and decimals contain commas. Tabs hardly occur in a text, so
-    /// they win if the first line or half of the lines have one.
+    /// The first line alone does not determine the separator, because it may be a heading. Nor does
+    /// the total count, because addresses and decimals contain commas. Tabs hardly occur in a text,
+    /// so they win if the first line or half of the lines have one.
     private static char separator(String sample) {
         var lines =
                 QUOTED_CELL

@@ -61,7 +61,8 @@ class ColumnMappingTest {
                 Map.of(TitledSheet.fingerprint(rows.get(1)), "email:1,bottles:3,removedField:2");
 
         var chosen =
-                ColumnMapping.map(LIST, rows, new ColumnChoice(2, "email:1,bottles:4"), savedMappings);
+                ColumnMapping.map(
+                        LIST, rows, new ColumnChoice(2, "email:1,bottles:4"), savedMappings);
         var again = ColumnMapping.map(LIST, rows, ColumnChoice.NONE, savedMappings);
 
         assertThat(chosen.rows().getFirst().get("bottles")).isEqualTo("3");

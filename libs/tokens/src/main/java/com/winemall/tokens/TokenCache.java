@@ -85,7 +85,8 @@ final class TokenCache {
         return tokens.estimatedSize();
     }
 
-    /// Caffeine's `maximumSize` prefers the entries that were used more often. It would keep the tokens of visitors who have left, and evict those of the visitors who are waiting.
+    /// Caffeine's `maximumSize` prefers the entries that were used more often. It would keep the
+    /// tokens of visitors who have left, and evict those of the visitors who are waiting.
     private void evictOldest() {
         int count = Math.toIntExact(Math.ceilDiv(capacity, EVICTED_ONE_IN));
         tokens.invalidateAll(tokens.policy().expireVariably().orElseThrow().oldest(count).keySet());

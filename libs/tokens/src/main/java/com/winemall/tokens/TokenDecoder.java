@@ -99,7 +99,8 @@ public final class TokenDecoder implements JwtDecoder {
 
     /// Verifies a token without fetching keys, so an event loop may call it.
     ///
-    /// @return null if the token is invalid or its key is not cached; [#decode] distinguishes the two
+    /// @return null if the token is invalid or its key is not cached; [#decode] distinguishes the
+    ///   two
     public @Nullable Jwt decodeWithCachedKeys(String token) {
         try {
             return decodeWith(verifierWithRecentKeys, token);

@@ -69,7 +69,9 @@ class AnnouncementContentFactory {
     }
 
     private static NoticeEmail.Announcement content(
-            AnnouncementDraft draft, List<NoticeEmail.FeaturedWine> wines, @Nullable SaleLookup sale) {
+            AnnouncementDraft draft,
+            List<NoticeEmail.FeaturedWine> wines,
+            @Nullable SaleLookup sale) {
         return new NoticeEmail.Announcement(
                 draft.subjectText(),
                 draft.messageText(),

@@ -1,8 +1,8 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.notification.announcement.AnnouncedSaleRepository.TrackedSale;
-import com.winemall.notification.announcement.AnnouncedSaleRepository.SaleRevision;
 import com.winemall.notification.announcement.AnnouncedSaleRepository.NotifiedCustomer;
+import com.winemall.notification.announcement.AnnouncedSaleRepository.SaleRevision;
+import com.winemall.notification.announcement.AnnouncedSaleRepository.TrackedSale;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.email.Addressee;
@@ -116,7 +116,8 @@ public class AnnouncementCorrectionJob {
         write(
                 after.cause(),
                 correction,
-                announced.notifiedCustomers(after).stream().filter(it -> !it.sale().hasTimesOf(sale)));
+                announced.notifiedCustomers(after).stream()
+                        .filter(it -> !it.sale().hasTimesOf(sale)));
     }
 
     private void end(TrackedSale last) {
@@ -129,7 +130,10 @@ public class AnnouncementCorrectionJob {
                     NoticeEmail.Announcement.textOnly(
                             TEXTS.inAllLanguages("cancelled.subject", wine),
                             TEXTS.inAllLanguages("cancelled.message", wine));
-            write(sale.id() + "/correction/end", cancellation, announced.notifiedCustomers(last).stream());
+            write(
+                    sale.id() + "/correction/end",
+                    cancellation,
+                    announced.notifiedCustomers(last).stream());
         }
         announced.delete(sale.id());
     }

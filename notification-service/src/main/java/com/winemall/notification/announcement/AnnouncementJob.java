@@ -121,13 +121,16 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
 
     private void step(Announcement unlocked) {
         var content =
-                unlocked.status() == Status.STOPPED ? null : contents.of(unlocked.draft()).orElse(null);
+                unlocked.status() == Status.STOPPED
+                        ? null
+                        : contents.of(unlocked.draft()).orElse(null);
         // Staff may have changed the announcement while its content was looked up.
         transaction.executeWithoutResult(_ -> {
             locks.lock(EmailLockRepository.Group.ANNOUNCEMENTS);
             announcements
                     .findLockedById(unlocked.getId())
-                    .filter(it -> it.needsStep(clock.instant()) && it.draft().equals(unlocked.draft()))
+                    .filter(it ->
+                            it.needsStep(clock.instant()) && it.draft().equals(unlocked.draft()))
                     .ifPresent(locked -> advance(locked, content));
         });
     }

@@ -221,7 +221,10 @@ class DraftController {
                         "Content-Security-Policy",
                         "sandbox allow-same-origin; default-src 'none'; style-src 'unsafe-inline'; img-src %s; frame-ancestors 'self'"
                                 .formatted(url.base()))
-                .body(emailPreviewRenderer.preview(content(id), RequestedLanguage.of(language)).html());
+                .body(
+                        emailPreviewRenderer
+                                .preview(content(id), RequestedLanguage.of(language))
+                                .html());
     }
 
     /// @param id the announcement ID

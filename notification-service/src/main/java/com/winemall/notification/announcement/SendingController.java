@@ -169,7 +169,9 @@ class SendingController {
         if (requested != null && requested.isAfter(now.plus(LEAD_TIME_MAX))) {
             throw ProblemException.invalid("sendAt", "must be within a year");
         }
-        return requested == null || requested.isBefore(now) ? now : requested.truncatedTo(ChronoUnit.MICROS);
+        return requested == null || requested.isBefore(now)
+                ? now
+                : requested.truncatedTo(ChronoUnit.MICROS);
     }
 
     private AnnouncementView change(UUID id, Caller caller, Consumer<Announcement> rule) {

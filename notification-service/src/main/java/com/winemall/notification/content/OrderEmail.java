@@ -65,8 +65,8 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
                     : this;
         }
 
-        /// Whether the promo code could no longer be used when stock was reserved for the order, so that the
-        /// price is higher than expected.
+        /// Whether the promo code could no longer be used when stock was reserved for the order, so
+        /// that the price is higher than expected.
         public boolean isPromoCodeLost() {
             return promoCode != null && !isDiscounted();
         }

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Emails to the merchant and to the shop's staff.
 public sealed interface StaffEmail extends EmailContent {
 
-    /// Notifies subscribed staff of a paid order. It contains no data about the
-    /// customer.
+    /// Notifies subscribed staff of a paid order. It contains no data about the customer.
     ///
     /// @param storeName the pick-up location; null if the order is shipped or staff decide
     record NewOrder(
@@ -98,7 +97,8 @@ public sealed interface StaffEmail extends EmailContent {
     /// Notifies an administrator that an integration no longer receives its webhooks.
     ///
     /// @param host the host of the URL, whose path may be a secret
-    /// @param turnedOff whether the endpoint has responded with 410; otherwise the shop keeps retrying
+    /// @param turnedOff whether the endpoint has responded with 410; otherwise the shop keeps
+    ///   retrying
     /// @param since the time of the first of the consecutive failed requests
     record WebhookFailing(
             UUID webhookId, String integration, String host, boolean turnedOff, Instant since)

@@ -24,8 +24,8 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.web.client.RestClientException;
 
-/// Queries all services for their dead letters, and writes an email to operations within a minute of
-/// the first one, and then every hour. The time of the next email is in a row that all instances
+/// Queries all services for their dead letters, and writes an email to operations within a minute
+/// of the first one, and then every hour. The time of the next email is in a row that all instances
 /// share.
 @Component
 class DeadLetterDigestJob {

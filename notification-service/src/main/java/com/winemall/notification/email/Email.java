@@ -53,8 +53,8 @@ public record Email(
 
         private static final int WAITLIST_POSITIONS_AT_ONCE = 50;
 
-        /// Throttles the confirmations of a long waitlist by position. Sent at once, thousands of them
-        /// would delay the winners' checkouts and payment requests.
+        /// Throttles the confirmations of a long waitlist by position. Sent at once, thousands of
+        /// them would delay the winners' checkouts and payment requests.
         ///
         /// @param position the waitlist position, starting at 1
         /// @return null if the confirmation is due at once

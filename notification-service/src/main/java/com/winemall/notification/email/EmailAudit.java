@@ -83,7 +83,8 @@ class EmailAudit {
     }
 
     /// The emails about each paid order and each allocation, sent or not. They are named as
-    /// order-service names the emails that are due, with a suffix that distinguishes two emails of a kind.
+    /// order-service names the emails that are due, with a suffix that distinguishes two emails of
+    /// a kind.
     @Bean
     AuditFacts writtenEmails() {
         return new AuditFacts(

@@ -46,8 +46,8 @@ public class EmailRepository {
     /// messages in a rebalance cannot deadlock. Their due times are a microsecond apart, so that
     /// they are also claimed in that order.
     ///
-    /// Staff are notified of a cause only once, even if they have another address by the time that its
-    /// message arrives again.
+    /// Staff are notified of a cause only once, even if they have another address by the time that
+    /// its message arrives again.
     ///
     /// @return the emails that are new
     public Set<EmailId> write(Collection<Email> emails) {

@@ -19,8 +19,8 @@ public class EmailResendRepository {
         this.clock = clock;
     }
 
-    /// Makes an email due again that is SENT, FAILED, IN_DOUBT or SUPPRESSED, and records who requested
-    /// it.
+    /// Makes an email due again that is SENT, FAILED, IN_DOUBT or SUPPRESSED, and records who
+    /// requested it.
     ///
     /// @return false if it has another status, has expired, or cannot be delivered
     public boolean resend(EmailId id, String requestedBy) {

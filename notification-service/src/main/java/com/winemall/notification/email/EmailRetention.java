@@ -28,8 +28,8 @@ public class EmailRetention implements RetentionPolicyProvider {
                     .filter(it -> !PersonalField.of(it).isEmpty())
                     .toList();
 
-    /// The SQL expression for the `content` of an email to a former customer: each [PersonalField] of
-    /// its `kind` is erased.
+    /// The SQL expression for the `content` of an email to a former customer: each [PersonalField]
+    /// of its `kind` is erased.
     static final String ANONYMIZED_CONTENT =
             WITH_PERSONAL_FIELDS.stream()
                     .map(it -> "when '%s' then %s::json".formatted(it, erasedContent(it)))
@@ -52,9 +52,9 @@ public class EmailRetention implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Deletes everything that contains the addresses of customers who have deleted their accounts: emails that were
-    /// sent to a plain address instead of a user, error texts from the provider, delivery
-    /// addresses, the texts of sent emails, and suppressions.
+    /// Deletes everything that contains the addresses of customers who have deleted their accounts:
+    /// emails that were sent to a plain address instead of a user, error texts from the provider,
+    /// delivery addresses, the texts of sent emails, and suppressions.
     public void eraseAddresses(Collection<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;

@@ -1,7 +1,7 @@
 package com.winemall.notification.email;
 
-/// The SQL that determines which emails a later one has made untrue. Such an email is withdrawn if it
-/// still waits, and staff cannot send it again.
+/// The SQL that determines which emails a later one has made untrue. Such an email is withdrawn if
+/// it still waits, and staff cannot send it again.
 public final class OutdatedEmails {
 
     /// The kinds that tell a customer whether and where to collect an order.
@@ -43,8 +43,8 @@ public final class OutdatedEmails {
     /// about that sale, and a hand-over outdates the emails about how to collect that order.
     ///
     /// The causes of these emails begin with the id of the sale, campaign or order. A customer whom
-    /// the waitlist of a release has skipped can join it again, so that end outdates only the
-    /// email with the same cause. The waitlist of a campaign ends for good.
+    /// the waitlist of a release has skipped can join it again, so that end outdates only the email
+    /// with the same cause. The waitlist of a campaign ends for good.
     public static final String LATER_OUTDATES_EARLIER =
             """
             later.customer_id = earlier.customer_id

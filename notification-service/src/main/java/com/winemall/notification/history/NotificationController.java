@@ -117,7 +117,8 @@ class NotificationController {
                 email.language() == null
                         ? settings.staffLanguageIn(currentSettings.get())
                         : currentSettings.get().languageFor(Languages.closestTo(email.language()));
-        return new EmailText(emailPreviewRenderer.read(email.kind(), email.json(), email.name(), language));
+        return new EmailText(
+                emailPreviewRenderer.read(email.kind(), email.json(), email.name(), language));
     }
 
     /// The only way that a second email is sent for one cause.

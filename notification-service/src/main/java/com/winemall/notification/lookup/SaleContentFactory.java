@@ -26,7 +26,8 @@ public final class SaleContentFactory {
     /// product-service.
     public static List<NoticeEmail.FeaturedWine> featured(SaleLookup sale, LookupClient lookups) {
         return sale.items().stream()
-                .flatMap(item -> lookups.wine(item.productId()).map(it -> featured(it, item)).stream())
+                .flatMap(item ->
+                        lookups.wine(item.productId()).map(it -> featured(it, item)).stream())
                 .toList();
     }
 

@@ -273,7 +273,9 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     }
 
     private boolean awaitsInvoice(OrderEvent.OrderPaid paid) {
-        return currentSettings.get().invoices().enabled() && paid.total() > 0 && paid.again() == null;
+        return currentSettings.get().invoices().enabled()
+                && paid.total() > 0
+                && paid.again() == null;
     }
 
     private static Optional<Instant> onlineDeadline(OrderEvent.PaymentRequestRevised request) {
@@ -315,7 +317,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
             return Stream.empty();
         }
         var content = new OrderEmail.PaymentReminder(request.orderId(), deadline);
-        return Email.Schedule.ofPaymentReminder(deadline, currentSettings.get().zone(), clock.instant())
+        return Email.Schedule.ofPaymentReminder(
+                deadline, currentSettings.get().zone(), clock.instant())
                 .map(schedule -> paymentReminder(request, request.customerId(), content, schedule))
                 .stream();
     }

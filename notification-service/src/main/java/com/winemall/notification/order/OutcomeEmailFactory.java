@@ -20,7 +20,8 @@ final class OutcomeEmailFactory {
     static @Nullable EmailContent contentOf(OrderOutcome outcome, @Nullable Instant missed) {
         return switch (outcome) {
             case OrderOutcome.OrderCompleted completed ->
-                    // An order with nothing to pay needs no such email, because its order confirmation
+                    // An order with nothing to pay needs no such email, because its order
+                    // confirmation
                     // follows.
                     completed.total() == 0 ? null : paymentRequest(completed);
             case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);

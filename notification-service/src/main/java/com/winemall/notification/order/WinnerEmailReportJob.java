@@ -20,8 +20,9 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Notifies order-service when the email to the winner of a ballot has been sent, because the time to pay
-/// starts then. An email that will never be sent is reported, too, so that the bottles move on.
+/// Notifies order-service when the email to the winner of a ballot has been sent, because the time
+/// to pay starts then. An email that will never be sent is reported, too, so that the bottles move
+/// on.
 @Component
 class WinnerEmailReportJob implements PollingJob {
 

@@ -25,9 +25,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Reports to an autoscaler the releases that are about to open or are being paid. They are stored in
-/// `expected_peak`, so that all instances report the same, also while order-service is too busy to
-/// respond, and after a release has ended and its reminders are deleted.
+/// Reports to an autoscaler the releases that are about to open or are being paid. They are stored
+/// in `expected_peak`, so that all instances report the same, also while order-service is too busy
+/// to respond, and after a release has ended and its reminders are deleted.
 @Component
 public class PeakLoadGauges implements RetentionPolicyProvider {
 

@@ -92,7 +92,8 @@ public class ReminderJob {
             locks.lock(EmailLockRepository.Group.RELEASES);
             reminders.track(release);
             var written = reminders.written(release.id());
-            var planned = plan.planned(reminders.subscribers(release.id(), release.wines()), written);
+            var planned =
+                    plan.planned(reminders.subscribers(release.id(), release.wines()), written);
             unsentEmails.deleteWaiting(ReminderPlan.toDelete(planned, written));
             if (!wines.isEmpty()) {
                 write(plan, wines, ReminderPlan.toWrite(planned, written));
@@ -138,7 +139,10 @@ public class ReminderJob {
             locks.lock(EmailLockRepository.Group.RELEASES);
             var written = reminders.written(tracked.id());
             unsentEmails.deleteWaiting(
-                    written.stream().filter(StoredReminder::waiting).map(StoredReminder::id).toList());
+                    written.stream()
+                            .filter(StoredReminder::waiting)
+                            .map(StoredReminder::id)
+                            .toList());
             if (cancellation != null) {
                 notifyCancellation(tracked, plan, cancellation, reached(written));
             }

@@ -64,7 +64,8 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         var reminder = times + "soon/";
         boolean moved =
                 (last == null || last.at().isBefore(customer.since()))
-                        ? (customer.shownOpening() != null && !customer.shownOpening().equals(opening.at()))
+                        ? (customer.shownOpening() != null
+                                && !customer.shownOpening().equals(opening.at()))
                         : !last.cause().startsWith(times);
         boolean reminds = isDue(opening) && (last == null || !last.cause().startsWith(reminder));
         if (!(moved || reminds) || !now.isBefore(opening.at().plus(GRACE))) {
@@ -77,7 +78,8 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     }
 
     /// Returns the wanted emails that are not written yet.
-    static List<PlannedReminder> toWrite(List<PlannedReminder> planned, List<StoredReminder> written) {
+    static List<PlannedReminder> toWrite(
+            List<PlannedReminder> planned, List<StoredReminder> written) {
         var storedKeys = written.stream().map(StoredReminder::key).collect(Collectors.toSet());
         return planned.stream().filter(it -> !storedKeys.contains(it.key())).toList();
     }
@@ -91,9 +93,9 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                 .toList();
     }
 
-    /// Returns whether a customer may be notified that the release, which has ended, is cancelled. That
-    /// email says that orders are refunded. Closing a release leaves its orders as they are, so it
-    /// is not sent to customers who could already enter.
+    /// Returns whether a customer may be notified that the release, which has ended, is cancelled.
+    /// That email says that orders are refunded. Closing a release leaves its orders as they are,
+    /// so it is not sent to customers who could already enter.
     boolean isCancelledFor(Subscriber customer) {
         var earliest = release.openingFor(customer.grade(), customer.groups(), Instant.MIN);
         return release.cancellationMessage() != null || now.isBefore(earliest.at());
@@ -129,11 +131,13 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                 new Email.Schedule(now, opensAt.plus(GRACE)));
     }
 
-    /// Returns when the peak load of the present opening ends, or empty if no opening is near. A blocked
-    /// opening counts, because its units can arrive at the last moment.
+    /// Returns when the peak load of the present opening ends, or empty if no opening is near. A
+    /// blocked opening counts, because its units can arrive at the last moment.
     Optional<Instant> peakUntil(Duration paymentWindow) {
         var before = release.lottery().plus(LEAD).plus(timeToSend).plus(SCALE_OUT_TIME);
-        var after = Collections.min(List.of(paymentWindow, PAYMENT_WINDOW_MAX)).plus(AFTER_PAYMENT_WINDOW);
+        var after =
+                Collections.min(List.of(paymentWindow, PAYMENT_WINDOW_MAX))
+                        .plus(AFTER_PAYMENT_WINDOW);
         return release.openings().stream()
                 .filter(opening -> !now.isBefore(opening.at().minus(before)))
                 .map(opening -> opening.at().plus(after))
@@ -159,7 +163,8 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// @param since when the customer subscribed
     /// @param requested true if the customer requested a reminder, and false if the customer has a
     ///   restock notice for the wine
-    /// @param shownOpening the opening that the customer saw when subscribing; absent for a restock notice
+    /// @param shownOpening the opening that the customer saw when subscribing; absent for a restock
+    ///   notice
     /// @param wine the product of the back-in-stock subscription
     record Subscriber(
             CustomerId id,

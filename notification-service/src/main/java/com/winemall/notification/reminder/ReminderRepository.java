@@ -6,8 +6,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.reminder.ReminderPlan.Subscriber;
 import com.winemall.notification.reminder.ReminderPlan.StoredReminder;
+import com.winemall.notification.reminder.ReminderPlan.Subscriber;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.tokens.Grade;
@@ -24,9 +24,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Repository
 public class ReminderRepository {
 
-    /// The customers who want to be notified of a release. A restock notice counts only if the customer
-    /// requested it. One that followed from an order that was out of stock would make the reminder
-    /// marketing, which needs consent.
+    /// The customers who want to be notified of a release. A restock notice counts only if the
+    /// customer requested it. One that followed from an order that was out of stock would make the
+    /// reminder marketing, which needs consent.
     private static final String SUBSCRIBERS =
             """
             (select distinct on (customer_id) customer_id, since, grade, requested, openings, wine

@@ -1,5 +1,5 @@
-/// Reminders of releases: one email shortly before a release opens, to the customers who requested it,
-/// or who have a back-in-stock subscription to its wine.
+/// Reminders of releases: one email shortly before a release opens, to the customers who requested
+/// it, or who have a back-in-stock subscription to its wine.
 @ApplicationModule(allowedDependencies = {"content", "lookup", "email"})
 @NullMarked
 package com.winemall.notification.reminder;

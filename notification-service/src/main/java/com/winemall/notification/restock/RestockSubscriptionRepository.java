@@ -125,8 +125,8 @@ public class RestockSubscriptionRepository {
                 .list();
     }
 
-    /// Subscribes the customers, except those who are already subscribed, have opted out of
-    /// this product or of marketing, or have deleted their accounts.
+    /// Subscribes the customers, except those who are already subscribed, have opted out of this
+    /// product or of marketing, or have deleted their accounts.
     ///
     /// @param restocked the losses of products that have come back since; an email is counted for
     ///   them

@@ -74,7 +74,8 @@ class UnsubscribeController {
                     @Content(
                             mediaType = MediaType.TEXT_HTML_VALUE,
                             schema = @Schema(type = "string")))
-    ResponseEntity<String> showConfirmation(@RequestParam(required = false) @Nullable String token) {
+    ResponseEntity<String> showConfirmation(
+            @RequestParam(required = false) @Nullable String token) {
         return page(CONFIRMATION, read(token));
     }
 

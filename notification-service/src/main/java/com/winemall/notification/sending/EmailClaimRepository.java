@@ -37,8 +37,8 @@ import org.springframework.stereotype.Repository;
 
 /// Claims emails for sending, and stores the results.
 ///
-/// The rate limit and the leases have the time of the database, which all instances share. While an email
-/// is SENDING, its `due_at` is the end of its lease. All other times come from the [Clock].
+/// The rate limit and the leases have the time of the database, which all instances share. While an
+/// email is SENDING, its `due_at` is the end of its lease. All other times come from the [Clock].
 @Repository
 class EmailClaimRepository implements RetentionPolicyProvider {
 
@@ -292,9 +292,9 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 .set();
     }
 
-    /// Marks emails as IN_DOUBT if their lease ended during the request to the provider, which usually
-    /// means that their instance crashed. If the instance was only slow, it can still store its
-    /// result.
+    /// Marks emails as IN_DOUBT if their lease ended during the request to the provider, which
+    /// usually means that their instance crashed. If the instance was only slow, it can still store
+    /// its result.
     ///
     /// @return their ids and kinds
     List<InDoubt> findInDoubt() {

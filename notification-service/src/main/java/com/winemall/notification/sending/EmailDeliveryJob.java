@@ -23,13 +23,13 @@ import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
 import org.springframework.stereotype.Component;
 
-/// Sends the emails that are due: claims them, stores that the request to the provider starts, calls
-/// the provider, and stores the result.
+/// Sends the emails that are due: claims them, stores that the request to the provider starts,
+/// calls the provider, and stores the result.
 ///
 /// Neither SES nor SMTP has an idempotency key, or can tell whether an email was sent. So an email
-/// whose instance crashes during the request, or whose response is lost, becomes IN_DOUBT, and only an
-/// operator sends it again. An email whose instance crashes before the request is sent when its lease
-/// ends.
+/// whose instance crashes during the request, or whose response is lost, becomes IN_DOUBT, and only
+/// an operator sends it again. An email whose instance crashes before the request is sent when its
+/// lease ends.
 @Component
 class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 

@@ -26,8 +26,8 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.client.RestClientException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Notifies all administrators of a change or a failure. Only user-service knows who they are, and a
-/// transaction must not call it, so a notice waits in a row until a polling job has fetched them.
+/// Notifies all administrators of a change or a failure. Only user-service knows who they are, and
+/// a transaction must not call it, so a notice waits in a row until a polling job has fetched them.
 @Component
 public class AdministratorNoticeJob implements PollingJob {
 

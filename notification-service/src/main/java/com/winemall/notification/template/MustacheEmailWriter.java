@@ -186,8 +186,8 @@ class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
                 claim);
     }
 
-    /// Null if email clients could turn the name into a link: people choose their names
-    /// themselves, and may have signed up with another person's address.
+    /// Null if email clients could turn the name into a link: people choose their names themselves,
+    /// and may have signed up with another person's address.
     private static @Nullable String nameWithoutLink(@Nullable String name) {
         return name == null || LINK.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC)).find()
                 ? null

@@ -1,7 +1,7 @@
 package com.winemall.notification.webhook;
 
-import com.winemall.starter.outbound.CallResult.Responded;
 import com.winemall.starter.outbound.CallResult.NoResponse;
+import com.winemall.starter.outbound.CallResult.Responded;
 import com.winemall.starter.outbound.GuardedClient;
 import java.net.URI;
 import java.time.Duration;

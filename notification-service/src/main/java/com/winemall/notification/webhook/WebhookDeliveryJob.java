@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Sends the stored events. It leases an endpoint, not a delivery, so each endpoint has one request at
-/// a time and never waits for another one. The first failure ends an endpoint's lease, so a dead one
-/// costs the same few requests however many events wait for it.
+/// Sends the stored events. It leases an endpoint, not a delivery, so each endpoint has one request
+/// at a time and never waits for another one. The first failure ends an endpoint's lease, so a dead
+/// one costs the same few requests however many events wait for it.
 @Component
 class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.LeasedEndpoint> {
 
@@ -80,7 +80,8 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.LeasedEndpo
     }
 
     @Override
-    protected List<WebhookEndpointRepository.LeasedEndpoint> lease(Instant now, Instant until, int max) {
+    protected List<WebhookEndpointRepository.LeasedEndpoint> lease(
+            Instant now, Instant until, int max) {
         return endpoints.lease(now, until, max);
     }
 
@@ -115,7 +116,9 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.LeasedEndpo
     /// An endpoint that has rejected one event may take the others, so it waits only for the next
     /// run of the polling job.
     private void backOff(
-            WebhookEndpointRepository.LeasedEndpoint endpoint, Attempt.Result result, int earlierFailures) {
+            WebhookEndpointRepository.LeasedEndpoint endpoint,
+            Attempt.Result result,
+            int earlierFailures) {
         var until =
                 result == Attempt.Result.REJECTED
                         ? Instant.EPOCH
@@ -146,7 +149,8 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.LeasedEndpo
         return attempt.result();
     }
 
-    private Attempt send(WebhookEndpointRepository.LeasedEndpoint endpoint, WebhookDelivery delivery) {
+    private Attempt send(
+            WebhookEndpointRepository.LeasedEndpoint endpoint, WebhookDelivery delivery) {
         var id = delivery.id().toString();
         var timestamp = Long.toString(clock.instant().getEpochSecond());
         var body = delivery.body().getBytes(UTF_8);

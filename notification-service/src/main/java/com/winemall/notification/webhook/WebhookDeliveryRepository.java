@@ -200,7 +200,8 @@ class WebhookDeliveryRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.removedBy((_, before, max) -> markFailed(before, max), RETRY_PERIOD),
+                RetentionPolicy.removedBy(
+                        (_, before, max) -> markFailed(before, max), RETRY_PERIOD),
                 RetentionPolicy.forTable("webhook_delivery", "queued_at < :before", RETENTION)
                         .rarely());
     }

@@ -35,8 +35,8 @@ class WebhookEndpointRepository {
     /// For so long after a new secret was made, the previous one signs as well.
     static final Duration OVERLAP = Duration.ofDays(1);
 
-    /// Administrators are notified of an endpoint that has failed for so long. A restart or an update
-    /// of the integration takes less.
+    /// Administrators are notified of an endpoint that has failed for so long. A restart or an
+    /// update of the integration takes less.
     static final Duration REPORTED_AFTER = Duration.ofHours(2);
 
     /// An endpoint that rejects one event and accepts the others begins to fail again and again.
@@ -223,7 +223,8 @@ class WebhookEndpointRepository {
 
     /// Ends a lease. The result of the last request is dropped if staff have changed the URL
     /// meanwhile.
-    void release(LeasedEndpoint endpoint, Attempt.Result result, int failures, Instant pausedUntil) {
+    void release(
+            LeasedEndpoint endpoint, Attempt.Result result, int failures, Instant pausedUntil) {
         jdbc.sql(
                         """
                         update webhook_endpoint
@@ -243,8 +244,9 @@ class WebhookEndpointRepository {
         release(endpoint);
     }
 
-    /// Returns the notice about an endpoint whose request has just failed, if one is due, and records
-    /// that it was made. An outage gets one notice, and another one if it turns the endpoint off.
+    /// Returns the notice about an endpoint whose request has just failed, if one is due, and
+    /// records that it was made. An outage gets one notice, and another one if it turns the
+    /// endpoint off.
     Optional<WebhookFailing> report(LeasedEndpoint endpoint) {
         var now = clock.instant();
         return jdbc.sql(

@@ -114,7 +114,8 @@ class BounceIT {
     }
 
     @Test
-    void an_address_that_an_email_server_rejected_gets_no_emails(@Autowired BounceListener bounces) {
+    void an_address_that_an_email_server_rejected_gets_no_emails(
+            @Autowired BounceListener bounces) {
         isKnown();
         var first = write();
         await().until(() -> status(first).equals("SENT"));

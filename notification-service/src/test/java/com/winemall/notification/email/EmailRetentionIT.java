@@ -104,8 +104,7 @@ class EmailRetentionIT {
     void an_email_that_is_written_after_its_customer_is_deleted_has_no_address() {
         var customer = new Customer(database.customer("ko"));
         database.jdbc
-                .sql(
-                        "update customer set deleted = true, email = null, name = null, locale = null")
+                .sql("update customer set deleted = true, email = null, name = null, locale = null")
                 .update();
         var content =
                 new FulfilmentEmail.AddressChanged(

@@ -232,7 +232,15 @@ class InvoiceEmailsIT {
         var paid = new OrderEmail.OrderPaid(order, 1, new Amount(90_000), now, contract);
         var to = new Addressee.Customer(customer);
         var tomorrow = new Email.Schedule(now.plus(Duration.ofDays(1)), null);
-        emailRepository.write(List.of(new Email(emailRepository.newId(), order.toString(), null, to, paid, tomorrow)));
+        emailRepository.write(
+                List.of(
+                        new Email(
+                                emailRepository.newId(),
+                                order.toString(),
+                                null,
+                                to,
+                                paid,
+                                tomorrow)));
     }
 
     private void awaitStatuses(EmailStatus... statuses) {

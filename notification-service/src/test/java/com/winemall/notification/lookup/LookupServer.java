@@ -78,10 +78,8 @@ public final class LookupServer {
         server.createContext("/lookups/sales/", this::serveSale);
         server.createContext(
                 "/others/lookups/wines/", it -> respond(it, wines.get(new ProductId(idIn(it)))));
-        server.createContext(
-                "/actuator/deadletters", it -> serveDeadLetters(it, deadLetterTopics));
-        server.createContext(
-                "/others/actuator/deadletters", it -> serveDeadLetters(it, List.of()));
+        server.createContext("/actuator/deadletters", it -> serveDeadLetters(it, deadLetterTopics));
+        server.createContext("/others/actuator/deadletters", it -> serveDeadLetters(it, List.of()));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }

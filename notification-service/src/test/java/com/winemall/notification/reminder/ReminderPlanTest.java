@@ -9,8 +9,8 @@ import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.email.EmailId;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.notification.reminder.ReminderPlan.Subscriber;
 import com.winemall.notification.reminder.ReminderPlan.StoredReminder;
+import com.winemall.notification.reminder.ReminderPlan.Subscriber;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.SaleLookup.Opening;
 import com.winemall.starter.clients.api.WineLookup;
@@ -212,8 +212,10 @@ class ReminderPlanTest {
                 plan.now());
     }
 
-    private static StoredReminder sent(ReminderPlan plan, Subscriber customer, List<StoredReminder> before) {
-        var email = ReminderPlan.toWrite(plan.planned(List.of(customer), before), before).getFirst();
+    private static StoredReminder sent(
+            ReminderPlan plan, Subscriber customer, List<StoredReminder> before) {
+        var email =
+                ReminderPlan.toWrite(plan.planned(List.of(customer), before), before).getFirst();
         var id = new EmailId(new UUID(4, before.size()));
         return new StoredReminder(id, customer.id(), email.cause(), false, true, plan.now());
     }

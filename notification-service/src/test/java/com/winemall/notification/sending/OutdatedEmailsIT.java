@@ -121,7 +121,8 @@ class OutdatedEmailsIT {
     void a_claim_that_waited_for_another_instance_takes_the_remaining_emails() {
         CompletableFuture<List<ClaimedEmail>> concurrent;
         try (var other = new OpenTransaction(database.transaction)) {
-            other.run(() -> database.jdbc.sql("update email_rate_limit set next_slot_at = now()").update());
+            other.run(() ->
+                    database.jdbc.sql("update email_rate_limit set next_slot_at = now()").update());
             database.write(List.of(joined));
             concurrent = CompletableFuture.supplyAsync(this::claim);
             await().until(() -> LockWaits.exist(database.jdbc));

@@ -892,7 +892,8 @@ class MustacheEmailWriterTest {
     @Test
     void a_restock_notice_has_links_to_the_wine_and_to_unsubscribe() {
         var wine = new ProductId(ORDER.value());
-        var content = new NoticeEmail.Restock(wine, LocalizedText.of("Château Margaux 2015"), 1_200);
+        var content =
+                new NoticeEmail.Restock(wine, LocalizedText.of("Château Margaux 2015"), 1_200);
 
         var korean = write(content, HANEUL);
         var english = write(content, JANE);

@@ -206,7 +206,8 @@ class WebhooksIT {
         var fast = add("/", WebhookTopic.ORDERS);
         orders.storeEvents(collected(3));
 
-        database.transaction.execute(_ -> webhookDeliveryJob.handleDue(webhookDeliveryJob.batchMax()));
+        database.transaction.execute(
+                _ -> webhookDeliveryJob.handleDue(webhookDeliveryJob.batchMax()));
 
         await().until(() -> count(fast, Status.DELIVERED) == 3);
         assertThat(endpoints.all())
@@ -432,7 +433,8 @@ class WebhooksIT {
     }
 
     private List<WebhookEndpointRepository.LeasedEndpoint> lease(WebhookEndpointRepository from) {
-        return from.lease(clock.instant(), webhookDeliveryJob.leaseEnd(), WebhookEndpointRepository.MAX);
+        return from.lease(
+                clock.instant(), webhookDeliveryJob.leaseEnd(), WebhookEndpointRepository.MAX);
     }
 
     private void send() {

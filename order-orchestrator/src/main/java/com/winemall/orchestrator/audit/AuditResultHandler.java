@@ -2,8 +2,8 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.Check;
 import com.winemall.audit.Comparison;
-import com.winemall.audit.order.OrderFindingsApi;
 import com.winemall.audit.order.NoticedDataLoss;
+import com.winemall.audit.order.OrderFindingsApi;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import java.util.ArrayList;

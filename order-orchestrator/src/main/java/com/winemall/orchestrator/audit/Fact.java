@@ -58,7 +58,8 @@ sealed interface Fact {
     /// The money of a paid order, in minor units.
     ///
     /// @param booked its payment, less the refunds that were made
-    /// @param unbooked the refunds that were granted and have no booking, because they are in progress, have failed, or were overtaken by a chargeback
+    /// @param unbooked the refunds that were granted and have no booking, because they are in
+    ///   progress, have failed, or were overtaken by a chargeback
     /// @param owed the amount due for the wine that the customer keeps
     record Balance(UUID orderId, long booked, long unbooked, long owed, Instant since)
             implements Fact {}

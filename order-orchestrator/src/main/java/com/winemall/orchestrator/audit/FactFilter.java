@@ -36,7 +36,8 @@ sealed interface FactFilter {
     record All(int pageSize) implements FactFilter {
 
         @Override
-        public List<Map<String, @Nullable Object>> page(AuditApi auditApi, String list, UUID after) {
+        public List<Map<String, @Nullable Object>> page(
+                AuditApi auditApi, String list, UUID after) {
             return auditApi.facts(list, null, after, pageSize);
         }
     }
@@ -44,7 +45,8 @@ sealed interface FactFilter {
     record Some(NavigableSet<UUID> ids) implements FactFilter {
 
         @Override
-        public List<Map<String, @Nullable Object>> page(AuditApi auditApi, String list, UUID after) {
+        public List<Map<String, @Nullable Object>> page(
+                AuditApi auditApi, String list, UUID after) {
             for (var next = idsAfter(after); !next.isEmpty(); next = idsAfter(next.getLast())) {
                 var rows = auditApi.facts(list, new IdList(next), after, AuditApi.PAGE_SIZE_MAX);
                 if (!rows.isEmpty()) {

@@ -60,7 +60,8 @@ final class SaleAudit {
             case "SCHEDULED" ->
                     sale.available() == null
                             || sale.available() <= (matching == null ? 0 : matching.earmarked());
-            case "OPEN", "CLOSING", "SETTLED" -> matching != null && matching.allotted() >= sale.quantity();
+            case "OPEN", "CLOSING", "SETTLED" ->
+                    matching != null && matching.allotted() >= sale.quantity();
             case "CLOSED" -> units == null;
             default -> true;
         };

@@ -101,7 +101,8 @@ class ScheduledAuditJob {
         }
     }
 
-    /// A rule cannot be checked while a service restarts, which does not indicate inconsistent data.
+    /// A rule cannot be checked while a service restarts, which does not indicate inconsistent
+    /// data.
     private static void log(Check check) {
         boolean isBroken = AuditCheckpointRepository.hasRun(check);
         log.atLevel(isBroken ? Level.ERROR : Level.WARN)

@@ -132,7 +132,8 @@ class ShopAudit {
                         yield FactFilter.of(changed);
                     }
                 };
-        auditProgressTracker.expectOrders(scope instanceof AuditScope.Everything ? sagas.count() : changed.size());
+        auditProgressTracker.expectOrders(
+                scope instanceof AuditScope.Everything ? sagas.count() : changed.size());
         var reader = new FactReader(clients, authorization);
         checks.addAll(compare(reader, scope, filter, pageSize, lag, auditProgressTracker));
         auditProgressTracker.allOrdersDone();

@@ -109,7 +109,8 @@ class DeadLettersController {
         return new DeadLetterPage(content, PageOf.of(content, paging, total).page(), unavailable);
     }
 
-    /// All letters up to the end of the requested page may come from one service, so that many are fetched from each.
+    /// All letters up to the end of the requested page may come from one service, so that many are
+    /// fetched from each.
     private static List<PageOf<DeadLetterView>> fetchPagesThrough(
             Paging paging, Function<Paging, PageOf<DeadLetterView>> service) {
         long needed = paging.offset() + paging.size();

@@ -3,9 +3,9 @@ package com.winemall.orchestrator.repair;
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
 import com.winemall.audit.RepairService;
+import com.winemall.audit.order.OrderRepairApi.OrderAndMoney;
 import com.winemall.audit.order.OrderSnapshot;
 import com.winemall.audit.order.OrderSnapshot.Keeping;
-import com.winemall.audit.order.OrderRepairApi.OrderAndMoney;
 import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CancelReason;
@@ -97,7 +97,8 @@ class OrderRepair implements Repair {
             boolean isRefundPlausible =
                     order.keeping() == Keeping.RECORD_REFUND
                             && (order.hasLeft() || !isEverything(order, stock.alreadyReturned()));
-            if (!stock.missing().isEmpty() || (!stock.alreadyReturned().isEmpty() && !isRefundPlausible)) {
+            if (!stock.missing().isEmpty()
+                    || (!stock.alreadyReturned().isEmpty() && !isRefundPlausible)) {
                 return Optional.empty();
             }
             List<RepairStep> steps = new ArrayList<>();
@@ -162,15 +163,18 @@ class OrderRepair implements Repair {
             return steps;
         }
 
-        /// The stock comes first, because restoring it can still fail. If a later call fails, the audit
-        /// finds what is left to do.
+        /// The stock comes first, because restoring it can still fail. If a later call fails, the
+        /// audit finds what is left to do.
         private void keep(OrderSnapshot order, List<OrderId> displaced) {
             var stock = participants.restoreStock(order, displaced, false);
             if (!stock.missing().isEmpty()) {
                 throw RepairService.outdated();
             }
             for (var later : displaced) {
-                endPlan(later, participants.find(later), RepairTexts.apologyToLaterBuyer(currentSettings.get()))
+                endPlan(
+                                later,
+                                participants.find(later),
+                                RepairTexts.apologyToLaterBuyer(currentSettings.get()))
                         .ifPresent(plan -> plan.action().run());
             }
             participants.restoreRedemption(order, false);
@@ -226,7 +230,8 @@ class OrderRepair implements Repair {
                                     endedBy == null ? message : null,
                                     clock.instant())
                             .without(order == null ? null : order.writtenOff());
-            sagas.cancelPaused(placed, cancellation, order == null ? 0 : order.sagaVersion(), operator);
+            sagas.cancelPaused(
+                    placed, cancellation, order == null ? 0 : order.sagaVersion(), operator);
             participants.endOrder(placed.orderId(), placed.customerId(), placed.lines(), message);
             sagas.compensate(placed.orderId(), operator);
         }

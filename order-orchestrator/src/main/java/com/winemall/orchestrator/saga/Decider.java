@@ -104,7 +104,8 @@ public final class Decider {
         var transition = new Transition(saga, definitionOf(saga), times, now);
         return switch (message) {
             case ReplyReceived(HoldAdjusted reply) -> HoldAdjustments.confirmed(saga, reply, now);
-            case ReplyReceived(CouponReturned reply) when HoldAdjustments.isForLapsedCoupon(reply) ->
+            case ReplyReceived(CouponReturned reply)
+                    when HoldAdjustments.isForLapsedCoupon(reply) ->
                     HoldAdjustments.couponReturned(saga, reply, now);
             case EventReceived(OrderAdjusted event) -> HoldAdjustments.requested(saga, event, now);
             case ReplyReceived(StockTaken reply) -> onStockTaken(saga, transition, reply);
@@ -152,8 +153,10 @@ public final class Decider {
                 transition.completed(reply);
             }
             case CouponRejected(_, _, var problem) ->
-                    transition.rejected(reply, CancelReason.PROMO_CODE_REJECTED, List.of(), problem);
-            case StockLost _ -> transition.rejected(reply, CancelReason.STOCK_LOST, List.of(), null);
+                    transition.rejected(
+                            reply, CancelReason.PROMO_CODE_REJECTED, List.of(), problem);
+            case StockLost _ ->
+                    transition.rejected(reply, CancelReason.STOCK_LOST, List.of(), null);
             case StockReleased _, StockReturned _, CouponReturned _ ->
                     transition.compensated(reply);
             case HoldAdjusted _, StockTaken _ ->
@@ -174,7 +177,8 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// Returns the coupon's discount, or the whole subtotal if the remainder would be below the payment provider's minimum charge. The delivery cost is never waived.
+    /// Returns the coupon's discount, or the whole subtotal if the remainder would be below the
+    /// payment provider's minimum charge. The delivery cost is never waived.
     private long discount(Saga saga, long couponDiscount) {
         long remainder = saga.subtotal() - couponDiscount + saga.deliveryCost();
         return remainder < charges.chargeMin() ? saga.subtotal() : couponDiscount;
@@ -313,7 +317,8 @@ public final class Decider {
         return transition.changed();
     }
 
-    private static Decision onOperatorRequest(Saga saga, Transition transition, OperatorRequest request) {
+    private static Decision onOperatorRequest(
+            Saga saga, Transition transition, OperatorRequest request) {
         boolean isAllowed =
                 switch (request.action()) {
                     case RETRY -> saga.pending() != null && !saga.paused();

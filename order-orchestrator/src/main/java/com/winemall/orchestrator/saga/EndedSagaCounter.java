@@ -37,7 +37,10 @@ public class EndedSagaCounter {
         countsByMinute.tailMap(current, false).clear();
         // The minute before the last counted one is read again, because a transaction may have
         // taken its timestamp in that minute and committed later.
-        var from = countsByMinute.isEmpty() ? first : countsByMinute.lastKey().minus(Duration.ofMinutes(1));
+        var from =
+                countsByMinute.isEmpty()
+                        ? first
+                        : countsByMinute.lastKey().minus(Duration.ofMinutes(1));
         var since = from.isBefore(first) ? first : from;
         for (var at = since; !at.isAfter(current); at = at.plus(Duration.ofMinutes(1))) {
             countsByMinute.put(at, new Minute(at, 0, 0, 0, 0));

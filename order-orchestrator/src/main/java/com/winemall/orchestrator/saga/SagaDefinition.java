@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /// @param canceled the final milestone once all steps are compensated
 public record SagaDefinition(String name, int version, List<Stage> stages, Milestone canceled) {
 
-    /// @throws IllegalArgumentException if a step after the pivot may be rejected, if two steps have
-    ///   the same name, or if the last stage is a step
+    /// @throws IllegalArgumentException if a step after the pivot may be rejected, if two steps
+    ///   have the same name, or if the last stage is a step
     public SagaDefinition {
         stages = List.copyOf(stages);
         var steps = steps(stages);

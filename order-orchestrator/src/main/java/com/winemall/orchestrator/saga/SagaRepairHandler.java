@@ -75,7 +75,8 @@ public class SagaRepairHandler {
     /// cancel it, which would otherwise compensate only the recorded steps.
     ///
     /// @param seenVersion the version of the last outcome that the order applied
-    public void cancelPaused(OrderPlaced order, Cancellation cancellation, long seenVersion, String actor) {
+    public void cancelPaused(
+            OrderPlaced order, Cancellation cancellation, long seenVersion, String actor) {
         var now = clock.instant();
         var paused = reset(findOrStart(order, now), seenVersion);
         var transition = new Transition(paused, decider.definitionOf(paused), times, now);
@@ -91,7 +92,8 @@ public class SagaRepairHandler {
 
     /// Sends the compensations that [#cancelPaused] has prepared.
     public void compensate(OrderId id, String actor) {
-        operatorHandler.handle(new OperatorRequest(id, OperatorAction.RESUME, actor, REPAIR_NOTE, null));
+        operatorHandler.handle(
+                new OperatorRequest(id, OperatorAction.RESUME, actor, REPAIR_NOTE, null));
     }
 
     private Saga findOrStart(OrderPlaced order, Instant now) {

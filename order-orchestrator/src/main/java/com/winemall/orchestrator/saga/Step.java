@@ -53,7 +53,8 @@ public record Step(
     public enum Kind {
         /// A read-only check. It may be rejected, and needs no compensation.
         CHECK,
-        /// A compensatable transaction. It may be rejected, and is compensated if a later step fails.
+        /// A compensatable transaction. It may be rejected, and is compensated if a later step
+        /// fails.
         COMPENSATABLE,
         /// The pivot transaction: the last step that may be rejected.
         PIVOT,

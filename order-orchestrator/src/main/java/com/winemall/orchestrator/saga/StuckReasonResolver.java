@@ -89,7 +89,8 @@ public class StuckReasonResolver {
             facts.add("sent %d times".formatted(pending.attempts()));
             metrics.recentDurations(step.name(), pending.direction()).ifPresent(facts::add);
         }
-        lagByParticipant.computeIfAbsent(
+        lagByParticipant
+                .computeIfAbsent(
                         step.participant(), participant -> lag.of(participant, command.topic()))
                 .ifPresent(facts::add);
         if (isBackordered || pending.attempts() >= ALERT_AFTER_ATTEMPTS) {

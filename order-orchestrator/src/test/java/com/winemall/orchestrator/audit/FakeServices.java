@@ -4,13 +4,13 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.audit.Check;
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
-import com.winemall.audit.order.OrderFindings;
 import com.winemall.audit.order.NoticedDataLoss;
+import com.winemall.audit.order.OrderFindings;
 import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
-import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.OrderEmails;
+import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.starter.clients.Instances;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
@@ -97,7 +97,8 @@ final class FakeServices implements AutoCloseable {
                 "/orders/audit/findings",
                 exchange -> {
                     audited.addAll(
-                            JSON.readValue(exchange.getRequestBody(), OrderFindings.class).audited());
+                            JSON.readValue(exchange.getRequestBody(), OrderFindings.class)
+                                    .audited());
                     respond(exchange, new byte[0]);
                 });
         server.createContext(

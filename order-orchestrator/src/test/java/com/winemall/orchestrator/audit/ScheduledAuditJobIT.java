@@ -461,7 +461,8 @@ class ScheduledAuditJobIT {
     /// Leaves the next audit due after the interval.
     private void runsWithoutResult() {
         becomesDue();
-        auditLeaseRepository.finish(auditLeaseRepository.claim(true, QUIET).orElseThrow(), INTERVAL);
+        auditLeaseRepository.finish(
+                auditLeaseRepository.claim(true, QUIET).orElseThrow(), INTERVAL);
     }
 
     private Duration dueIn() {

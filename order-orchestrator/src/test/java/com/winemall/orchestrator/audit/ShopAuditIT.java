@@ -23,8 +23,8 @@ import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
-import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.OrderEmails;
+import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.ReadModelAudit.Items;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.test.TestClock;
@@ -359,7 +359,8 @@ class ShopAuditIT {
 
         services.knows(orderIs(order, "STOCK_OUT"));
 
-        assertThat(straysFoundIn(auditCheckpointRepository.everything())).containsExactly(order.orderId().value());
+        assertThat(straysFoundIn(auditCheckpointRepository.everything()))
+                .containsExactly(order.orderId().value());
     }
 
     @Test
@@ -528,7 +529,10 @@ class ShopAuditIT {
 
         var usual = audit(5_000);
         var strict =
-                shopAudit().run("Bearer of an operator", auditCheckpointRepository.everythingAfter(Set.of(loss)));
+                shopAudit()
+                        .run(
+                                "Bearer of an operator",
+                                auditCheckpointRepository.everythingAfter(Set.of(loss)));
 
         for (var rule : List.of(AuditRule.ORDER_MATCHES_SAGA, AuditRule.SHIPMENT_IS_IN_SYNC)) {
             assertThat(find(usual, rule).holds()).isTrue();
@@ -570,7 +574,8 @@ class ShopAuditIT {
     }
 
     private List<Check> audit(int pageSize) {
-        return shopAudit().run("Bearer of an operator", auditCheckpointRepository.everything(), pageSize);
+        return shopAudit()
+                .run("Bearer of an operator", auditCheckpointRepository.everything(), pageSize);
     }
 
     /// Runs and stores an audit, and returns the orders that have ended and hold stock.

@@ -159,7 +159,8 @@ class BankStatementController {
         var sheet = sheetOf(mapped, rows, submitted);
         var statement = sheet.read();
         choices.save(mapped);
-        var answered = sheet.questions().stream().filter(it -> submitted.containsKey(it.id())).toList();
+        var answered =
+                sheet.questions().stream().filter(it -> submitted.containsKey(it.id())).toList();
         mapped.fingerprint().ifPresent(it -> savedAnswers.store(it, answered));
         return statement;
     }

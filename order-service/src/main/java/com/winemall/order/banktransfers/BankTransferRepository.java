@@ -183,7 +183,9 @@ class BankTransferRepository implements RetentionPolicyProvider {
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
                 RetentionPolicy.forTable(
-                        "bank_transfer", "uploaded_at < :before and booked_on < :before", RETENTION),
+                        "bank_transfer",
+                        "uploaded_at < :before and booked_on < :before",
+                        RETENTION),
                 RetentionPolicy.removedBy((_, _, _) -> eraseFormerCustomers(), Duration.ZERO));
     }
 

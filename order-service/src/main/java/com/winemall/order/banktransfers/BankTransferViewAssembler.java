@@ -129,8 +129,8 @@ class BankTransferViewAssembler {
     /// @param secondUploadedBy the staff member who uploaded that later file
     /// @param wholeAmount the booked amount, in minor units of `currency`, if `amount` is only this
     ///   order's part of it
-    /// @param notCountedReason why the transfer cannot be recorded. `BATCH` is a batch booking whose
-    ///   individual amounts are missing or do not add up
+    /// @param notCountedReason why the transfer cannot be recorded. `BATCH` is a batch booking
+    ///   whose individual amounts are missing or do not add up
     /// @param orderId the matched order's ID
     /// @param customerId the matched order's customer ID
     /// @param matchedBy how the transfer was matched to the order

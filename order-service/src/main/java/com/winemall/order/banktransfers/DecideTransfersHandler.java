@@ -137,10 +137,12 @@ class DecideTransfersHandler {
     TransferResult dismiss(BankTransfer snapshot, Caller caller) {
         if (snapshot.decision() != null) {
             return TransferResult.of(
-                    snapshot, snapshot.state() == State.DISMISSED ? Result.UNCHANGED : Result.CHANGED);
+                    snapshot,
+                    snapshot.state() == State.DISMISSED ? Result.UNCHANGED : Result.CHANGED);
         }
         var decision = new Decision(caller.name(), clock.instant(), null);
-        return withConflictOfInterestCheck(snapshot, caller, () -> change(snapshot, decision, caller));
+        return withConflictOfInterestCheck(
+                snapshot, caller, () -> change(snapshot, decision, caller));
     }
 
     TransferResult reopen(BankTransfer snapshot, Caller caller) {
@@ -152,10 +154,12 @@ class DecideTransfersHandler {
     }
 
     /// @param dismissal the dismissal, or null to reopen the transfer
-    private TransferResult change(BankTransfer snapshot, @Nullable Decision dismissal, Caller caller) {
+    private TransferResult change(
+            BankTransfer snapshot, @Nullable Decision dismissal, Caller caller) {
         return Objects.requireNonNull(
                 transaction.execute(_ ->
-                        whileUnchanged(snapshot, it -> store(it.dismissed(dismissal), null, caller))));
+                        whileUnchanged(
+                                snapshot, it -> store(it.dismissed(dismissal), null, caller))));
     }
 
     /// Takes the step under the lock, unless a colleague has decided since the checks were made.
@@ -164,7 +168,8 @@ class DecideTransfersHandler {
         transfers.lock();
         return transfers.withIds(List.of(snapshot.id())).stream()
                 .filter(it ->
-                        it.state() == snapshot.state() && Objects.equals(it.match(), snapshot.match()))
+                        it.state() == snapshot.state()
+                                && Objects.equals(it.match(), snapshot.match()))
                 .findAny()
                 .map(step)
                 .orElseGet(() -> TransferResult.of(snapshot, Result.CHANGED));

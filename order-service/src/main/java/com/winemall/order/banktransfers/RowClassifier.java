@@ -92,7 +92,8 @@ final class RowClassifier {
                             .map(MatchResult::group)
                             .collect(Collectors.joining(" "));
             questions.add(
-                    question(id(Subject.ROW, words), Subject.ROW, "", words, true, ROW_KINDS, null));
+                    question(
+                            id(Subject.ROW, words), Subject.ROW, "", words, true, ROW_KINDS, null));
         }
         return questions;
     }

@@ -308,7 +308,9 @@ class UploadStatementHandler {
         }
 
         List<Order> paidTogether() {
-            return notCountedReason == null ? named.paidTogetherBy(item.line().amount()) : List.of();
+            return notCountedReason == null
+                    ? named.paidTogetherBy(item.line().amount())
+                    : List.of();
         }
 
         boolean needsProposal() {

@@ -33,8 +33,7 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
     /// Returns whether both names mean the same carrier.
     boolean areSame(String name, String other) {
         return name.equalsIgnoreCase(other)
-                || carriers.values().stream()
-                        .anyMatch(it -> it.hasName(name) && it.hasName(other));
+                || carriers.values().stream().anyMatch(it -> it.hasName(name) && it.hasName(other));
     }
 
     List<String> namesIn(String country) {
@@ -62,7 +61,9 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
         }
 
         boolean hasName(String name) {
-            return names.stream().anyMatch(it -> withoutSeparators(it).equalsIgnoreCase(withoutSeparators(name)));
+            return names.stream()
+                    .anyMatch(
+                            it -> withoutSeparators(it).equalsIgnoreCase(withoutSeparators(name)));
         }
 
         /// Returns the link to the tracking page. Labels print numbers in groups, but tracking

@@ -51,7 +51,8 @@ final class DuplicateTrackingNumberDetector {
                         : order.handover().shipment().trackingNumbers();
         return numbers.stream()
                 .filter(it -> !existing.contains(it))
-                .flatMap(it -> orders.getOrDefault(TrackingNumbers.normalize(it), List.of()).stream())
+                .flatMap(it ->
+                        orders.getOrDefault(TrackingNumbers.normalize(it), List.of()).stream())
                 .filter(other -> !haveSameDestination(order, other))
                 .findFirst();
     }

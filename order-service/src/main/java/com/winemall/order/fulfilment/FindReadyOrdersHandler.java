@@ -38,6 +38,8 @@ class FindReadyOrdersHandler {
     /// @return empty if this member of staff has looked up too many codes
     Optional<List<Order>> handle(String code, CustomerId staffId) {
         var limit = limits.computeIfAbsent(staffId, _ -> RateLimiter.of("pickup-codes", LIMIT));
-        return limit.acquirePermission() ? Optional.of(orders.findByPickupCode(code)) : Optional.empty();
+        return limit.acquirePermission()
+                ? Optional.of(orders.findByPickupCode(code))
+                : Optional.empty();
     }
 }

@@ -116,7 +116,8 @@ class FulfilmentController {
     })
     @PutMapping("/api/orders/{id}/fulfilment")
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
-        var requested = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
+        var requested =
+                body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
         var outcome =
                 checkouts.change(
                         new OrderId(id), caller.id(), it -> it.fulfilment().choose(requested));
@@ -201,9 +202,13 @@ class FulfilmentController {
     @PutMapping("/api/orders/{id}/delivery-method")
     OrderView switchMethod(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
-        var requested = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
+        var requested =
+                body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
         var order =
-                orderOrThrow(id, orderChanges.change(new OrderId(id), it -> it.fulfilment().switchTo(requested)));
+                orderOrThrow(
+                        id,
+                        orderChanges.change(
+                                new OrderId(id), it -> it.fulfilment().switchTo(requested)));
         log.atInfo()
                 .addKeyValue("orderId", id)
                 .addKeyValue("callerId", caller.id())

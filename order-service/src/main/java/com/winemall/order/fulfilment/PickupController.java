@@ -73,7 +73,8 @@ class PickupController {
                     """)
     @RolesAllowed("CELLAR")
     @GetMapping("/api/pickups")
-    List<OrderView> findByPickupCode(Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
+    List<OrderView> findByPickupCode(
+            Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
         return finding
                 .handle(digitsOf(code), caller.id())
                 .orElseThrow(() ->
@@ -169,7 +170,9 @@ class PickupController {
     }
 
     private void recordPayment(UUID id, String code, NewEntry entry) {
-        var order = orderOrThrow(id, recording.handle(new OrderId(id), it -> it.payAtPickup(code, entry)));
+        var order =
+                orderOrThrow(
+                        id, recording.handle(new OrderId(id), it -> it.payAtPickup(code, entry)));
         if (order.status() == OrderStatus.PAYING) {
             throw OrderProblem.rejected(
                     CommonProblem.SERVICE_UNAVAILABLE,

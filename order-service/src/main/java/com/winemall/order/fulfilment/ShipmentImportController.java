@@ -111,7 +111,8 @@ class ShipmentImportController {
             var error = validationErrorOf(row, matching);
             var id = matching.size() == 1 ? matching.getFirst() : null;
             if (error == null) {
-                consignments.computeIfAbsent(
+                consignments
+                        .computeIfAbsent(
                                 new Consignment(matching.getFirst(), row.carrier()),
                                 _ -> new ArrayList<>())
                         .add(row);
@@ -120,7 +121,9 @@ class ShipmentImportController {
             }
         }
         orderChanges.changeAll(
-                consignments.keySet().stream().map(Consignment::orderId).collect(Collectors.toSet()),
+                consignments.keySet().stream()
+                        .map(Consignment::orderId)
+                        .collect(Collectors.toSet()),
                 batch -> results.addAll(ship(batch, consignments)));
         results.sort(Comparator.comparingInt(ImportedParcel::row));
         long shipped =
@@ -137,7 +140,8 @@ class ShipmentImportController {
         return new ImportedShipments(shipped, results, mapped.columnsLeftOut());
     }
 
-    private static @Nullable Result validationErrorOf(TrackingFile.Row row, List<OrderId> matching) {
+    private static @Nullable Result validationErrorOf(
+            TrackingFile.Row row, List<OrderId> matching) {
         if (matching.size() != 1) {
             return matching.isEmpty() ? Result.UNKNOWN_ORDER : Result.AMBIGUOUS_ORDER;
         }
@@ -157,11 +161,14 @@ class ShipmentImportController {
                         list,
                         numbersIn(consignments.values().stream().flatMap(List::stream).toList()),
                         clock.instant());
-        consignments.forEach((it, rows) -> duplicateTrackingNumberDetector.add(batch.get(it.orderId()).order(), numbersIn(rows)));
+        consignments.forEach((it, rows) ->
+                duplicateTrackingNumberDetector.add(
+                        batch.get(it.orderId()).order(), numbersIn(rows)));
         List<ImportedParcel> results = new ArrayList<>();
         consignments.forEach((it, rows) -> {
             var locked = batch.get(it.orderId());
-            var result = ship(locked, it.carrier(), numbersIn(rows), duplicateTrackingNumberDetector);
+            var result =
+                    ship(locked, it.carrier(), numbersIn(rows), duplicateTrackingNumberDetector);
             rows.forEach(row ->
                     results.add(
                             ImportedParcel.of(row, result, it.orderId(), locked.order().status())));

@@ -67,7 +67,8 @@ final class TrackingFile {
                 Stream.of(headings)
                         .flatMap(it ->
                                 texts.inAllLanguages("heading." + it).byCode().values().stream());
-        return Stream.concat(Stream.of(list.split(",", -1)), packingListHeadings).toArray(String[]::new);
+        return Stream.concat(Stream.of(list.split(",", -1)), packingListHeadings)
+                .toArray(String[]::new);
     }
 
     /// @param carrier the default carrier for rows without one; may be empty

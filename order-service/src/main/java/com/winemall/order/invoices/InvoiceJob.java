@@ -120,7 +120,8 @@ class InvoiceJob extends Worker {
 
     /// @return whether nothing is left to do
     private boolean catchUp() {
-        while (isRunning() && lowLoad.isAt(clock.instant(), changes.last(), spikeDetector.isActive())) {
+        while (isRunning()
+                && lowLoad.isAt(clock.instant(), changes.last(), spikeDetector.isActive())) {
             var task = tasks.claimNext(clock.instant()).orElse(null);
             if (task == null && !transaction.execute(_ -> readChanges())) {
                 return true;

@@ -36,11 +36,13 @@ public class CancelOrderHandler {
     /// end.
     ///
     /// @param isAllowed whether the caller may cancel this order
-    /// @param cancellationOf the function that creates the cancellation, with its reason and notes, from
-    ///   the locked order
+    /// @param cancellationOf the function that creates the cancellation, with its reason and notes,
+    ///   from the locked order
     /// @return empty if there is no such order, or the caller may not cancel it
     public Optional<CancellationOutcome> handle(
-            OrderId id, Predicate<Order> isAllowed, Function<Order, Order.Cancellation> cancellationOf) {
+            OrderId id,
+            Predicate<Order> isAllowed,
+            Function<Order, Order.Cancellation> cancellationOf) {
         Function<LockedOrder, CancellationOutcome> cancel =
                 it -> it.cancel(cancellationOf.apply(it.order()));
         var outcome = orderChanges.change(id, isAllowed, cancel);

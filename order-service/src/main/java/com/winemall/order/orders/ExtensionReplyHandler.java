@@ -31,7 +31,9 @@ public class ExtensionReplyHandler {
         var ids = reports.stream().map(WinnerNotified::orderId).collect(Collectors.toSet());
         orderChanges.changeAll(
                 ids,
-                batch -> reports.forEach(it -> batch.get(it.orderId()).deadlines().winnerNotified(it.at())));
+                batch ->
+                        reports.forEach(
+                                it -> batch.get(it.orderId()).deadlines().winnerNotified(it.at())));
     }
 
     private static void apply(OrderBatch batch, ExtensionReply reply) {

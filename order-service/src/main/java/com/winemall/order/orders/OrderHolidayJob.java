@@ -14,7 +14,8 @@ class OrderHolidayJob implements PollingJob {
     private final OrderRepository orders;
     private final OrderChangeService orderChanges;
 
-    OrderHolidayJob(ShopCalendar calendar, OrderRepository orders, OrderChangeService orderChanges) {
+    OrderHolidayJob(
+            ShopCalendar calendar, OrderRepository orders, OrderChangeService orderChanges) {
         this.calendar = calendar;
         this.orders = orders;
         this.orderChanges = orderChanges;

@@ -137,8 +137,7 @@ public class OrderLimitPolicy {
                         limits.lapsedOrdersMax(),
                         clock.instant().minus(OFFLINE_LAPSE_WINDOW));
         if (before.lapsedAt() != null) {
-            return Optional.of(
-                    new Outcome.Paused(before.lapsedAt().plus(OFFLINE_LAPSE_WINDOW)));
+            return Optional.of(new Outcome.Paused(before.lapsedAt().plus(OFFLINE_LAPSE_WINDOW)));
         }
         if (GRANTED.contains(order.origin())) {
             return Optional.empty();
@@ -156,7 +155,8 @@ public class OrderLimitPolicy {
         }
         var limit =
                 new Bottles(
-                        raisedLimits.of(customer)
+                        raisedLimits
+                                .of(customer)
                                 .map(it -> Math.max(ofShop, it.bottlesMax()))
                                 .orElse(ofShop));
         return Optional.of(limit).filter(bottles::exceeds);
@@ -168,7 +168,8 @@ public class OrderLimitPolicy {
 
     /// Returns the most units that an order of one wine could have without this rejection.
     Units unitsWithin(Outcome.TooManyUnpaid rejection, Order order) {
-        var remaining = new Bottles(Math.max(0, rejection.limit().count() - rejection.bottles().count()));
+        var remaining =
+                new Bottles(Math.max(0, rejection.limit().count() - rejection.bottles().count()));
         return remaining.toUnits(packSizes.of(order.lines().getFirst().productId()));
     }
 

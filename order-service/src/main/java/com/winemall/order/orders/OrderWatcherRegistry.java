@@ -36,7 +36,8 @@ public class OrderWatcherRegistry implements OrderChangeListener {
     ///
     /// @param current the current state of the order
     public Watch watch(Order current, Predicate<Order> awaited) {
-        return watch(current.id(), order -> order.version() > current.version() && awaited.test(order));
+        return watch(
+                current.id(), order -> order.version() > current.version() && awaited.test(order));
     }
 
     /// Waits for a newer version of the order that matches the predicate. It returns at once if

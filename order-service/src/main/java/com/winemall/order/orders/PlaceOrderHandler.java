@@ -169,9 +169,10 @@ public class PlaceOrderHandler implements CommitOwner {
     }
 
     private StoredResponse findStored(StoredResponse response) {
-        return idempotencyKeyRepository.find(response.key())
-                .orElseThrow(
-                        () -> new IllegalStateException("no stored response for " + response.key()));
+        return idempotencyKeyRepository
+                .find(response.key())
+                .orElseThrow(() ->
+                        new IllegalStateException("no stored response for " + response.key()));
     }
 
     @Override

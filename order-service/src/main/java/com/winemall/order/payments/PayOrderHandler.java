@@ -104,7 +104,9 @@ public class PayOrderHandler {
         var payment = attempt.payment();
         if (payment == null) {
             return rejection(attempt.order())
-                    .or(() -> PaymentRules.totalIncreaseRejection(attempt.order(), command.shownTotal()))
+                    .or(() ->
+                            PaymentRules.totalIncreaseRejection(
+                                    attempt.order(), command.shownTotal()))
                     .map(Outcome.class::cast)
                     .orElseGet(Outcome.Busy::new);
         }
@@ -122,7 +124,8 @@ public class PayOrderHandler {
                                 ? new Outcome.ActionRequired(order, url)
                                 : new Outcome.WindowClosed(order);
                 case NotProcessed _ -> new Outcome.Unavailable(order);
-                case Authorized _, Charged _ -> new Outcome.Accepted(watch.await(captureWait, order));
+                case Authorized _, Charged _ ->
+                        new Outcome.Accepted(watch.await(captureWait, order));
                 // PaymentJob queries the provider again later.
                 case Unknown _ -> new Outcome.Accepted(order);
             };

@@ -32,7 +32,9 @@ class PaymentGauges {
         this.latest = gauges.poll(Duration.ofSeconds(5), List.of(), payments::countInFlight);
         this.clock = clock;
         for (var status : AT_THE_PROVIDER) {
-            Gauge.builder("winemall.payment.in.flight", () -> of(status, InFlightPayments::payments))
+            Gauge.builder(
+                            "winemall.payment.in.flight",
+                            () -> of(status, InFlightPayments::payments))
                     .description("payments with a pending provider request")
                     .tag("status", status.name())
                     .register(meters);

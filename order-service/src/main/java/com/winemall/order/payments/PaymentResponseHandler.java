@@ -3,12 +3,11 @@ package com.winemall.order.payments;
 import com.winemall.order.orders.CheckoutGroupCommitter;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.Payment;
-import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.rules.LockedOrder;
-import com.winemall.starter.database.commit.GroupCommit;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -45,7 +44,10 @@ class PaymentResponseHandler {
                     .log("stale payment result ignored");
             return Optional.empty();
         }
-        meters.counter("winemall.payment.responses", "response", response.getClass().getSimpleName())
+        meters.counter(
+                        "winemall.payment.responses",
+                        "response",
+                        response.getClass().getSimpleName())
                 .increment();
         boolean needsAttention =
                 response instanceof Unknown

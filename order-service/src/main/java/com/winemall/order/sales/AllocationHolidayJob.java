@@ -15,7 +15,8 @@ class AllocationHolidayJob implements PollingJob {
     private final SaleRepository sales;
     private final SaleChangeService saleChanges;
 
-    AllocationHolidayJob(ShopCalendar calendar, SaleRepository sales, SaleChangeService saleChanges) {
+    AllocationHolidayJob(
+            ShopCalendar calendar, SaleRepository sales, SaleChangeService saleChanges) {
         this.calendar = calendar;
         this.sales = sales;
         this.saleChanges = saleChanges;

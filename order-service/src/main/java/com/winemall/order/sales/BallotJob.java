@@ -107,7 +107,8 @@ class BallotJob implements PollingJob {
 
     private void change(SaleId id, Function<LockedBallot, Ballot> rule) {
         var before = ballots.recordsOf(id).progress().step();
-        saleChanges.changeOffer(
+        saleChanges
+                .changeOffer(
                         id,
                         offer ->
                                 rule.apply(new LockedBallot(offer, SIZES, receipts::ofList)).step())

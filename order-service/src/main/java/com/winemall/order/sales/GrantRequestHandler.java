@@ -50,8 +50,8 @@ public class GrantRequestHandler {
     /// @param orderId the ID for the new order
     public Outcome handle(SaleId saleId, UUID requestId, int quantity, OrderId orderId) {
         // The release is locked, so that its cancellation either sees the order or prevents it.
-        return saleChanges.change(
-                        saleId, locked -> grant(locked.current(), requestId, quantity, orderId))
+        return saleChanges
+                .change(saleId, locked -> grant(locked.current(), requestId, quantity, orderId))
                 .orElseGet(Outcome.NotFound::new);
     }
 

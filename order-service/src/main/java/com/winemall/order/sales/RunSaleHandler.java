@@ -173,7 +173,8 @@ public class RunSaleHandler {
                     return item.isPresent()
                             ? Optional.empty()
                             : Optional.of(
-                                    new SaleRejection.WrongStatus("The wine has just left the sale"));
+                                    new SaleRejection.WrongStatus(
+                                            "The wine has just left the sale"));
                 });
     }
 
@@ -205,7 +206,8 @@ public class RunSaleHandler {
     /// The pool is changed outside a transaction, so that Redis has changed when this returns. If
     /// the release ends meanwhile, its pool stays closed.
     private Optional<Outcome> whileOpen(SaleId id, String logMessage, Consumer<UUID> command) {
-        return saleChanges.changeOffer(id, locked -> locked.current().leading())
+        return saleChanges
+                .changeOffer(id, locked -> locked.current().leading())
                 .filter(Sale::isRelease)
                 .map(release -> {
                     if (release.status() != SaleStatus.OPEN) {

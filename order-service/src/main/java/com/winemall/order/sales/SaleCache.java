@@ -42,7 +42,8 @@ public class SaleCache implements ChannelListener, SalePaymentMethodLookup {
 
     /// Returns empty if there is no such offer, or it was deleted.
     public Optional<Offer> findOffer(SaleId id) {
-        return offers.get(id, _ -> sales.findOffer(id).filter(it -> it.first().deletedAt() == null));
+        return offers.get(
+                id, _ -> sales.findOffer(id).filter(it -> it.first().deletedAt() == null));
     }
 
     @Override

@@ -272,7 +272,8 @@ public class SaleChangeService {
     private void cancelOrders(LockedSale item) {
         var cancelled = item.effects().cancelledOrders();
         if (!cancelled.isEmpty()) {
-            orderChanges.changeAll(cancelled, batch -> batch.all().forEach(item.cancelling()::applyTo));
+            orderChanges.changeAll(
+                    cancelled, batch -> batch.all().forEach(item.cancelling()::applyTo));
         }
     }
 

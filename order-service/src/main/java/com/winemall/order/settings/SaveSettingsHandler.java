@@ -156,7 +156,8 @@ class SaveSettingsHandler {
     }
 
     private void notifyOfMovedStores(List<PickupStore> moved) {
-        var waiting = orders.awaitingPickupIn(moved.stream().map(it -> new StoreId(it.id())).toList());
+        var waiting =
+                orders.awaitingPickupIn(moved.stream().map(it -> new StoreId(it.id())).toList());
         if (!waiting.isEmpty()) {
             orderChanges.changeAll(
                     waiting,

@@ -392,7 +392,8 @@ class SettingsController {
                 current ->
                         new LegalTexts(
                                 current.texts().terms(),
-                                nextVersion(edit.value(), current.texts().privacy(), current.zone())));
+                                nextVersion(
+                                        edit.value(), current.texts().privacy(), current.zone())));
         return find();
     }
 

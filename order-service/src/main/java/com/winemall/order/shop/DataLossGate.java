@@ -79,7 +79,9 @@ public class DataLossGate extends LoadedAtStart {
     /// That of this service is read from its database.
     Set<NoticedDataLoss> lastDataLosses() {
         Set<NoticedDataLoss> last = new HashSet<>();
-        dataLossService.readLastNoticedAt().ifPresent(at -> last.add(new NoticedDataLoss(ORDERS, at)));
+        dataLossService
+                .readLastNoticedAt()
+                .ifPresent(at -> last.add(new NoticedDataLoss(ORDERS, at)));
         statesByService.forEach((service, state) -> {
             if (state.lastNoticedAt() != null) {
                 last.add(new NoticedDataLoss(service, state.lastNoticedAt()));

@@ -89,7 +89,8 @@ public class HolidayCache implements ChannelListener {
         if (!isLoaded) {
             resync();
         }
-        return Optional.ofNullable(plannedHoliday).filter(it -> it.until().isAfter(clock.instant()));
+        return Optional.ofNullable(plannedHoliday)
+                .filter(it -> it.until().isAfter(clock.instant()));
     }
 
     void set(Holiday holiday) {

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
-import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.orders.OrderChangeService;
@@ -213,7 +213,8 @@ class VatIT {
                 .expect(200);
         assertThat(shop.get(order).text("/conditions/export")).isEqualTo("true");
         var moved = bookingsOf(order);
-        orderChanges.changeAll(Set.of(order), it -> it.all().forEach(LockedOrder::erasePersonalData));
+        orderChanges.changeAll(
+                Set.of(order), it -> it.all().forEach(LockedOrder::erasePersonalData));
 
         assertThat(bookingsOf(order)).isEqualTo(moved).startsWith(before.toArray(Booking[]::new));
         assertThat(sheet("/api/payments/statement", "Payments and refunds", 1, 5, 6, 9, 12, 13))

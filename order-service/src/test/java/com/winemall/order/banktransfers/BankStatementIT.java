@@ -20,10 +20,10 @@ import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
-import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.order.banktransfers.ProwideStatement.Kind;
 import com.winemall.order.banktransfers.ProwideStatement.Transfer;
 import com.winemall.order.orders.MatchedTransferLookup;
@@ -148,7 +148,8 @@ class BankStatementIT {
         var answers = "?answers=%s:CREDIT,%s:DEBIT".formatted(ids.getFirst(), ids.getLast());
         assertThat(counts(send(clerk, answers, file))).isEqualTo("matched 1, debits 1");
 
-        assertThat(counts(upload(clerk, dutchSheet(debit, credit)))).isEqualTo("duplicates 1, debits 1");
+        assertThat(counts(upload(clerk, dutchSheet(debit, credit))))
+                .isEqualTo("duplicates 1, debits 1");
         assertThat(upload(clerk, dutchSheet("Park;Wacht;5;wijn")).text("fileError"))
                 .isEqualTo("UNCONFIRMED_ROW");
         assertThat(listed("OPEN"))
@@ -279,7 +280,8 @@ class BankStatementIT {
         assertThat(confirm(clerk, both, true)).containsExactly("DONE", "DONE");
         assertThat(received(order)).containsExactly(TOTAL, TOTAL);
         assertThat(shop.admin.get(order).number("/offlinePayment/surplus")).isEqualTo(TOTAL);
-        assertThat(counts(upload(clerk, sheet(row, row, row)))).isEqualTo("matched 1, duplicates 2");
+        assertThat(counts(upload(clerk, sheet(row, row, row))))
+                .isEqualTo("matched 1, duplicates 2");
     }
 
     @Test
@@ -496,7 +498,8 @@ class BankStatementIT {
         var future = "Date;Description;Amount;Debit\n%s;Kim;1".formatted(today.plusDays(30));
 
         rejected.assertProblem(400, "INVALID_REQUEST");
-        assertThat(fields(rejected.body(), "fileError", "fileRow")).isEqualTo("UNREADABLE_AMOUNT 3");
+        assertThat(fields(rejected.body(), "fileError", "fileRow"))
+                .isEqualTo("UNREADABLE_AMOUNT 3");
         assertThat(upload(clerk, future.getBytes(UTF_8)).text("fileError"))
                 .isEqualTo("UNREADABLE_DATE");
         assertThat(listed("OPEN")).isEmpty();
@@ -508,7 +511,8 @@ class BankStatementIT {
         var order = awaiting(shop.customer);
         var file = statement().credit(paying(order)).credit(withText("Lee", 5)).inVersion("02");
         upload(clerk, sheet("Kim;" + TOTAL));
-        assertThat(counts(upload(clerk, file))).isEqualTo("unmatched 1, duplicates 1, secondTexts 1");
+        assertThat(counts(upload(clerk, file)))
+                .isEqualTo("unmatched 1, duplicates 1, secondTexts 1");
         try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
             users.send(new CustomerDeleted(shop.customer.id(), 3, TestClock.now()));
         }
@@ -660,7 +664,8 @@ class BankStatementIT {
                 .values("result");
     }
 
-    private static TestResponse assign(Client by, JsonNode transfer, OrderId order, String accepted) {
+    private static TestResponse assign(
+            Client by, JsonNode transfer, OrderId order, String accepted) {
         return by.post(
                 pathOf(transfer) + "/assignment",
                 "{\"orderId\":\"%s\",\"accept\":\"%s\"}".formatted(order, accepted));

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.order.orders.core.rules.BoxRules;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package com.winemall.order.fulfilment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.spreadsheets.XlsxWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -100,7 +100,8 @@ class ShipmentImportIT {
         var order = shop.paid();
         try (var other = new Shop(shop.customer.port())) {
             var otherCustomersOrder = other.paid();
-            var twice = "Order,Tracking number\n%s,7201\n%s,7201".formatted(order, otherCustomersOrder);
+            var twice =
+                    "Order,Tracking number\n%s,7201\n%s,7201".formatted(order, otherCustomersOrder);
             assertThat(upload(twice.getBytes(KOREAN), "CJ").values("result"))
                     .containsExactly("NUMBER_IN_USE", "NUMBER_IN_USE");
             var label =

@@ -22,7 +22,9 @@ class CheckoutGroupCommitterTest {
         var steps =
                 List.of(
                         new Step(
-                                ID, null, it -> it.payment().applyResponse(stored.payment, declined)),
+                                ID,
+                                null,
+                                it -> it.payment().applyResponse(stored.payment, declined)),
                         new Step(ID, CUSTOMER, it -> it.payment().start(CARD).isPresent()));
 
         var results = stored.change(it -> CheckoutGroupCommitter.applyInOrder(steps, it.batch()));

@@ -136,14 +136,16 @@ class PaymentIT {
     /// Fails if a new index covers a column that these steps change (ADR 118).
     @Test
     void the_steps_between_the_start_and_the_capture_are_hot_updates(
-            @Autowired OrderChangeService orderChanges, @Autowired TransactionOperations transactions) {
+            @Autowired OrderChangeService orderChanges,
+            @Autowired TransactionOperations transactions) {
         var order = shop.paymentRequested();
         var committed = new OrderStockCommitted(order, 5, customer.id());
 
         transactions.executeWithoutResult(transaction -> {
             transaction.setRollbackOnly();
             var payment =
-                    orderChanges.change(
+                    orderChanges
+                            .change(
                                     order,
                                     it ->
                                             it.payment()
@@ -152,7 +154,8 @@ class PaymentIT {
                             .orElseThrow();
             long before = samePageUpdatesWithIndexEntries();
 
-            orderChanges.change(order, it -> it.payment().applyResponse(payment, new Authorized("pay_1")));
+            orderChanges.change(
+                    order, it -> it.payment().applyResponse(payment, new Authorized("pay_1")));
             orderChanges.changeAll(Set.of(order), batch -> batch.get(order).apply(committed));
 
             assertThat(payment(order)).isEqualTo("CAPTURING");

@@ -27,10 +27,10 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.redis.WatermarkTracker;
-import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.InMemoryPaymentProvider;
@@ -360,7 +360,8 @@ class AllocationIT {
     void five_thousand_customers_take_their_shares_at_once() {
         warehouse.has(merchant.wine, 5_000);
         plan(5_000, "");
-        var customers = IntStream.range(0, 5_000).mapToObj(i -> users.add("Guest " + i, true)).toList();
+        var customers =
+                IntStream.range(0, 5_000).mapToObj(i -> users.add("Guest " + i, true)).toList();
         csv(
                         "PUT",
                         "",

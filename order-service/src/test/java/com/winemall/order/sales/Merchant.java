@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
+import com.winemall.order.TestResponse;
 import com.winemall.test.TestClock;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -35,12 +35,12 @@ import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.order.AnotherInstance;
-import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.ShortenedTimeouts;
+import com.winemall.order.TestResponse;
 import com.winemall.order.live.GatewayFeed;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.sales.core.sale.SaleTimes;
@@ -140,7 +140,8 @@ class ReleaseSaleIT {
                 .containsExactlyInAnyOrderElementsOf(
                         LongStream.rangeClosed(1, 100).boxed().toList());
         assertThat(admitted.stream().map(TestResponse::caller).distinct()).hasSize(100);
-        assertThat(admitted.stream().map(response -> response.text("orderId")).distinct()).hasSize(100);
+        assertThat(admitted.stream().map(response -> response.text("orderId")).distinct())
+                .hasSize(100);
         assertThat(responses)
                 .filteredOn(response -> response.status() != 201)
                 .extracting(TestResponse::code)

@@ -11,10 +11,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.Order;
@@ -256,7 +256,8 @@ class ReplicatedPostgresIT {
             var sent = Instant.now();
             var response = request.apply(shop.newCustomer());
             if (response.status() != 503) {
-                confirmed.add(new Confirmed(response.expect(success).caller(), sent, Instant.now()));
+                confirmed.add(
+                        new Confirmed(response.expect(success).caller(), sent, Instant.now()));
             }
         }
 

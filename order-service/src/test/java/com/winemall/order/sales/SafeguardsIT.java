@@ -9,10 +9,10 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -154,7 +154,8 @@ class SafeguardsIT {
 
         awaitAsTimePasses()
                 .untilAsserted(() ->
-                        assertThat(shop.admin.get(cancellation).at("notified").asInt()).isEqualTo(2));
+                        assertThat(shop.admin.get(cancellation).at("notified").asInt())
+                                .isEqualTo(2));
     }
 
     @Test

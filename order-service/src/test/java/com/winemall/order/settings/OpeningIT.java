@@ -5,9 +5,9 @@ import static com.winemall.order.Shop.linesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
-import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.starter.settings.SettingsReadModel;
 import java.util.List;
 import java.util.UUID;
@@ -50,8 +50,8 @@ class OpeningIT {
                                 shop.customer.post("/api/orders", ORDER),
                                 shop.customer.post(sale + "/entries", one),
                                 shop.customer.put(sale + "/allocation-requests/me", one)))
-                .allSatisfy(
-                        response -> assertThat(response.expect(409).code()).isEqualTo("SHOP_NOT_OPEN"));
+                .allSatisfy(response ->
+                        assertThat(response.expect(409).code()).isEqualTo("SHOP_NOT_OPEN"));
         var trial = shop.admin.post("/api/orders", ORDER).expect(202);
         assertThat(shop.admin.get("/api/opening").text("/trialOrder/id"))
                 .isEqualTo(trial.text("id"));

@@ -12,9 +12,9 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.payments.reconciliation.ReconciliationJob;
 import com.winemall.starter.database.dataloss.DataLossService;
@@ -169,7 +169,8 @@ class DataLossGateIT {
 
     @Test
     void a_refund_that_was_lost_days_ago_holds_its_order_before_the_stop_ends(
-            @Autowired InMemoryPaymentProvider provider, @Autowired ReconciliationJob reconciliation) {
+            @Autowired InMemoryPaymentProvider provider,
+            @Autowired ReconciliationJob reconciliation) {
         var refunded = shop.paid();
         var intact = shop.paid();
         await().until(() ->
@@ -235,7 +236,8 @@ class DataLossGateIT {
 
     @Test
     void a_new_instance_knows_the_data_losses_of_other_services_before_its_first_request(
-            @Autowired DataLossService dataLossService, @Autowired HeartbeatTopicClient heartbeatTopicClient)
+            @Autowired DataLossService dataLossService,
+            @Autowired HeartbeatTopicClient heartbeatTopicClient)
             throws Exception {
         var starting = new DataLossGate(dataLossService, heartbeatTopicClient);
         publish("product-service", true);

@@ -8,9 +8,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;

@@ -57,7 +57,8 @@ class StockFacts {
                 """);
     }
 
-    /// The units that each planned or open sale has, sold or not. A sale is notified later of what the POS has taken, so these units count, too: for a planned sale, those of the last minute.
+    /// The units that each planned or open sale has, sold or not. A sale is notified later of what
+    /// the POS has taken, so these units count, too: for a planned sale, those of the last minute.
     @Bean
     AuditFacts saleUnits() {
         return new AuditFacts(

@@ -36,7 +36,8 @@ public record Bottling(
     public List<InvalidField> contradictions() {
         List<InvalidField> violations = new ArrayList<>();
         if (nonVintage && vintage != null) {
-            violations.add(new InvalidField("nonVintage", "must be false for a wine with a vintage"));
+            violations.add(
+                    new InvalidField("nonVintage", "must be false for a wine with a vintage"));
         }
         if (lwin != null && lwin.matches(LWIN) && lwin.length() > WINE_DIGITS) {
             int year = digits(lwin, WINE_DIGITS, VINTAGE_DIGITS);
@@ -49,7 +50,8 @@ public record Bottling(
             }
             if (lwin.length() == ALL_DIGITS
                     && digits(lwin, VINTAGE_DIGITS, PACK_DIGITS) != packSize) {
-                violations.add(new InvalidField("lwin", "is for another number of bottles in a case"));
+                violations.add(
+                        new InvalidField("lwin", "is for another number of bottles in a case"));
             }
         }
         return violations;

@@ -8,8 +8,8 @@ import com.winemall.starter.messaging.outbox.Outbox;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Publishes pack sizes for order-service. A polling job does this, so that it makes no
-/// difference whether the size came from a form or from a file.
+/// Publishes pack sizes for order-service. A polling job does this, so that it makes no difference
+/// whether the size came from a form or from a file.
 @Component
 class PackSizeAnnouncementJob implements PollingJob {
 

@@ -31,7 +31,8 @@ public final class PhotoAddresses {
 
     private PhotoAddresses() {}
 
-    /// Returns the addresses in a cell. Other text is returned too, so that it is reported to staff.
+    /// Returns the addresses in a cell. Other text is returned too, so that it is reported to
+    /// staff.
     public static List<String> in(String cell) {
         return SEPARATOR
                 .splitAsStream(cell)

@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.starter.outbound.CallResult.Responded;
 import com.winemall.starter.outbound.CallResult.NoResponse;
+import com.winemall.starter.outbound.CallResult.Responded;
 import com.winemall.starter.outbound.GuardedClient;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.pictures.Photo;
@@ -31,7 +31,8 @@ class PhotoClient implements AutoCloseable {
 
     PhotoClient(PhotoSettings settings, PhotoExecutor executor) {
         this.executor = executor;
-        this.guardedClient = new GuardedClient("photo", settings.privateNetworks(), CONCURRENCY_MAX);
+        this.guardedClient =
+                new GuardedClient("photo", settings.privateNetworks(), CONCURRENCY_MAX);
     }
 
     /// @param timeout the timeout for the whole download, with its redirects

@@ -33,7 +33,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The merchant's own photos of a product. The frontend shows the first one instead of a drawn bottle.
+/// The merchant's own photos of a product. The frontend shows the first one instead of a drawn
+/// bottle.
 @RestController
 @RequestMapping("/api/products/{id}")
 class PhotoController {

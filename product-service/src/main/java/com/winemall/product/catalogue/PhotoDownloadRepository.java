@@ -28,7 +28,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class PhotoDownloadRepository implements RetentionPolicyProvider {
 
-    /// All instances together make at most this many concurrent requests to one host, so a slow host leaves capacity for the others.
+    /// All instances together make at most this many concurrent requests to one host, so a slow
+    /// host leaves capacity for the others.
     private static final int CONCURRENCY_PER_HOST_MAX = 2;
 
     private static final int ROWS_PER_INSERT = 5_000;

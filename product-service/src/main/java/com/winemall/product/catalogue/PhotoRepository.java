@@ -23,14 +23,18 @@ class PhotoRepository {
     private final IdGenerator ids;
 
     PhotoRepository(
-            CatalogueEntryRepository entries, ProductPhotoRepository productPhotoRepository, IdGenerator ids) {
+            CatalogueEntryRepository entries,
+            ProductPhotoRepository productPhotoRepository,
+            IdGenerator ids) {
         this.entries = entries;
         this.productPhotoRepository = productPhotoRepository;
         this.ids = ids;
     }
 
     Optional<Photo> find(ProductId id, String hash) {
-        return productPhotoRepository.findFirstByProductIdAndHash(id.value(), hash).map(ProductPhoto::photo);
+        return productPhotoRepository
+                .findFirstByProductIdAndHash(id.value(), hash)
+                .map(ProductPhoto::photo);
     }
 
     /// Reads a product's photos, and locks the product until the transaction ends. Orders do not
@@ -43,7 +47,8 @@ class PhotoRepository {
             return Optional.empty();
         }
         SequencedMap<String, Photo> photos = new LinkedHashMap<>();
-        productPhotoRepository.findByProductIdOrderByPosition(id.value())
+        productPhotoRepository
+                .findByProductIdOrderByPosition(id.value())
                 .forEach(row -> photos.put(row.hash(), row.photo()));
         return Optional.of(photos);
     }
@@ -56,7 +61,8 @@ class PhotoRepository {
         // positions.
         productPhotoRepository.flush();
         for (int position = 0; position < photos.size(); position++) {
-            productPhotoRepository.saveAndFlush(new ProductPhoto(ids.next(), id, position, photos.get(position)));
+            productPhotoRepository.saveAndFlush(
+                    new ProductPhoto(ids.next(), id, position, photos.get(position)));
         }
     }
 }

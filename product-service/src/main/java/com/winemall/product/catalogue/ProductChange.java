@@ -28,7 +28,8 @@ record ProductChange(ObjectNode fields) {
             }
         });
         if (makesBlend() && fields.hasNonNull(VINTAGE)) {
-            violations.add(new InvalidField(NON_VINTAGE, "must be false for a wine with a vintage"));
+            violations.add(
+                    new InvalidField(NON_VINTAGE, "must be false for a wine with a vintage"));
         }
         return violations;
     }

@@ -283,7 +283,8 @@ class ProductController {
             usage.lock(productIds);
         }
         products.changeAll(changed, clock.instant(), indexing);
-        changed.values().forEach(product -> rejectIfAny(product.wine().bottling().contradictions()));
+        changed.values()
+                .forEach(product -> rejectIfAny(product.wine().bottling().contradictions()));
         if (change.endsPriceCut()) {
             productIds.forEach(formerPrices::markNotEstablished);
         }

@@ -82,7 +82,8 @@ public final class ProductFieldBinder {
             if (text != null) {
                 validator
                         .validateValue(Wine.class, field.declaration().getName(), text)
-                        .forEach(it -> violations.add(new InvalidField(field.name(), it.getMessage())));
+                        .forEach(it ->
+                                violations.add(new InvalidField(field.name(), it.getMessage())));
             }
         }
         return violations;

@@ -9,8 +9,8 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Checks whether customers rely on what a product is: a sale offers it, or an order has it or waits
-/// for it. Orders that were sent count too, because their bottles can be restocked.
+/// Checks whether customers rely on what a product is: a sale offers it, or an order has it or
+/// waits for it. Orders that were sent count too, because their bottles can be restocked.
 @Repository
 public class ProductUsageRepository {
 
@@ -33,8 +33,8 @@ public class ProductUsageRepository {
                 .single();
     }
 
-    /// Whether the page of a sale or of an order shows the product. A rejected order does not count,
-    /// because any customer can place one.
+    /// Whether the page of a sale or of an order shows the product. A rejected order does not
+    /// count, because any customer can place one.
     boolean isDisclosed(ProductId id) {
         return jdbc.sql(
                         """

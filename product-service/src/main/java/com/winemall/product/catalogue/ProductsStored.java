@@ -7,9 +7,9 @@ import java.util.Map;
 public record ProductsStored(
         Map<ProductId, NewProduct> products, boolean areNew, Indexing indexing) {
 
-    /// Determines when the search terms are written, which takes a few milliseconds for each product.
-    /// Until then, a search finds a new product only by the words that were entered, and a changed
-    /// one by its earlier words.
+    /// Determines when the search terms are written, which takes a few milliseconds for each
+    /// product. Until then, a search finds a new product only by the words that were entered, and a
+    /// changed one by its earlier words.
     public enum Indexing {
         NOW,
         BY_JOB

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Provides stock levels to order-service, for replacements, and to notification-service, for all wines. The paths have no route from outside.
+/// Provides stock levels to order-service, for replacements, and to notification-service, for all
+/// wines. The paths have no route from outside.
 @RestController
 class StockLookupController implements StockLookupApi {
 

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The texts of a [Wine] in other languages than English. Requests, responses and files name each one
-/// by its field and its language, such as `nameKo`.
+/// The texts of a [Wine] in other languages than English. Requests, responses and files name each
+/// one by its field and its language, such as `nameKo`.
 ///
 /// @param byLanguage the texts by the code of their language, and then by their field
 public record Translations(Map<String, Map<String, String>> byLanguage) {

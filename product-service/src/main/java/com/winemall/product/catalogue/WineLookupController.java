@@ -10,8 +10,9 @@ import java.time.Clock;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Provides notification-service with the wine details for reminders and announcements (ADR 67). The path
-/// has no route from outside, and it also responds in a shop that shows its wines only to adults.
+/// Provides notification-service with the wine details for reminders and announcements (ADR 67).
+/// The path has no route from outside, and it also responds in a shop that shows its wines only to
+/// adults.
 @RestController
 class WineLookupController implements WineLookupApi {
 

@@ -8,7 +8,6 @@ import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.plan.IncompleteWine;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ProductSheet;
-import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +71,8 @@ class CompleteDraftsHandler {
             var checked = new IncompleteWine(draft.importId(), step, remarks, draft.photos());
             if (ImportRemark.hasError(remarks)) {
                 incomplete.add(checked);
-            } else if (knownWines.find(step.cells(), it -> hasNoRegion || !it.containsKey("region"))
+            } else if (knownWines
+                    .find(step.cells(), it -> hasNoRegion || !it.containsKey("region"))
                     .isEmpty()) {
                 knownWines.add(step.cells());
                 complete.computeIfAbsent(

@@ -40,7 +40,8 @@ class ImportDraftController {
     private final IncompleteWineRepository incompleteWineRepository;
     private final CompleteDraftsHandler completing;
 
-    ImportDraftController(IncompleteWineRepository incompleteWineRepository, CompleteDraftsHandler completing) {
+    ImportDraftController(
+            IncompleteWineRepository incompleteWineRepository, CompleteDraftsHandler completing) {
         this.incompleteWineRepository = incompleteWineRepository;
         this.completing = completing;
     }
@@ -57,7 +58,8 @@ class ImportDraftController {
     @GetMapping
     ImportDrafts all() {
         return new ImportDrafts(
-                incompleteWineRepository.count(), incompleteWineRepository.first(LISTED_MAX).stream().map(ImportDraft::of).toList());
+                incompleteWineRepository.count(),
+                incompleteWineRepository.first(LISTED_MAX).stream().map(ImportDraft::of).toList());
     }
 
     @Operation(

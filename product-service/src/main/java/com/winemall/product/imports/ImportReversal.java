@@ -69,7 +69,8 @@ class ImportReversal {
         return new Batch(batch.size() - kept.size(), kept.size());
     }
 
-    /// Stores the former cells. If some of a wine's cells are rejected, it is retried with the others.
+    /// Stores the former cells. If some of a wine's cells are rejected, it is retried with the
+    /// others.
     private void restore(List<ImportStep> steps, int winesOfImport, Map<ProductId, Reason> kept) {
         var changes = steps.stream().filter(it -> !it.cells().isEmpty()).toList();
         if (changes.isEmpty()) {

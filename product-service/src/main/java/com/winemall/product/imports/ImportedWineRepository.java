@@ -152,7 +152,8 @@ class ImportedWineRepository {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// Records why wines of a batch were kept, and deletes the rows of the others, which are undone.
+    /// Records why wines of a batch were kept, and deletes the rows of the others, which are
+    /// undone.
     ///
     /// @param notUndone the former cells that each kept wine has not got back, unless it is new
     void settle(

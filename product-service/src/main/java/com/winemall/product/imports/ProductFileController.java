@@ -53,7 +53,8 @@ class ProductFileController {
     @GetMapping(produces = "text/csv")
     ResponseEntity<StreamingResponseBody> download(Caller caller) {
         if (!caller.isStaff()) {
-            throw new ProblemException(CommonProblem.FORBIDDEN, "Only staff can download this file");
+            throw new ProblemException(
+                    CommonProblem.FORBIDDEN, "Only staff can download this file");
         }
         return CsvWriter.download("wines.csv", sheet::write);
     }

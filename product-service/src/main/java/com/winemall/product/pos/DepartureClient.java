@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/// The shipments, pick-ups, returns and write-offs that order-service has recorded, whether or not their
-/// messages have arrived.
+/// The shipments, pick-ups, returns and write-offs that order-service has recorded, whether or not
+/// their messages have arrived.
 public interface DepartureClient {
 
     /// Call it outside a transaction.

@@ -79,8 +79,8 @@ final class StockFile {
                 .toList();
     }
 
-    /// A row's time is part of its reference, because many POS systems number their receipts anew each
-    /// day.
+    /// A row's time is part of its reference, because many POS systems number their receipts anew
+    /// each day.
     ///
     /// @param sign the quantity multiplier: -1 if the file lists sold units as positive numbers
     /// @param reference the reference for rows without a receipt; null to derive it from the file

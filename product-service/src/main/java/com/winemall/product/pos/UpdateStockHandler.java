@@ -79,7 +79,10 @@ class UpdateStockHandler {
         byWine.forEach((wine, lines) -> {
             var wineUpdate =
                     new WineUpdate(
-                            wine, lines, departuresByWine.getOrDefault(wine.id().value(), List.of()), now);
+                            wine,
+                            lines,
+                            departuresByWine.getOrDefault(wine.id().value(), List.of()),
+                            now);
             transaction.executeWithoutResult(_ -> updateWine(update, wineUpdate, result));
         });
         result.lines().sort(Comparator.comparingInt(StockLineResult::line));
@@ -131,7 +134,9 @@ class UpdateStockHandler {
         var wine = wineUpdate.wine();
         int change =
                 switch (update.kind()) {
-                    case COUNT -> reports.changeFor(wine.id(), newReports.getFirst(), wineUpdate.departures());
+                    case COUNT ->
+                            reports.changeFor(
+                                    wine.id(), newReports.getFirst(), wineUpdate.departures());
                     case DIFFERENCES ->
                             newReports.stream()
                                     .mapToInt(StockReport::quantity)
@@ -139,7 +144,10 @@ class UpdateStockHandler {
                 };
         Optional<PosSaleSources> sources;
         if (update.isPreview()) {
-            sources = change < 0 ? recordPosSaleHandler.preview(wine.id(), -change) : Optional.empty();
+            sources =
+                    change < 0
+                            ? recordPosSaleHandler.preview(wine.id(), -change)
+                            : Optional.empty();
         } else {
             reports.add(wine.id(), update.kind(), newReports);
             sources =
@@ -189,7 +197,9 @@ class UpdateStockHandler {
             @Nullable ProductId wine) {
         lines.forEach(it ->
                 result.lines()
-                        .add(new StockLineResult(it.line(), it.wine().displayText(), outcome, wine)));
+                        .add(
+                                new StockLineResult(
+                                        it.line(), it.wine().displayText(), outcome, wine)));
     }
 
     /// @param departures the departures from the shop; empty unless the lines are a count

@@ -116,8 +116,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
             case SupplierClient.Rejected(var reason) -> fail(request, reason);
             case SupplierClient.Failed(var reason) -> retry(request, reason);
             case SupplierClient.CircuitOpen _ ->
-                    replenishments.postpone(
-                            request.id(), clock.instant().plus(CIRCUIT_OPEN_DELAY));
+                    replenishments.postpone(request.id(), clock.instant().plus(CIRCUIT_OPEN_DELAY));
         }
     }
 
@@ -191,8 +190,8 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
 
     /// @param retryDelays the wait before each retry. If the last retry fails, the request has
     ///   failed
-    /// @param failureCooldown how long after a failed request no new one is opened for the
-    ///   product. The supplier would fail again, and the stock manager would get another email
+    /// @param failureCooldown how long after a failed request no new one is opened for the product.
+    ///   The supplier would fail again, and the stock manager would get another email
     @Validated
     @ConfigurationProperties("winemall.replenishment")
     record ReplenishmentSettings(

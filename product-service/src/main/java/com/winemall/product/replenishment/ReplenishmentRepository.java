@@ -45,7 +45,8 @@ class ReplenishmentRepository {
         this.ids = ids;
     }
 
-    /// Opens requests and leases them to the caller. A product is skipped if it has a request in progress or one that failed recently.
+    /// Opens requests and leases them to the caller. A product is skipped if it has a request in
+    /// progress or one that failed recently.
     ///
     /// @param failedSince a failure after this counts as recent
     /// @return those that were opened
@@ -276,8 +277,8 @@ class ReplenishmentRepository {
                 .isPresent();
     }
 
-    /// A delivery means that the supplier has accepted the order, whatever its response was. A failed
-    /// request stays failed until all of it is delivered.
+    /// A delivery means that the supplier has accepted the order, whatever its response was. A
+    /// failed request stays failed until all of it is delivered.
     private void countForRequest(DeliveryNotice delivery, Instant now) {
         jdbc.sql(
                         """

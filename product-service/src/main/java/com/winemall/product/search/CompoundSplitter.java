@@ -37,7 +37,9 @@ final class CompoundSplitter {
         List<String> parts = new ArrayList<>();
         for (var word : words) {
             parts.addAll(
-                    PhoneticKey.isKorean(word) ? split(syllables(word), 0, knownTerms) : List.of(word));
+                    PhoneticKey.isKorean(word)
+                            ? split(syllables(word), 0, knownTerms)
+                            : List.of(word));
         }
         return parts.stream().filter(part -> !part.isEmpty()).distinct().toList();
     }

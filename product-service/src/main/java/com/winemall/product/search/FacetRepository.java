@@ -53,8 +53,7 @@ class FacetRepository {
     /// @param part the text that a value's name must contain
     Choices count(Facet facet, SearchSql selection, String part, int max) {
         var key = TermList.key(part);
-        Predicate<String> nameFilter =
-                name -> key.isEmpty() || TermList.key(name).contains(key);
+        Predicate<String> nameFilter = name -> key.isEmpty() || TermList.key(name).contains(key);
         var all =
                 switch (facet) {
                     case COUNTRY -> ofTerms(TermKind.COUNTRY, selection, nameFilter);

@@ -89,7 +89,9 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         if (PhoneticKey.isKorean(word)) {
             for (var sound : PhoneticKey.soundsBegun(word)) {
                 var closeness =
-                        sound.length() < SIGNIFICANT_LENGTH_MIN ? Closeness.BEGINS_ALIKE : Closeness.AS_TYPED;
+                        sound.length() < SIGNIFICANT_LENGTH_MIN
+                                ? Closeness.BEGINS_ALIKE
+                                : Closeness.AS_TYPED;
                 probes.add(new Probe(Comparison.PREFIX, sound, closeness, 30));
             }
         }

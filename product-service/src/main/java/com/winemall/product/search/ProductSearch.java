@@ -72,7 +72,8 @@ record ProductSearch(
                 null, null, null);
     }
 
-    /// Returns the statuses of the wines that this search may find, as an SQL parameter. Staff have to request the others, so that the storefront shows them what it shows to customers.
+    /// Returns the statuses of the wines that this search may find, as an SQL parameter. Staff have
+    /// to request the others, so that the storefront shows them what it shows to customers.
     String[] statuses(boolean forStaff) {
         return (status == null || status.isEmpty() ? Set.of(WineStatus.PUBLISHED) : status)
                 .stream()

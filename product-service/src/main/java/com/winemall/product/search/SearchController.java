@@ -83,6 +83,7 @@ class SearchController {
         if (paging.after() != null && !productSearchRepository.exists(paging.after())) {
             throw Paging.unknownAfter();
         }
-        return productSearchRepository.find(search, caller != null && caller.isStaff(), paging, clock.instant());
+        return productSearchRepository.find(
+                search, caller != null && caller.isStaff(), paging, clock.instant());
     }
 }

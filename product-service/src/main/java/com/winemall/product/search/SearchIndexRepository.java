@@ -46,7 +46,8 @@ class SearchIndexRepository {
             return new Matches(exact, Matches.Kind.EXACT);
         }
         var split =
-                CompoundSplitter.split(words, existingTerms(CompoundSplitter.candidates(words), statuses));
+                CompoundSplitter.split(
+                        words, existingTerms(CompoundSplitter.candidates(words), statuses));
         boolean isCompound = !split.equals(words);
         exact = isCompound ? withAll(split, false, statuses) : exact;
         if (!exact.isEmpty()) {
@@ -123,8 +124,7 @@ class SearchIndexRepository {
 
     /// The words that are likely to find the fewest products come first: those that no product has
     /// as a term, and then the longer ones.
-    private List<List<Probe>> probesByWord(
-            List<String> words, boolean fuzzy, String[] statuses) {
+    private List<List<Probe>> probesByWord(List<String> words, boolean fuzzy, String[] statuses) {
         var existingTerms = existingTerms(words.size() > 1 ? words : List.of(), statuses);
         var fuzzyProbes =
                 words.stream()
@@ -133,8 +133,7 @@ class SearchIndexRepository {
                                 Comparator.<String, Boolean>comparing(existingTerms::contains)
                                         .thenComparing(String::length, Comparator.reverseOrder()))
                         .map(word -> Probe.ofWord(word, fuzzy));
-        var others =
-                words.stream().skip(FUZZY_WORDS_MAX).map(word -> List.of(Probe.inside(word)));
+        var others = words.stream().skip(FUZZY_WORDS_MAX).map(word -> List.of(Probe.inside(word)));
         return Stream.concat(fuzzyProbes, others).toList();
     }
 

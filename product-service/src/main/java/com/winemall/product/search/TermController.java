@@ -143,7 +143,9 @@ class TermController {
                         .filter(term -> inShop.contains(indexed(term)))
                         .limit(TERMS_MAX)
                         .toList(),
-                productSearchRepository.find(search, false, FIRST_WINES, clock.instant()).content());
+                productSearchRepository
+                        .find(search, false, FIRST_WINES, clock.instant())
+                        .content());
     }
 
     private static String indexed(Term term) {

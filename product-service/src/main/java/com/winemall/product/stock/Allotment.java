@@ -21,7 +21,8 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     }
 
     /// Builds the reply to a command. The command that made this allotment always gets the same
-    /// reply, even after the sale has ended. The reply to any other command has the sale's current units, or is a rejection if the sale has ended.
+    /// reply, even after the sale has ended. The reply to any other command has the sale's current
+    /// units, or is a rejection if the sale has ended.
     ///
     /// @param stock the product's stock, or null if there is no such product
     AllotmentReply replyTo(AllotStock command, @Nullable Stock stock) {
@@ -74,8 +75,9 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     ///   open; they are not in `quantity`
     /// @param writtenOff the number of units that were written off while it was open; they are not
     ///   in `quantity`
-    /// @param writtenOffElsewhere further units that were written off when the POS had just taken the sale's remaining units, and were taken from other claims instead. The sale no longer counts on
-    ///   them, so it forfeits as many of the units that are returned to it
+    /// @param writtenOffElsewhere further units that were written off when the POS had just taken
+    ///   the sale's remaining units, and were taken from other claims instead. The sale no longer
+    ///   counts on them, so it forfeits as many of the units that are returned to it
     /// @param taken the number of units that were sold at the POS; they are not in `quantity`
     /// @param restored how many of those were returned; they count as newly granted, so that
     ///   `taken` never falls
@@ -192,7 +194,8 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         /// @param remaining the number of units that were returned to the stock
         record Returned(Units units, int remaining) implements State {}
 
-        /// There were too few units. The rejection is stored, so that a duplicate command gets the same reply.
+        /// There were too few units. The rejection is stored, so that a duplicate command gets the
+        /// same reply.
         ///
         /// @param available the number of units that a new order could have had at that moment
         record Rejected(int requested, int available) implements State {}

@@ -90,8 +90,8 @@ final class Allotments {
         notices.put(saleId, new AllotmentTaken(id, saleId, units.taken()));
     }
 
-    /// Restores units to the open sales that lost some to the point of sale, the oldest first,
-    /// and marks these sales for notification. A sale accepts any reply with more units.
+    /// Restores units to the open sales that lost some to the point of sale, the oldest first, and
+    /// marks these sales for notification. A sale accepts any reply with more units.
     ///
     /// @return how many of the units the sales got
     int restore(Stock stock, int max) {
@@ -134,7 +134,9 @@ final class Allotments {
     int unpromised(SaleId saleId) {
         var open = Objects.requireNonNull(open(saleId));
         return Math.clamp(
-                (long) open.units().quantity() - open.units().promised().units(), 0, open.remaining());
+                (long) open.units().quantity() - open.units().promised().units(),
+                0,
+                open.remaining());
     }
 
     /// Returns the open sales that have units of this product left, the newest first.
@@ -151,7 +153,8 @@ final class Allotments {
     }
 
     AllotmentReply reject(AllotStock command, int available) {
-        return put(command, new State.Rejected(command.quantity(), available)).replyTo(command, null);
+        return put(command, new State.Rejected(command.quantity(), available))
+                .replyTo(command, null);
     }
 
     private Allotment put(AllotStock command, State state) {

@@ -23,7 +23,8 @@ final class BackorderQueue {
         this.holds = holds;
     }
 
-    /// Paid orders that are short come before the backorders. Stops at the first order that needs more units than are free.
+    /// Paid orders that are short come before the backorders. Stops at the first order that needs
+    /// more units than are free.
     void serve(Stock stock) {
         shortages.settle(stock);
         for (var head = stock.head(); head != null; head = stock.head()) {

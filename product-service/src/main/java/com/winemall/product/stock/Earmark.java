@@ -10,7 +10,8 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 /// @param commandId the `EarmarkStock` that it replies to
 /// @param version the version of the sale's plan
 /// @param requested the units that the sale requests; 0 once it has its allotment
-/// @param units the units set aside so far; may exceed `requested` if more were received for the sale
+/// @param units the units set aside so far; may exceed `requested` if more were received for the
+///   sale
 /// @param behind a sequence in the product's backorder queue. Orders up to it came before the sale,
 ///   and get units first
 public record Earmark(
@@ -28,15 +29,23 @@ public record Earmark(
 
     Earmark plus(int more) {
         return new Earmark(
-                saleId, productId, commandId, version, requested, Math.addExact(units, more), behind);
+                saleId,
+                productId,
+                commandId,
+                version,
+                requested,
+                Math.addExact(units, more),
+                behind);
     }
 
     /// Returns the earmark after these units were sold at the POS. A sale that had all its units
     /// requests fewer from now on, because it would not open with one missing.
     Earmark without(int sold) {
         int remaining = units - sold;
-        int stillRequested = missing() > 0 ? requested : Math.min(requested, Math.max(1, remaining));
-        return new Earmark(saleId, productId, commandId, version, stillRequested, remaining, behind);
+        int stillRequested =
+                missing() > 0 ? requested : Math.min(requested, Math.max(1, remaining));
+        return new Earmark(
+                saleId, productId, commandId, version, stillRequested, remaining, behind);
     }
 
     /// Returns the earmark that is left after these units went to the sale's allotment.

@@ -60,7 +60,11 @@ final class Earmarks {
         put(reduced);
         if (reduced.requested() > 0) {
             notices.add(
-                    new EarmarkTaken(reduced.commandId(), reduced.saleId(), reduced.requested(), reduced.units()));
+                    new EarmarkTaken(
+                            reduced.commandId(),
+                            reduced.saleId(),
+                            reduced.requested(),
+                            reduced.units()));
         }
     }
 

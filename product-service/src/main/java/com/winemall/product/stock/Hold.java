@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of one product's units for one order.
 ///
-/// @param commandId the `ReserveStock` that created it, or the command that released the order's stock
-///   if that arrived first
+/// @param commandId the `ReserveStock` that created it, or the command that released the order's
+///   stock if that arrived first
 /// @param customerId the customer ID; absent if the releasing command arrived first
 /// @param saleId the sale that the units belong to
 /// @param title the title of the product when it was reserved; absent if there is no such product
@@ -37,7 +37,8 @@ public record Hold(
         return with(quantity, title, unitPrice, next);
     }
 
-    /// Returns the hold with only these units, for an order that is partially cancelled before it is paid.
+    /// Returns the hold with only these units, for an order that is partially cancelled before it
+    /// is paid.
     Hold withQuantity(int units) {
         return with(units, title, unitPrice, state);
     }
@@ -50,7 +51,9 @@ public record Hold(
 
     /// Returns the units that the order has paid for and not cancelled.
     int paidUnits() {
-        return state instanceof State.Committed(_, int restocked, int writtenOff) ? quantity - restocked - writtenOff : 0;
+        return state instanceof State.Committed(_, int restocked, int writtenOff)
+                ? quantity - restocked - writtenOff
+                : 0;
     }
 
     int writtenOff() {
@@ -88,7 +91,8 @@ public record Hold(
         record Backordered(long sequence, int position, Instant waitUntil, Duration holdWhenServed)
                 implements State {}
 
-        /// There were too few units. The rejection is stored, so that a duplicate command gets the same reply.
+        /// There were too few units. The rejection is stored, so that a duplicate command gets the
+        /// same reply.
         ///
         /// @param available the number of units that a new order could have had at that moment
         record Rejected(CancelReason reason, int available) implements State {}
@@ -96,21 +100,25 @@ public record Hold(
         /// The order is paid and the units have left the stock.
         ///
         /// @param heldUntil when the hold would have expired
-        /// @param restocked the number of units that were removed from the order and are for sale again
-        /// @param writtenOff the number of units that were removed from the order and cannot be sold again
+        /// @param restocked the number of units that were removed from the order and are for sale
+        ///   again
+        /// @param writtenOff the number of units that were removed from the order and cannot be
+        ///   sold again
         record Committed(Instant heldUntil, int restocked, int writtenOff) implements State {
 
-            /// Applies an adjustment. The units that the order keeps only ever fall, and those that are restocked only ever rise, so a duplicate or late command has no effect. The
+            /// Applies an adjustment. The units that the order keeps only ever fall, and those that
+            /// are restocked only ever rise, so a duplicate or late command has no effect. The
             /// others are written off.
             Committed adjusted(int sold, AdjustedLine line) {
                 int remaining = Math.min(sold - restocked - writtenOff, line.quantity());
-                int totalRestocked = Math.max(restocked, sold - line.quantity() - line.writtenOff());
+                int totalRestocked =
+                        Math.max(restocked, sold - line.quantity() - line.writtenOff());
                 return new Committed(heldUntil, totalRestocked, sold - remaining - totalRestocked);
             }
         }
 
-        /// The order has ended. The hold is retained, so that a `ReserveStock` that arrives after the
-        /// `ReleaseStock` is rejected.
+        /// The order has ended. The hold is retained, so that a `ReserveStock` that arrives after
+        /// the `ReleaseStock` is rejected.
         record Released() implements State {}
 
         /// Units of the unpaid order were sold at the POS, so the order cannot be paid.

@@ -63,8 +63,8 @@ final class PosSale {
         }
     }
 
-    /// The whole hold ends, and its other units return to their source. Within an
-    /// allocation, a customer who has ordered has a better claim than one who has not.
+    /// The whole hold ends, and its other units return to their source. Within an allocation, a
+    /// customer who has ordered has a better claim than one who has not.
     private void takeHeld(Hold hold) {
         var sale =
                 hold.saleId() != null && allotments.open(hold.saleId()) != null

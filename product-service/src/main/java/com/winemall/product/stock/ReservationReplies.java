@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the reply to a reservation. It is derived from the holds, so a duplicate command gets the same reply.
+/// Builds the reply to a reservation. It is derived from the holds, so a duplicate command gets the
+/// same reply.
 final class ReservationReplies {
 
     private ReservationReplies() {}

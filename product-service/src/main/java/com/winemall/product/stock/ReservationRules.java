@@ -124,7 +124,8 @@ final class ReservationRules {
         });
     }
 
-    private void reject(ReserveStock command, Map<ProductId, Integer> requested, CancelReason reason) {
+    private void reject(
+            ReserveStock command, Map<ProductId, Integer> requested, CancelReason reason) {
         requested.forEach((productId, quantity) -> {
             int available = isForSale(command, productId) ? available(command, productId) : 0;
             var rejected = new State.Rejected(reason, available);

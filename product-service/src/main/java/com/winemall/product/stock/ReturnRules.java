@@ -13,8 +13,8 @@ import com.winemall.product.stock.Hold.State;
 import java.util.List;
 import java.util.Map;
 
-/// Returns the units of orders that are adjusted or end. They go to the sale that they came from while
-/// it is open, and otherwise to the stock.
+/// Returns the units of orders that are adjusted or end. They go to the sale that they came from
+/// while it is open, and otherwise to the stock.
 final class ReturnRules {
 
     private final Map<ProductId, Stock> stocks;
@@ -36,7 +36,8 @@ final class ReturnRules {
         this.movements = movements;
     }
 
-    /// Returns the units that a partial cancellation removed. The others are returned when the order ends.
+    /// Returns the units that a partial cancellation removed. The others are returned when the
+    /// order ends.
     StockReply adjust(AdjustHold command) {
         for (var line : command.left()) {
             var hold = holds.of(command.orderId(), line.productId());
@@ -57,7 +58,8 @@ final class ReturnRules {
         return new HoldAdjusted(command.commandId(), command.orderId(), command.orderVersion());
     }
 
-    /// Restocks units of a partially cancelled paid order. Units of an open sale must return to it, because it offers them again if the order ends later.
+    /// Restocks units of a partially cancelled paid order. Units of an open sale must return to it,
+    /// because it offers them again if the order ends later.
     private void restockRemoved(
             AdjustHold command, Hold hold, State.Committed before, State.Committed after) {
         holds.put(hold.to(after));
@@ -77,8 +79,7 @@ final class ReturnRules {
         backorders.serve(stock(hold.productId()));
     }
 
-    /// The saga also releases a reservation whose reply it never received, so there may be no
-    /// hold.
+    /// The saga also releases a reservation whose reply it never received, so there may be no hold.
     StockReply release(ReleaseStock command) {
         StockBatch.merged(command.lines())
                 .forEach((productId, quantity) -> {

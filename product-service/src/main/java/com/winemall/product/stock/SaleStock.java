@@ -61,7 +61,8 @@ final class SaleStock {
         var before = earmarks.of(command.saleId());
         var stock = stocks.get(command.productId());
         if (stock == null) {
-            // The product is unknown. The earmark is emptied but retained with the new version, so that
+            // The product is unknown. The earmark is emptied but retained with the new version, so
+            // that
             // an older command that arrives late has no effect.
             if (before != null) {
                 earmarks.put(
@@ -80,7 +81,10 @@ final class SaleStock {
         boolean isSameProduct = before != null && before.productId().equals(command.productId());
         int previouslyRequested = before != null && isSameProduct ? before.requested() : 0;
         int previousUnits = earmarked(command.saleId(), command.productId());
-        int retained = command.quantity() < previouslyRequested ? Math.min(previousUnits, command.quantity()) : previousUnits;
+        int retained =
+                command.quantity() < previouslyRequested
+                        ? Math.min(previousUnits, command.quantity())
+                        : previousUnits;
         int added = Math.clamp((long) command.quantity() - retained, 0, stock.unclaimed());
         if (added > 0) {
             stock.hold(added);
@@ -150,18 +154,21 @@ final class SaleStock {
                 command.commandId(), command.saleId(), open == null ? 0 : open.units().removed());
     }
 
-    /// Raises an open allotment's returned and written-off units to these totals, as far as no order has
-    /// them. Units are written off before the backorders are filled, so that no order gets them.
-    /// Those that the POS has just taken are written off at the cost of the weakest claims, as if
-    /// the POS had come second (ADR 88).
+    /// Raises an open allotment's returned and written-off units to these totals, as far as no
+    /// order has them. Units are written off before the backorders are filled, so that no order
+    /// gets them. Those that the POS has just taken are written off at the cost of the weakest
+    /// claims, as if the POS had come second (ADR 88).
     private void shrink(SaleId saleId, int returned, int writtenOff, @Nullable String reason) {
         var open = allotments.open(saleId);
         if (open == null) {
             return;
         }
         var units = open.units();
-        int newlyWrittenOff = Math.clamp((long) writtenOff - units.writtenOff(), 0, open.remaining());
-        int newlyReturned = Math.clamp((long) returned - units.returned(), 0, open.remaining() - newlyWrittenOff);
+        int newlyWrittenOff =
+                Math.clamp((long) writtenOff - units.writtenOff(), 0, open.remaining());
+        int newlyReturned =
+                Math.clamp(
+                        (long) returned - units.returned(), 0, open.remaining() - newlyWrittenOff);
         int inLedger = Math.min(writtenOff, units.writtenOff() + newlyWrittenOff + units.taken());
         int due = Math.max(0, inLedger - units.booked());
         if (newlyWrittenOff + newlyReturned + due == 0) {
@@ -203,9 +210,9 @@ final class SaleStock {
                         unitsOf(targetRelease));
     }
 
-    /// Transfers the remaining units of an allotment to another sale, or releases it if no sale can take it.
-    /// The other sale gets the units ahead of the backorders, so that they are never on the shelf
-    /// in between.
+    /// Transfers the remaining units of an allotment to another sale, or releases it if no sale can
+    /// take it. The other sale gets the units ahead of the backorders, so that they are never on
+    /// the shelf in between.
     private void transfer(ProductId productId, int units, @Nullable SaleId targetRelease) {
         if (targetRelease == null || units == 0 || !sells(targetRelease, productId)) {
             release(productId, units);
@@ -247,7 +254,9 @@ final class SaleStock {
         var earmark = earmarks.of(saleId);
         var open = allotments.open(saleId);
         return open == null
-                ? earmark != null && earmark.requested() > 0 && earmark.productId().equals(productId)
+                ? earmark != null
+                        && earmark.requested() > 0
+                        && earmark.productId().equals(productId)
                 : open.units().productId().equals(productId);
     }
 

@@ -208,8 +208,7 @@ public final class Stock {
         isShort = true;
     }
 
-    /// Marks the product as new or changed, so that reorders and advertisements are
-    /// checked.
+    /// Marks the product as new or changed, so that reorders and advertisements are checked.
     void review() {
         reviewed = true;
         isShort |= waiting > 0 && available() == 0;

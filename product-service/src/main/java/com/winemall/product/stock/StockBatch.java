@@ -127,8 +127,9 @@ public final class StockBatch {
         return outcome;
     }
 
-    /// Extends an order's hold. A customer's own request is rejected if there are backorders for one
-    /// of its products. A duplicate command finds the hold already extended, and gets the same reply. A hold that already lasts longer than requested is not shortened, but its request is
+    /// Extends an order's hold. A customer's own request is rejected if there are backorders for
+    /// one of its products. A duplicate command finds the hold already extended, and gets the same
+    /// reply. A hold that already lasts longer than requested is not shortened, but its request is
     /// rejected too if there are backorders.
     public ExtensionReply handle(ExtendHold command) {
         var lines = holds.notReleased(command.orderId());
@@ -262,13 +263,13 @@ public final class StockBatch {
         return sources;
     }
 
-    /// Takes a product off sale, or puts it on sale again. Orders that have units or are backordered continue.
+    /// Takes a product off sale, or puts it on sale again. Orders that have units or are
+    /// backordered continue.
     public void setForSale(ProductId productId, boolean forSale) {
         stock(productId).setForSale(forSale);
     }
 
-    /// Marks the product as new or changed, so that reorders and advertisements are
-    /// checked.
+    /// Marks the product as new or changed, so that reorders and advertisements are checked.
     public void review(ProductId productId) {
         stock(productId).review();
     }
@@ -338,7 +339,8 @@ public final class StockBatch {
         return earmarks.announcements();
     }
 
-    /// Messages to order-service about what the POS has taken from sales and paid orders or has returned, for the outbox.
+    /// Messages to order-service about what the POS has taken from sales and paid orders or has
+    /// returned, for the outbox.
     public List<OrderReply> notices() {
         List<OrderReply> notices = new ArrayList<>(earmarks.notices());
         notices.addAll(allotments.notices());

@@ -84,8 +84,10 @@ public class StockCommandHandler {
         for (var command : commands) {
             replies.add(
                     switch (command) {
-                        case StockCommand stockCommand -> StockReplies.outgoing(batch.handle(stockCommand));
-                        case AllotmentCommand allotmentCommand -> StockReplies.outgoing(batch.handle(allotmentCommand));
+                        case StockCommand stockCommand ->
+                                StockReplies.outgoing(batch.handle(stockCommand));
+                        case AllotmentCommand allotmentCommand ->
+                                StockReplies.outgoing(batch.handle(allotmentCommand));
                         case ExtendHold extend -> StockReplies.outgoing(batch.handle(extend));
                     });
         }
@@ -144,6 +146,7 @@ public class StockCommandHandler {
 
     private static boolean writesOff(ProductCommand command) {
         return (command instanceof ReduceAllotment reduce && reduce.writtenOff() > 0)
-                || (command instanceof ReturnAllotment returnCommand && returnCommand.writtenOff() != null);
+                || (command instanceof ReturnAllotment returnCommand
+                        && returnCommand.writtenOff() != null);
     }
 }

@@ -30,7 +30,8 @@ public record StockMovement(
         CORRECTED,
         /// The units were sold at the POS.
         POS,
-        /// These units were taken from paid orders for a POS sale, or returned to them if the quantity is negative.
+        /// These units were taken from paid orders for a POS sale, or returned to them if the
+        /// quantity is negative.
         SHORT
     }
 }

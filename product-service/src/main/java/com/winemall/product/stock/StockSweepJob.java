@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import org.springframework.stereotype.Component;
 
-/// Ends expired holds, ends expired waits, and fills backorders, also for products that no order requests. The available units do not depend on it, because an expired hold does not count.
+/// Ends expired holds, ends expired waits, and fills backorders, also for products that no order
+/// requests. The available units do not depend on it, because an expired hold does not count.
 @Component
 class StockSweepJob implements PollingJob {
 

@@ -96,7 +96,8 @@ class ChangeTermsHandler {
         if (newTerm.under() != null) {
             var under = list.find(newTerm.under());
             if (under == null) {
-                violations.add(new InvalidField("under", "is not in the list; add that term first"));
+                violations.add(
+                        new InvalidField("under", "is not in the list; add that term first"));
             } else if (list.lineage(under).stream()
                     .anyMatch(term -> TermList.isSameName(term.en(), newTerm.en()))) {
                 violations.add(new InvalidField("under", "is this term, or belongs to it"));

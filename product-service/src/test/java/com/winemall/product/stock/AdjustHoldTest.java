@@ -60,7 +60,8 @@ class AdjustHoldTest {
 
         var replies =
                 stocks.inOneTransaction(
-                        NOON, batch -> List.of(batch.handle(StockCommands.extend(ORDER, later, LINES))));
+                        NOON,
+                        batch -> List.of(batch.handle(StockCommands.extend(ORDER, later, LINES))));
 
         assertThat(replies).first().isInstanceOf(HoldExtended.class);
         assertThat(stocks.stock(BAROLO).available()).isEqualTo(1);
@@ -134,7 +135,8 @@ class AdjustHoldTest {
         var order = new OrderId(new UUID(1, 2));
         var line = new OrderLine(ALMAVIVA, 2);
         stocks.inOneTransaction(
-                NOON, batch -> List.of(batch.handle(StockCommands.allot(sale, ALMAVIVA, 2, null, 1))));
+                NOON,
+                batch -> List.of(batch.handle(StockCommands.allot(sale, ALMAVIVA, 2, null, 1))));
         handle(StockCommands.reserve(order, sale, line));
         handle(StockCommands.commit(order, line));
 
@@ -150,7 +152,9 @@ class AdjustHoldTest {
         var first = new OrderId(new UUID(1, 2));
         var second = new OrderId(new UUID(1, 3));
         var third = new OrderId(new UUID(1, 4));
-        handle(StockCommands.reserve(new OrderId(new UUID(1, 5)), null, new OrderLine(ALMAVIVA, 2)));
+        handle(
+                StockCommands.reserve(
+                        new OrderId(new UUID(1, 5)), null, new OrderLine(ALMAVIVA, 2)));
         handle(StockCommands.reserveOrBackorder(first, null, until, new OrderLine(ALMAVIVA, 1)));
         handle(StockCommands.reserveOrBackorder(second, null, until, new OrderLine(ALMAVIVA, 1)));
         handle(StockCommands.reserveOrBackorder(third, null, until, new OrderLine(ALMAVIVA, 1)));

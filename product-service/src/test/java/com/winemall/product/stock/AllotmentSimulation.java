@@ -181,7 +181,9 @@ class AllotmentSimulation {
             var order = orders.get(random.nextInt(ORDERS));
             var line = order.lines().getFirst();
             return switch (random.nextInt(7)) {
-                case 6 -> StockCommands.extend(order.orderId(), now.plusSeconds(random.nextInt(900)), line);
+                case 6 ->
+                        StockCommands.extend(
+                                order.orderId(), now.plusSeconds(random.nextInt(900)), line);
                 case 0 -> StockCommands.commit(order.orderId(), line);
                 case 1 -> StockCommands.returnStock(order.orderId(), line);
                 // Sold units are not released: the saga never does that.
@@ -204,14 +206,18 @@ class AllotmentSimulation {
             var sale = sale(random.nextInt(SALES));
             int quantity = 1 + random.nextInt(3);
             return switch (random.nextInt(8)) {
-                case 0 -> StockCommands.reserve(id, null, new OrderLine(wine(number % WINES), quantity));
+                case 0 ->
+                        StockCommands.reserve(
+                                id, null, new OrderLine(wine(number % WINES), quantity));
                 case 1, 2 ->
                         StockCommands.reserveOrBackorder(
                                 id,
                                 null,
                                 NOON.plusSeconds(random.nextInt(3_000)),
                                 new OrderLine(wine(number % WINES), quantity));
-                case 3 -> StockCommands.reserve(id, sale, new OrderLine(wine(number % WINES), quantity));
+                case 3 ->
+                        StockCommands.reserve(
+                                id, sale, new OrderLine(wine(number % WINES), quantity));
                 case 4 ->
                         StockCommands.reserveOrBackorder(
                                 id, sale, Instant.MAX, new OrderLine(wineOf(sale), quantity));
@@ -236,11 +242,13 @@ class AllotmentSimulation {
         private void notice(ProductCommand command, Message reply) {
             var description = reply.getClass().getSimpleName();
             boolean ofSale = command instanceof ReserveStock reserve && reserve.saleId() != null;
-            boolean withRest = reply instanceof AllotmentReturned returned && returned.quantity() > 0;
+            boolean withRest =
+                    reply instanceof AllotmentReturned returned && returned.quantity() > 0;
             if (reply instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
                 happened.add(description + " by some");
             }
-            happened.add(description + (ofSale ? " of a sale" : "") + (withRest ? " with a rest" : ""));
+            happened.add(
+                    description + (ofSale ? " of a sale" : "") + (withRest ? " with a rest" : ""));
         }
 
         private String deliver() {

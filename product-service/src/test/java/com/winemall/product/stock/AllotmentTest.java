@@ -102,7 +102,10 @@ class AllotmentTest {
         var replies =
                 stocks.inOneTransaction(
                         now,
-                        batch -> List.of(batch.handle(StockCommands.reduce(SALE, returned, writtenOff))));
+                        batch ->
+                                List.of(
+                                        batch.handle(
+                                                StockCommands.reduce(SALE, returned, writtenOff))));
         return ((AllotmentReduced) replies.getFirst()).quantity();
     }
 
@@ -583,7 +586,8 @@ class AllotmentTest {
 
     /// @return the units that the sale has
     private int earmark(ProductId wine, int quantity, int version) {
-        return ((StockEarmarked) handle(StockCommands.earmark(SALE, wine, quantity, version))).quantity();
+        return ((StockEarmarked) handle(StockCommands.earmark(SALE, wine, quantity, version)))
+                .quantity();
     }
 
     private AllotmentReply allot(SaleId sale, ProductId wine, int quantity) {

@@ -142,14 +142,16 @@ class EarmarkSimulation {
                         happened.add("received for it");
                     }
                 }
-                case 2 -> order(batch, StockCommands.reserveOrBackorder(id, null, Instant.MAX, line));
+                case 2 ->
+                        order(batch, StockCommands.reserveOrBackorder(id, null, Instant.MAX, line));
                 case 3 -> order(batch, StockCommands.reserve(id, any(SALES), line));
                 case 4 -> order(batch, StockCommands.reserve(id, null, line));
                 case 5 -> batch.correct(wine, -units, "broken", "correction " + step);
                 default -> {
                     if (!orders.isEmpty()) {
                         var order = any(orders);
-                        batch.handle(StockCommands.release(order.orderId(), order.lines().getFirst()));
+                        batch.handle(
+                                StockCommands.release(order.orderId(), order.lines().getFirst()));
                     }
                 }
             }

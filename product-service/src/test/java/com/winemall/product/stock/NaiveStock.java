@@ -246,7 +246,8 @@ final class NaiveStock {
         while (sale.returnedWhileOpen < command.returned() && remaining(sale) > 0) {
             sale.returnedWhileOpen++;
         }
-        return new AllotmentReduced(command.commandId(), sale.id, sale.returnedWhileOpen + sale.writtenOff);
+        return new AllotmentReduced(
+                command.commandId(), sale.id, sale.returnedWhileOpen + sale.writtenOff);
     }
 
     private void writeOff(Sale sale, int inAll) {
@@ -474,8 +475,7 @@ final class NaiveStock {
                     ? List.of(
                             new Shortage(
                                     wine,
-                                    LocalizedText.of(
-                                            InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
+                                    LocalizedText.of(InMemoryStocks.NAME, InMemoryStocks.NAME_KO),
                                     quantity,
                                     available))
                     : List.of();
@@ -483,7 +483,8 @@ final class NaiveStock {
 
         private static StockRejected rejected(
                 ReserveStock request, CancelReason rejectionReason, List<Shortage> shortages) {
-            return new StockRejected(request.commandId(), request.orderId(), rejectionReason, shortages);
+            return new StockRejected(
+                    request.commandId(), request.orderId(), rejectionReason, shortages);
         }
     }
 }

@@ -60,7 +60,8 @@ class RestorationTest {
                 NOON,
                 batch -> {
                     items.forEach((wine, item) ->
-                            batch.handle(StockCommands.allot(item, new ProductId(wine), 3, null, 1)));
+                            batch.handle(
+                                    StockCommands.allot(item, new ProductId(wine), 3, null, 1)));
                     return List.of();
                 });
         var lines = List.of(new AdjustedLine(WINE, 2, 0), new AdjustedLine(second, 1, 0));

@@ -110,7 +110,8 @@ public final class RedisServer implements AutoCloseable {
     /// Versions cannot all read each other's files: Redis 6 ignores Valkey's `appendonlydir`, which
     /// Valkey would later load again although it is stale. An empty server is always safe, because
     /// the shop rebuilds its content from PostgreSQL.
-    private static void discardData(Path data, RedisExecutable program, Path log) throws IOException {
+    private static void discardData(Path data, RedisExecutable program, Path log)
+            throws IOException {
         try (var all = Files.walk(data)) {
             var files =
                     all.filter(file -> data.relativize(file).toString().startsWith("appendonly"))

@@ -25,7 +25,8 @@ class RedisServerIT {
 
         try (var server = start()) {
             assertThat(server.version()).isEqualTo(version);
-            assertThat(execute("INFO server")).contains(version.replace("Valkey ", "valkey_version:"));
+            assertThat(execute("INFO server"))
+                    .contains(version.replace("Valkey ", "valkey_version:"));
             assertThat(RedisServer.lastVersion(data())).contains(version);
         }
     }

@@ -24,8 +24,8 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Checks the licences of what the built jars and the frontend really contain, and that the scan for
-/// vulnerabilities knows their native code.
+/// Checks the licences of what the built jars and the frontend really contain, and that the scan
+/// for vulnerabilities knows their native code.
 class LicencesIT {
 
     private static final String HOW_TO_WRITE =

@@ -153,7 +153,8 @@ final class Accessibility {
                 }
                 var hidden = Console.mainAction(page).and(Console.moreActions(page));
                 if (hidden.count() > 0) {
-                    violations.put(path + " has its main action in a menu", hidden.allTextContents());
+                    violations.put(
+                            path + " has its main action in a menu", hidden.allTextContents());
                 }
                 note(page, CROWDED_BUTTONS, path + " needs a menu for its buttons", violations);
                 var folded = page.locator("details:has(form) > summary").allTextContents();
@@ -173,7 +174,11 @@ final class Accessibility {
             }
             noteOverlaps(page, path + " on a phone", violations);
             if (path.startsWith("/console")) {
-                note(page, CRAMPED_TABLES, path + " has tables that do not fit a phone", violations);
+                note(
+                        page,
+                        CRAMPED_TABLES,
+                        path + " has tables that do not fit a phone",
+                        violations);
             }
             page.setViewportSize(COMMON_PHONE_WIDTH, 640);
             setTextSize(browser, 2 * TEXT_PIXELS);
@@ -196,7 +201,8 @@ final class Accessibility {
     }
 
     /// @param script a script that returns a list of violations
-    private static void note(Page page, String script, String violation, Map<String, Object> violations) {
+    private static void note(
+            Page page, String script, String violation, Map<String, Object> violations) {
         var found = (List<?>) page.evaluate(script);
         if (!found.isEmpty()) {
             violations.put(violation, found);

@@ -278,7 +278,8 @@ class AllocationPagesIT extends ShoppingTest {
 
         logIn(merchant.login());
         var pages = List.of("/console/allocations", console);
-        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK))
+                .isEmpty();
     }
 
     private void offer(int bottles, Shopper... customers) {

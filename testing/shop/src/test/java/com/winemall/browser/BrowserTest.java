@@ -25,8 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A test of the frontend, in a browser and on the real shop. It fails if a page sends a request that
-/// `docs/reference/openapi.yaml` does not describe.
+/// A test of the frontend, in a browser and on the real shop. It fails if a page sends a request
+/// that `docs/reference/openapi.yaml` does not describe.
 @ShopTest
 @ExtendWith(Chromium.class)
 abstract class BrowserTest {

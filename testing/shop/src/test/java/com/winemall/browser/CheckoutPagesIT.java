@@ -124,7 +124,8 @@ class CheckoutPagesIT extends ShoppingTest {
         checkOut();
 
         var violations =
-                Accessibility.violations(page, address, List.of("/basket"), "en", ColorScheme.LIGHT);
+                Accessibility.violations(
+                        page, address, List.of("/basket"), "en", ColorScheme.LIGHT);
 
         assertThat(violations).isEmpty();
     }
@@ -198,7 +199,8 @@ class CheckoutPagesIT extends ShoppingTest {
         giveCoupon(customer, 100_000);
         open(addWine(7));
         checkOut();
-        // The shop gets the order, which spends the coupon, and its response never reaches the page.
+        // The shop gets the order, which spends the coupon, and its response never reaches the
+        // page.
         List<Route> sent = new ArrayList<>();
         page.route(
                 "**/api/orders",

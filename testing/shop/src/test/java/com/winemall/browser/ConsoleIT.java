@@ -44,7 +44,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("slow")
 class ConsoleIT extends ConsoleTest {
 
-    /// [#fillThePages] adds the pages that need an id, and [#showIncidents] those that show incidents.
+    /// [#fillThePages] adds the pages that need an id, and [#showIncidents] those that show
+    /// incidents.
     private static final List<String> PAGES =
             List.of(
                     "/console/customers",
@@ -112,7 +113,8 @@ class ConsoleIT extends ConsoleTest {
 
         var violations = Accessibility.violations(page, address, paths, language, scheme);
         // These come last, because the browser caches nothing once a test stubs its requests.
-        var violationsInIncidents = Accessibility.violations(page, address, showIncidents(), language, scheme);
+        var violationsInIncidents =
+                Accessibility.violations(page, address, showIncidents(), language, scheme);
 
         assertThat(violations).isEmpty();
         assertThat(violationsInIncidents).isEmpty();
@@ -404,7 +406,13 @@ class ConsoleIT extends ConsoleTest {
     void enter_in_the_search_for_a_wine_does_not_plan_the_release() {
         openAsAdministrator("/console/sales");
         page.getByText("Create release").click();
-        Map.of("Bottles", "6", "Opens", timeInput(atHour(30, 14)), "Closes", timeInput(atHour(30, 20)))
+        Map.of(
+                        "Bottles",
+                        "6",
+                        "Opens",
+                        timeInput(atHour(30, 14)),
+                        "Closes",
+                        timeInput(atHour(30, 20)))
                 .forEach((label, value) -> field(label).fill(value));
         assertThat(page.locator("#productId option").nth(1)).isAttached();
 
@@ -505,8 +513,10 @@ class ConsoleIT extends ConsoleTest {
         var incidents = new IncidentStubs(this);
         var match = incidents.deadLetters().getLast();
         var redrive = "/api/dead-letters/%s/redrive".formatted(match.get("id"));
-        stubResponse("/api/dead-letters\\?.*q=database.*", () -> IncidentStubs.pageOf(List.of(match)));
-        stubResponse(redrive, () -> incidents.deadLetter(match.get("error").toString(), "REDRIVEN"));
+        stubResponse(
+                "/api/dead-letters\\?.*q=database.*", () -> IncidentStubs.pageOf(List.of(match)));
+        stubResponse(
+                redrive, () -> incidents.deadLetter(match.get("error").toString(), "REDRIVEN"));
         openAsAdministrator("/console/dead-letters");
         page.getByLabel("Search").fill("database");
         assertThat(page).hasURL(Pattern.compile("q=database"));

@@ -194,7 +194,8 @@ class ConsoleOffersIT extends ConsoleTest {
                         "/console/sales/" + ballot.id());
         logInAfresh();
 
-        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK))
+                .isEmpty();
     }
 
     private void exclude(Shopper entrant) {

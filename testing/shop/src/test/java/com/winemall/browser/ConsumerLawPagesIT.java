@@ -46,7 +46,8 @@ class ConsumerLawPagesIT extends ConsoleTest {
         assertThat(guarantee.locator("a"))
                 .hasAttribute("href", "https://europa.eu/youreurope/guarantees");
         var pages = List.of("/products/" + wine.id(), "/console/settings/texts");
-        assertThat(Accessibility.violations(page, address, pages, "en", ColorScheme.LIGHT)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "en", ColorScheme.LIGHT))
+                .isEmpty();
 
         shop.caches().awaitSettings();
         var customer = newCustomer("Jeanne");

@@ -233,7 +233,8 @@ class CrawlersIT {
     void only_public_pages_are_for_search_engines() {
         assertThat(awaitDocument("/", 200))
                 .contains("<title>와인 – Test &quot;Cellar&quot;</title>", "og:description");
-        assertThat(awaitDocument("/terms", 200)).contains("<title>이용약관 – Test &quot;Cellar&quot;</title>");
+        assertThat(awaitDocument("/terms", 200))
+                .contains("<title>이용약관 – Test &quot;Cellar&quot;</title>");
         assertThat(awaitDocument("/orders", 200)).contains("noindex");
         assertThat(awaitDocument("/console", 200)).contains("noindex");
     }
@@ -243,7 +244,9 @@ class CrawlersIT {
         var wine = wineLikeAlmaviva(7, Map.of());
         merchant.login().patch(wine.path(), Map.of("status", "ARCHIVED")).expect(200);
 
-        assertThat(awaitDocument(pageOf(wine), 200)).contains("noindex").doesNotContain("schema.org");
+        assertThat(awaitDocument(pageOf(wine), 200))
+                .contains("noindex")
+                .doesNotContain("schema.org");
     }
 
     @Test
@@ -259,7 +262,8 @@ class CrawlersIT {
                         .at("/content/0/id")
                         .asString();
 
-        assertThat(awaitDocument("/robots.txt", 200)).contains("Sitemap: " + address + "/sitemap.xml\n");
+        assertThat(awaitDocument("/robots.txt", 200))
+                .contains("Sitemap: " + address + "/sitemap.xml\n");
         assertThat(awaitDocument("/sitemap.xml", 200))
                 .contains(
                         "<loc>" + address + "/</loc>",

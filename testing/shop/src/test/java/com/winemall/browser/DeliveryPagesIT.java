@@ -474,11 +474,13 @@ class DeliveryPagesIT extends ShoppingTest {
         var shipping = ship(paid());
         logInWithForm(customer.login());
         var orderPages = List.of(pageOf(preparing), pageOf(shipping));
-        assertThat(Accessibility.violations(page, address, orderPages, "ko", ColorScheme.LIGHT)).isEmpty();
+        assertThat(Accessibility.violations(page, address, orderPages, "ko", ColorScheme.LIGHT))
+                .isEmpty();
 
         logIn(newStaff("CELLAR"));
         var console = List.of("/console/packing?q=" + customer.id(), "/console" + pageOf(shipping));
-        assertThat(Accessibility.violations(page, address, console, "ko", ColorScheme.LIGHT)).isEmpty();
+        assertThat(Accessibility.violations(page, address, console, "ko", ColorScheme.LIGHT))
+                .isEmpty();
     }
 
     private static Map<String, ?> delivery(String recipient, String street) {

@@ -348,7 +348,8 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         assertThat(row("Lee Doyun")).containsText("Underpaid by 50,000 won");
         assertThat(button("Record 1 transfer (450,000 won)")).isVisible();
         var paths = List.of("/console/bank-statements");
-        assertThat(Accessibility.violations(page, address, paths, "en", ColorScheme.LIGHT)).isEmpty();
+        assertThat(Accessibility.violations(page, address, paths, "en", ColorScheme.LIGHT))
+                .isEmpty();
 
         page.setViewportSize(1280, 800);
         open("/console");
@@ -446,7 +447,8 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         logIn(newStaff("SUPPORT"));
         var paths = List.of("/console" + pageOf(order), "/console/transfers");
-        assertThat(Accessibility.violations(page, address, paths, "ko", ColorScheme.LIGHT)).isEmpty();
+        assertThat(Accessibility.violations(page, address, paths, "ko", ColorScheme.LIGHT))
+                .isEmpty();
     }
 
     private void offer(String... methods) {

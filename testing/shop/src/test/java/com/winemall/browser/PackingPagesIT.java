@@ -359,7 +359,8 @@ class PackingPagesIT extends ConsoleTest {
                 List.of(benchOf(packed), benchOf(cancel(paid(DELIVERY))), "/console/packing/slips");
         logInAs("CELLAR");
 
-        assertThat(Accessibility.violations(page, address, paths, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, paths, "ko", ColorScheme.DARK))
+                .isEmpty();
     }
 
     private Order place(Map<String, ?> fulfilment) {

@@ -112,8 +112,8 @@ class PageRoutesIT {
         assertThat(get("/local-bar.js", "Accept", "text/html").statusCode()).isEqualTo(404);
     }
 
-    /// A first visit may take 60 kB. The document, the responses of the API and all headers take the
-    /// rest.
+    /// A first visit may take 60 kB. The document, the responses of the API and all headers take
+    /// the rest.
     @ParameterizedTest
     @CsvSource({"'ko-KR,en;q=0.8', ko, en", "'de,ko;q=0.5', en, ko", "fr, fr, en"})
     void scripts_and_styles_are_small_and_kept_by_the_browser(

@@ -72,8 +72,7 @@ class PossibleOrdersIT extends ShoppingTest {
         page.route(
                 Pattern.compile("/api/orders(\\?|$)"),
                 route -> stubOrderList(route, Possible::order));
-        page.route(
-                Pattern.compile("/api/sagas(\\?|$)"), route -> stubOrderList(route, this::saga));
+        page.route(Pattern.compile("/api/sagas(\\?|$)"), route -> stubOrderList(route, this::saga));
     }
 
     @Test
@@ -84,7 +83,8 @@ class PossibleOrdersIT extends ShoppingTest {
             var order = possible.order();
             go("/orders/" + id, id);
             // Under load the saga starts later, so the page requests no timeline.
-            boolean isUnderLoad = order.containsKey("saleId") && "PENDING".equals(order.get("status"));
+            boolean isUnderLoad =
+                    order.containsKey("saleId") && "PENDING".equals(order.get("status"));
             assertThat(page.locator(".timeline li").nth(isUnderLoad ? 0 : 3)).isVisible();
             assertThat(page.locator(".status-panel > h2")).not().isEmpty();
             assertComplete();

@@ -130,7 +130,9 @@ class ProviderPagesIT extends ShoppingTest {
         var redirect = Map.of("Location", address + "/login/kakao?" + query);
         page.route(
                 KAKAO_PAGE,
-                route -> route.fulfill(new Route.FulfillOptions().setStatus(302).setHeaders(redirect)));
+                route ->
+                        route.fulfill(
+                                new Route.FulfillOptions().setStatus(302).setHeaders(redirect)));
         var login = "/login?then=" + then;
         changeDocument(
                 login,

@@ -94,7 +94,8 @@ class SagaPagesIT extends ConsoleTest {
         var pages = List.of("/console/sagas", "/console/orders/" + compensatedOrder().id());
         logIn(merchant.login());
 
-        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK))
+                .isEmpty();
     }
 
     private Order compensatedOrder() {

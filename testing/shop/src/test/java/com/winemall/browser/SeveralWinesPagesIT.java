@@ -350,7 +350,8 @@ class SeveralWinesPagesIT extends ShoppingTest {
 
         var pages = List.of(pageOf(release), pageOf(ballot), "/allocations", "/");
 
-        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+        assertThat(Accessibility.violations(page, address, pages, "ko", ColorScheme.DARK))
+                .isEmpty();
     }
 
     private Locator wine(int index) {

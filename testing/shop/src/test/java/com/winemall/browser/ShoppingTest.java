@@ -260,8 +260,8 @@ abstract class ShoppingTest extends BrowserTest {
         page.waitForCondition(() -> frames.stream().anyMatch(it -> it.contains("\"watching\"")));
     }
 
-    /// Returns a list that gets each entry to a sale that the frontend sends from now on, as JSON. They
-    /// send it on their WebSocket if that is connected, and otherwise as a request.
+    /// Returns a list that gets each entry to a sale that the frontend sends from now on, as JSON.
+    /// They send it on their WebSocket if that is connected, and otherwise as a request.
     List<String> recordEntries() {
         List<String> entries = new ArrayList<>();
         page.onRequest(request -> {

@@ -927,7 +927,8 @@ class StorefrontIT extends ShoppingTest {
                 "/pay/" + unpaid.id());
     }
 
-    /// Makes the frontend pay as in a shop with PortOne, whose script has to be on a page of the shop.
+    /// Makes the frontend pay as in a shop with PortOne, whose script has to be on a page of the
+    /// shop.
     private void usePortOne() {
         payOnTheShopsPage(
                 Map.of("provider", "PORTONE", "storeId", "store-1", "paymentId", "order1"));

@@ -72,7 +72,8 @@ class WebhookPagesIT extends ConsoleTest {
     }
 
     @Test
-    void administrators_are_notified_of_a_webhook_that_was_turned_off_and_of_a_secret_that_would_end() {
+    void
+            administrators_are_notified_of_a_webhook_that_was_turned_off_and_of_a_secret_that_would_end() {
         var name = unique("Books");
         var form =
                 Map.of(

@@ -44,7 +44,8 @@ public final class Shopper {
     }
 
     /// Returns the shop's response, which may be a rejection.
-    public MallResponse tryToOrder(Wine wine, int bottles, Map<String, ?> more, String idempotencyKey) {
+    public MallResponse tryToOrder(
+            Wine wine, int bottles, Map<String, ?> more, String idempotencyKey) {
         Map<String, Object> order = new HashMap<>(Map.of("lines", List.of(wine.line(bottles))));
         order.putAll(more);
         return login.post(

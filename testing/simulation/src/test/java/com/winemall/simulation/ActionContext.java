@@ -13,7 +13,11 @@ import java.util.function.Function;
 /// @param notes the notes on the action's order; null if it has none
 /// @param dice the source of all random choices, so that an action can be replayed
 record ActionContext(
-        SimulatedShop shop, MerchantInvariantChecker invariants, OrderNotes notes, Random dice, List<String> story) {
+        SimulatedShop shop,
+        MerchantInvariantChecker invariants,
+        OrderNotes notes,
+        Random dice,
+        List<String> story) {
 
     Order order() {
         return shop.orders.get(notes.id);

@@ -190,7 +190,8 @@ final class BallotInvariantChecker {
         blocked.stream()
                 .map(orders::get)
                 .filter(it -> it.status() == OrderStatus.TIMEOUT)
-                .forEach(order -> order.remainingLines().forEach(it -> staffHaveTakenFrom(order, it)));
+                .forEach(order ->
+                        order.remainingLines().forEach(it -> staffHaveTakenFrom(order, it)));
         var reported = verifier.interventions.stream().map(BallotInvariantChecker::lotOf).toList();
         require(reported.containsAll(takenByStaff), "staff have taken bottles unnoticed");
         for (var line : verifier.interventions) {

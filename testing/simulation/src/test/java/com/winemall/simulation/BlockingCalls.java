@@ -2,14 +2,6 @@ package com.winemall.simulation;
 
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
-import com.winemall.order.orders.core.provider.PaymentProvider.Capture;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentLookup;
-import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
-import com.winemall.order.orders.core.provider.PaymentProvider.Release;
-import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.simulation.SimulatedProvider.Card;
 import java.net.URI;
@@ -22,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Runs code that waits for the provider, in simulated time and without threads. A call that has no
-/// response yet aborts the code; when the response arrives, the code is run again and gets the recorded
-/// results of all earlier calls.
+/// response yet aborts the code; when the response arrives, the code is run again and gets the
+/// recorded results of all earlier calls.
 final class BlockingCalls implements PaymentProvider {
 
     private static final Duration SLOW = Duration.ofSeconds(3);
@@ -75,7 +67,9 @@ final class BlockingCalls implements PaymentProvider {
         var response = results.get(next++);
         // Only an authorisation distinguishes "not done" from "unknown".
         return type.cast(
-                type.isInstance(response) ? response : new Unknown(((NotProcessed) response).reason()));
+                type.isInstance(response)
+                        ? response
+                        : new Unknown(((NotProcessed) response).reason()));
     }
 
     @Override

@@ -36,7 +36,8 @@ record BoxOfGoods(Place place, List<Goods> orders) {
     boolean mayBeCheaperWithMore() {
         return withFewerGivenUp()
                 .filter(it -> !it.all(Goods::kept).equals(all(Goods::kept)))
-                .anyMatch(it -> priceInsteadOfThis(it) < price() + MerchantInvariantChecker.ROUNDING);
+                .anyMatch(
+                        it -> priceInsteadOfThis(it) < price() + MerchantInvariantChecker.ROUNDING);
     }
 
     private Stream<BoxOfGoods> withFewerGivenUp() {

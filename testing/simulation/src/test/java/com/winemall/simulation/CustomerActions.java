@@ -92,7 +92,8 @@ final class CustomerActions {
     /// they reach a rule.
     static Optional<Customer> shopper(ActionContext context) {
         return Optional.of(context.oneOf(List.of(Customer.values())))
-                .filter(it -> context.shop().isOpen() && !context.shop().formerCustomers.contains(it));
+                .filter(it ->
+                        context.shop().isOpen() && !context.shop().formerCustomers.contains(it));
     }
 
     private static void order(ActionContext context) {
@@ -111,7 +112,9 @@ final class CustomerActions {
         }
         var coupon = wanted.on(bottles) > 0 ? wanted : Coupon.NONE;
         var staff =
-                context.chance(20) ? new Order.Staff(StaffActions.STAFF_ID, StaffActions.STAFF) : null;
+                context.chance(20)
+                        ? new Order.Staff(StaffActions.STAFF_ID, StaffActions.STAFF)
+                        : null;
         var place = context.oneOf(List.of(Place.values()));
         var notes = shop.order(customer, bottles, coupon, place, staff);
         context.log(
@@ -152,7 +155,8 @@ final class CustomerActions {
             context.log("%s deletes the account.", customer);
             shop.notes().stream()
                     .filter(it -> it.customer == customer)
-                    .forEach(it -> shop.run(shop.orders.change(it.id, LockedOrder::customerDeleted)));
+                    .forEach(it ->
+                            shop.run(shop.orders.change(it.id, LockedOrder::customerDeleted)));
         }
     }
 
@@ -162,7 +166,9 @@ final class CustomerActions {
                 .run(
                         context.shop()
                                 .orders
-                                .pay(context.notes().id, context.chance(10) ? Card.DECLINED : Card.OK));
+                                .pay(
+                                        context.notes().id,
+                                        context.chance(10) ? Card.DECLINED : Card.OK));
         if (wasUnpaid && context.order().status() == PREPARING) {
             context.log(
                     "%s pays %,d for %s.",
@@ -219,7 +225,8 @@ final class CustomerActions {
     private static void askForTime(ActionContext context) {
         if (context.change(it -> it.extension().request())
                 instanceof ExtensionRules.Outcome.ReplyPending) {
-            context.log("%s asks for more time to pay %s.", context.notes().customer, context.notes());
+            context.log(
+                    "%s asks for more time to pay %s.", context.notes().customer, context.notes());
         }
     }
 

@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// A sequence of actions in one [SimulatedShop], played until its end or until an invariant is broken.
+/// A sequence of actions in one [SimulatedShop], played until its end or until an invariant is
+/// broken.
 final class History {
 
     static final List<Action> ACTIONS =
@@ -38,7 +39,8 @@ final class History {
 
     private final SimulatedShop shop = new SimulatedShop();
     private final MerchantInvariantChecker invariants = new MerchantInvariantChecker(shop);
-    private final NotificationInvariantChecker notificationInvariants = new NotificationInvariantChecker(shop);
+    private final NotificationInvariantChecker notificationInvariants =
+            new NotificationInvariantChecker(shop);
     private final List<Step> steps = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final Set<String> happened = new HashSet<>();
@@ -138,7 +140,9 @@ final class History {
     Optional<String> fault() {
         return Optional.ofNullable(failure)
                 .map(it ->
-                        it instanceof InvariantViolation broken ? broken.pattern : it.getClass().getName());
+                        it instanceof InvariantViolation broken
+                                ? broken.pattern
+                                : it.getClass().getName());
     }
 
     /// Returns a history with the same fault from which no step can be left out.
@@ -192,7 +196,10 @@ final class History {
 
     /// Describes what happened, and how the invariant was violated.
     String story() {
-        var invariant = failure instanceof InvariantViolation broken ? broken.invariant : "No rule throws an exception.";
+        var invariant =
+                failure instanceof InvariantViolation broken
+                        ? broken.invariant
+                        : "No rule throws an exception.";
         var instead =
                 failure instanceof InvariantViolation
                         ? failure.getMessage()

@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Plays random histories of all that customers and staff can do, and checks the [MerchantInvariantChecker] and
-/// the [NotificationInvariantChecker]. It takes the same properties as [PlaceOrderSimulation].
+/// Plays random histories of all that customers and staff can do, and checks the
+/// [MerchantInvariantChecker] and the [NotificationInvariantChecker]. It takes the same properties
+/// as [PlaceOrderSimulation].
 class HistorySimulation {
 
     private static final long SEEDS_DEFAULT = 200;

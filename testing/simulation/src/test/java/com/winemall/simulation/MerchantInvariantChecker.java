@@ -754,7 +754,9 @@ final class MerchantInvariantChecker {
             require(others.isEmpty(), OFFER, "%s has also lost %s.", notes, others);
         } else {
             require(
-                    notes.kept.count(wine) == 0 || order.status().isDispatched() || order.isInDoubt(),
+                    notes.kept.count(wine) == 0
+                            || order.status().isDispatched()
+                            || order.isInDoubt(),
                     OFFER,
                     "%s still has %s.",
                     notes,

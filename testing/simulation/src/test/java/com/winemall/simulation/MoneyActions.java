@@ -131,7 +131,11 @@ final class MoneyActions {
     }
 
     private static void payAtPickup(ActionContext context) {
-        var entry = anEntry(context, MoneyEntry.Kind.RECEIVED, context.order().offline().moneyMissing());
+        var entry =
+                anEntry(
+                        context,
+                        MoneyEntry.Kind.RECEIVED,
+                        context.order().offline().moneyMissing());
         if (context.shop().isOpen()
                 && enter(context, entry, it -> it.offlinePayment().payAtPickup(CODE, entry))) {
             context.log(
@@ -151,7 +155,8 @@ final class MoneyActions {
     }
 
     private static void returnMoney(ActionContext context) {
-        long amount = context.order().offline().surplus() + context.oneOf(List.of(0, 0, -1_000, 1_000));
+        long amount =
+                context.order().offline().surplus() + context.oneOf(List.of(0, 0, -1_000, 1_000));
         var entry = anEntry(context, MoneyEntry.Kind.REPAID, amount);
         if (enter(context, entry, it -> it.offlinePayment().record(entry, true))) {
             context.log("Staff give %,d back for %s.", amount, context.notes());
@@ -165,7 +170,8 @@ final class MoneyActions {
     }
 
     /// Sends the request, now and then twice, and returns whether the money was recorded.
-    private static boolean enter(ActionContext context, NewEntry entry, Function<LockedOrder, Object> request) {
+    private static boolean enter(
+            ActionContext context, NewEntry entry, Function<LockedOrder, Object> request) {
         if (entry.amount() <= 0 || !(context.change(request) instanceof Done)) {
             return false;
         }
@@ -255,7 +261,8 @@ final class MoneyActions {
     private static void payRefunds(ActionContext context) {
         var notes = context.notes();
         for (var refund : context.shop().orders.refundsOf(notes.id)) {
-            if (context.change(it -> it.refunds().settle(refund.id(), "In cash", STAFF)).isPresent()) {
+            if (context.change(it -> it.refunds().settle(refund.id(), "In cash", STAFF))
+                    .isPresent()) {
                 context.log("Staff pay the refund of %,d for %s.", refund.amount(), notes);
                 notes.refundedByHand += refund.amount();
                 context.invariants().requireCash(notes);

@@ -22,9 +22,12 @@ final class PosActions {
                             in(OrderStatus.NOTPAYED, OrderStatus.PREPARING, OrderStatus.READY),
                             PosActions::sellWhatOrdersHave),
                     new Action(
-                            "sell what sales have", 1, context -> sellClaimed(context, Wine.MEURSAULT)),
+                            "sell what sales have",
+                            1,
+                            context -> sellClaimed(context, Wine.MEURSAULT)),
                     new Action("count a wine", 1, PosActions::count),
-                    new Action("void a mistyped sale", 1, context -> mistype(context, aWine(context))),
+                    new Action(
+                            "void a mistyped sale", 1, context -> mistype(context, aWine(context))),
                     new Action(
                             "void a sale of what orders have",
                             1,
@@ -85,7 +88,8 @@ final class PosActions {
         }
     }
 
-    /// The store keeps its bottles, so the invariants demand the stock that there was before the mistake.
+    /// The store keeps its bottles, so the invariants demand the stock that there was before the
+    /// mistake.
     private static void mistype(ActionContext context, Wine wine) {
         var shop = context.shop();
         int meant = context.chance(50) ? shop.available(wine) : shop.inStore().count(wine);

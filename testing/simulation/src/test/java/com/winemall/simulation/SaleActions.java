@@ -23,7 +23,8 @@ final class SaleActions {
     static final List<Action> ALL =
             List.of(
                     new Action("plan a release", 2, context -> plan(context, SaleKind.RELEASE)),
-                    new Action("plan an allocation", 2, context -> plan(context, SaleKind.ALLOCATION)),
+                    new Action(
+                            "plan an allocation", 2, context -> plan(context, SaleKind.ALLOCATION)),
                     new Action("plan a ballot", 2, context -> plan(context, SaleKind.BALLOT)),
                     new Action("cancel a sale", 1, SaleActions::cancelSale),
                     new Action(
@@ -134,7 +135,8 @@ final class SaleActions {
                 context -> {
                     var sale = context.shop().sales.get(kind);
                     if (sale != null) {
-                        CustomerActions.shopper(context).ifPresent(it -> request.play(context, sale, it));
+                        CustomerActions.shopper(context)
+                                .ifPresent(it -> request.play(context, sale, it));
                     }
                 });
     }
@@ -156,7 +158,8 @@ final class SaleActions {
         order(context, "enters the release", entry.and(release.pool.write()));
     }
 
-    private static void takeShare(ActionContext context, SimulatedSale allocation, Customer customer) {
+    private static void takeShare(
+            ActionContext context, SimulatedSale allocation, Customer customer) {
         var units = choice(context, allocation);
         order(
                 context,
@@ -164,7 +167,8 @@ final class SaleActions {
                 allocation.changeShare(customer.id(), it -> it.take(units, null)));
     }
 
-    private static void order(ActionContext context, String what, SimulatedService.Following request) {
+    private static void order(
+            ActionContext context, String what, SimulatedService.Following request) {
         var shop = context.shop();
         int before = shop.notes().size();
         shop.run(request);
@@ -175,7 +179,8 @@ final class SaleActions {
         }
     }
 
-    private static void request(ActionContext context, SimulatedSale allocation, Customer customer) {
+    private static void request(
+            ActionContext context, SimulatedSale allocation, Customer customer) {
         var item = context.oneOf(allocation.items());
         var more = Bottles.of(Wine.of(item.wine()), context.between(1, 4));
         context.shop()
@@ -194,7 +199,8 @@ final class SaleActions {
         var choice = choice(context, sale);
         var units = sale.items().stream().map(it -> choice.getOrDefault(it.id(), 0)).toList();
         if (sale.entryRules().checkEntry(units, it -> Wine.of(it).bottles()).isEmpty()) {
-            var entry = BallotEntry.of(sale.current().id(), customer.id(), units, context.chance(50));
+            var entry =
+                    BallotEntry.of(sale.current().id(), customer.id(), units, context.chance(50));
             sale.ballot.entries.put(entry.person(), entry);
             var asked =
                     choice.keySet().stream()

@@ -205,8 +205,7 @@ final class SaleWorld {
         }
         if (random.nextInt(3) == 0) {
             for (int i = 0; i < 3; i++) {
-                network.at(
-                        START.plus(network.some(220_000)), () -> network.act(this::thePosSells));
+                network.at(START.plus(network.some(220_000)), () -> network.act(this::thePosSells));
             }
         }
         if (random.nextInt(4) == 0) {
@@ -548,7 +547,11 @@ final class SaleWorld {
                 ? Following.nothing()
                 : orders.change(
                         large.get(random.nextInt(large.size())).id(),
-                        it -> it.adjustments().cancel(List.of(new OrderLine(item.wine(), 1)), cancellation));
+                        it ->
+                                it.adjustments()
+                                        .cancel(
+                                                List.of(new OrderLine(item.wine(), 1)),
+                                                cancellation));
     }
 
     private void changed(Order order) {
@@ -715,7 +718,9 @@ final class SaleWorld {
                 require(
                         order.status().isEnded() || item.lineOf(order).quantity() == 0,
                         order.id() + " has outlived its cancelled sale");
-                require(notified.contains(order.customerId()), order.customerId() + " was not told");
+                require(
+                        notified.contains(order.customerId()),
+                        order.customerId() + " was not told");
             }
         }
     }

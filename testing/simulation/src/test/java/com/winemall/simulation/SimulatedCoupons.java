@@ -14,7 +14,6 @@ import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.AssignedCoupon;
 import com.winemall.coupon.redemption.Redemption;
 import com.winemall.coupon.redemption.RedemptionBatch;
-import com.winemall.simulation.SimulatedService.Following;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -154,7 +154,9 @@ final class SimulatedItem implements SaleRecordRepository {
     @Override
     public OrderCounts orderCounts() {
         long open =
-                withUnits().filter(it -> !it.status().isEnded() && !it.status().isDispatched()).count();
+                withUnits()
+                        .filter(it -> !it.status().isEnded() && !it.status().isDispatched())
+                        .count();
         return new OrderCounts((int) open, 0, List.of());
     }
 

@@ -17,7 +17,6 @@ import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
 import com.winemall.orchestrator.saga.SagaMessage.ReplyReceived;
 import com.winemall.orchestrator.saga.SagaMessage.Timeout;
-import com.winemall.simulation.SimulatedService.Following;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

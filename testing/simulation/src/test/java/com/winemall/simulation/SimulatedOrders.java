@@ -23,8 +23,8 @@ import com.winemall.order.orders.core.payments.PaymentSteps;
 import com.winemall.order.orders.core.payments.WithdrawnPayment;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.Charge;
-import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.Refund;
@@ -37,7 +37,6 @@ import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.settings.TimesToPay;
 import com.winemall.simulation.SimulatedProvider.Card;
-import com.winemall.simulation.SimulatedService.Following;
 import com.winemall.starter.web.Caller;
 import java.time.Duration;
 import java.time.Instant;
@@ -391,7 +390,9 @@ final class SimulatedOrders implements SimulatedService {
                                             () -> calls.once(() -> refundsOf(refund.orderId())),
                                             isInDoubt);
                     network.act(() ->
-                            change(refund.orderId(), it -> it.refunds().applyResponse(refund, response)));
+                            change(
+                                    refund.orderId(),
+                                    it -> it.refunds().applyResponse(refund, response)));
                 });
     }
 

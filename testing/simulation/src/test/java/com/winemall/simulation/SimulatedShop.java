@@ -98,7 +98,8 @@ final class SimulatedShop {
     final Map<Customer, Bottles> askedOfBallot = new EnumMap<>(Customer.class);
     final Set<Customer> formerCustomers = EnumSet.noneOf(Customer.class);
 
-    /// The events from which emails are written, until the [MerchantInvariantChecker] have read them.
+    /// The events from which emails are written, until the [MerchantInvariantChecker] have read
+    /// them.
     final List<OrderEvent> unreadEmails = new ArrayList<>();
 
     /// The holidays that were really kept, and the one that is planned.

@@ -18,7 +18,6 @@ import com.winemall.product.stock.Hold.State;
 import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockMovement;
-import com.winemall.simulation.SimulatedService.Following;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Duration;
 import java.time.Instant;

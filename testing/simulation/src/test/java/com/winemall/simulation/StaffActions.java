@@ -139,7 +139,8 @@ final class StaffActions {
     private static void printSlip(ActionContext context) {
         if (context.order().status() == PREPARING && context.notes().box == null) {
             context.log(
-                    "The cellar prints the slip of %s, and picks %s.", context.notes(), fillBox(context));
+                    "The cellar prints the slip of %s, and picks %s.",
+                    context.notes(), fillBox(context));
         }
     }
 
@@ -252,13 +253,15 @@ final class StaffActions {
     private static void makeReady(ActionContext context) {
         if (context.change(it -> it.pickup().ready(null, CODE)) instanceof Done) {
             context.log(
-                    "The cellar makes %s ready for pick-up, with %s.", context.notes(), fillBox(context));
+                    "The cellar makes %s ready for pick-up, with %s.",
+                    context.notes(), fillBox(context));
         }
     }
 
     static void handOver(ActionContext context) {
         if (context.shop().isOpen()
-                && context.change(it -> it.pickup().collect(CODE, STAFF_ID, STAFF)) instanceof Done) {
+                && context.change(it -> it.pickup().collect(CODE, STAFF_ID, STAFF))
+                        instanceof Done) {
             context.log(
                     "%s collects %s, and gets %s.",
                     context.notes().customer, context.notes(), fillBox(context));
@@ -278,7 +281,9 @@ final class StaffActions {
         }
         var withdrawal = context.oneOf(listed);
         int quantity =
-                context.chance(70) ? withdrawal.quantity() : context.between(1, withdrawal.quantity());
+                context.chance(70)
+                        ? withdrawal.quantity()
+                        : context.between(1, withdrawal.quantity());
         var bottles = Bottles.of(Wine.of(withdrawal.productId()), quantity);
         boolean restock = context.chance(70);
         long deduction = context.chance(80) ? 0 : 1_000L * context.between(1, 40);
@@ -319,7 +324,9 @@ final class StaffActions {
     private static void switchMethod(ActionContext context) {
         var notes = context.notes();
         var place =
-                Place.of(context.order()) == Place.STORE ? context.oneOf(Place.ADDRESSES) : Place.STORE;
+                Place.of(context.order()) == Place.STORE
+                        ? context.oneOf(Place.ADDRESSES)
+                        : Place.STORE;
         if (context.change(it -> it.fulfilment().switchTo(place.fulfilment)) instanceof Done) {
             context.log("The office switches %s to %s.", notes, place);
             context.shop().boxOf(notes).forEach(it -> it.paidFor = Place.STORE);
@@ -391,7 +398,8 @@ final class StaffActions {
             long costBefore = context.invariants().costOfBox(notes);
             context.change(it -> it.repairs().end(null, "An apology"));
             context.log("The office ends %s to repair its finding.", notes);
-            takenOut(context, notes.kept, notes.kept.among(notes.announced), null, true, costBefore);
+            takenOut(
+                    context, notes.kept, notes.kept.among(notes.announced), null, true, costBefore);
         }
     }
 
@@ -488,7 +496,8 @@ final class StaffActions {
         notes.takenOutByShop = notes.takenOutByShop.plus(bottles.minus(unwanted));
         if (!restock && !context.order().status().isDispatched()) {
             // Bottles that the POS has sold do not leave a second time when they are written off.
-            context.shop().supply = context.shop().supply.plus(bottles.among(context.invariants().lacking()));
+            context.shop().supply =
+                    context.shop().supply.plus(bottles.among(context.invariants().lacking()));
         }
         notes.remove(bottles, restock);
         if (unwanted.isEmpty()) {
@@ -565,7 +574,8 @@ final class StaffActions {
         var by = new Order.Staff(STAFF_ID, STAFF);
         if (!bottles.isEmpty()
                 && context.change(it ->
-                        it.replacements().place(bottles.lines(), by, context.shop().stock.unclaimed()))
+                        it.replacements()
+                                .place(bottles.lines(), by, context.shop().stock.unclaimed()))
                         instanceof ReplacementRules.Outcome.Placed(var replacement)) {
             context.log(
                     "The office replaces %s of %s at no charge. This is %s.",

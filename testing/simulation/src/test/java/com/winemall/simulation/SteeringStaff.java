@@ -35,8 +35,9 @@ import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 
 /// Staff and API keys that try every request that could move a ballot's bottles to another
-/// customer. The shop may reject a request or publish it, and the [BallotInvariantChecker] accept nothing else.
-/// The [SaleWorld] adds write-offs, sales at the POS, cancellations, and orders from the shelf.
+/// customer. The shop may reject a request or publish it, and the [BallotInvariantChecker] accept
+/// nothing else. The [SaleWorld] adds write-offs, sales at the POS, cancellations, and orders from
+/// the shelf.
 ///
 /// @param onVoid is notified of the units that the POS sells and voids
 record SteeringStaff(

@@ -605,8 +605,14 @@ final class World {
                 isFairPrice(order, paid, hasCoupon),
                 id,
                 "costs " + paid + " for " + order.units() + " of " + orderedUnits.get(id));
-        require(outcomes.timesPaid(id) == 1, id, "was told so often it is paid: " + outcomes.timesPaid(id));
-        require(outcomes.reasonsOf(id).isEmpty(), id, "was told it ended: " + outcomes.reasonsOf(id));
+        require(
+                outcomes.timesPaid(id) == 1,
+                id,
+                "was told so often it is paid: " + outcomes.timesPaid(id));
+        require(
+                outcomes.reasonsOf(id).isEmpty(),
+                id,
+                "was told it ended: " + outcomes.reasonsOf(id));
     }
 
     /// Each bottle costs its share of the wines' price, give or take a won. The delivery costs the

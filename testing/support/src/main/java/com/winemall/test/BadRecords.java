@@ -90,7 +90,8 @@ public final class BadRecords implements AutoCloseable {
         var bad = bad(type, (ObjectNode) JSON.readTree(json));
         var sent =
                 Stream.concat(
-                                bad.stream().map(it -> send(topic, marker, it.value(), it.headers())),
+                                bad.stream()
+                                        .map(it -> send(topic, marker, it.value(), it.headers())),
                                 Stream.of(send(topic, marker, json, headers(type))))
                         .toList()
                         .stream()
@@ -174,7 +175,9 @@ public final class BadRecords implements AutoCloseable {
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL_INTERVAL)
-                .until(() -> consumerGroups.stream().allMatch(group -> consumed.isHandled(group, record)));
+                .until(() ->
+                        consumerGroups.stream()
+                                .allMatch(group -> consumed.isHandled(group, record)));
     }
 
     private static Map<String, String> headers(String type) {

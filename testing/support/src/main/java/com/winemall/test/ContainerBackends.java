@@ -58,7 +58,9 @@ final class ContainerBackends implements Backends {
     }
 
     private static DockerImageName image(String official, String defaultImage) {
-        var name = System.getProperty("winemall.test.image." + official.replace('/', '.'), defaultImage);
+        var name =
+                System.getProperty(
+                        "winemall.test.image." + official.replace('/', '.'), defaultImage);
         return DockerImageName.parse(name).asCompatibleSubstituteFor(official);
     }
 }

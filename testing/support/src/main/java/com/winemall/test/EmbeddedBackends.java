@@ -35,7 +35,9 @@ final class EmbeddedBackends implements Backends {
             SingletonSupplier.of(() ->
                     stoppedLater(
                             KafkaBroker.start(
-                                    directory.resolve("kafka"), FreePorts.next(), FreePorts.next())));
+                                    directory.resolve("kafka"),
+                                    FreePorts.next(),
+                                    FreePorts.next())));
     private final SingletonSupplier<RedisServer> redis = SingletonSupplier.of(this::startRedis);
 
     EmbeddedBackends() {

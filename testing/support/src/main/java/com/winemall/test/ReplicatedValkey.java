@@ -201,14 +201,16 @@ public final class ReplicatedValkey implements AutoCloseable {
                             """
                                     .formatted(bus, DOWN_AFTER_MILLIS));
             node.execute("CLUSTER SET-CONFIG-EPOCH " + (i + 1));
-            nodes.forEach(it -> it.execute("CLUSTER MEET %s %d %d".formatted(HOST, node.port, bus)));
+            nodes.forEach(
+                    it -> it.execute("CLUSTER MEET %s %d %d".formatted(HOST, node.port, bus)));
             nodes.add(node);
         }
         for (int i = 0; i < SHARDS; i++) {
             var shard = new Shard(nodes.get(i), nodes.get(SHARDS + i));
             shards.add(shard);
             int last = Math.min(SLOTS, (i + 1) * SLOTS_PER_SHARD) - 1;
-            shard.primary().execute("CLUSTER ADDSLOTSRANGE %d %d".formatted(i * SLOTS_PER_SHARD, last));
+            shard.primary()
+                    .execute("CLUSTER ADDSLOTSRANGE %d %d".formatted(i * SLOTS_PER_SHARD, last));
             var id = shard.primary().execute("CLUSTER MYID");
             shard.replica().awaitReply("CLUSTER REPLICATE " + id, "OK");
             nodes.forEach(it -> it.awaitReply("CLUSTER NODES", "slave " + id));

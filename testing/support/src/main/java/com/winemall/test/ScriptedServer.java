@@ -19,7 +19,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/// Stubs a provider's HTTP API: returns the responses that a test has scripted, and records the requests.
+/// Stubs a provider's HTTP API: returns the responses that a test has scripted, and records the
+/// requests.
 public final class ScriptedServer implements AutoCloseable {
 
     private static final int NO_RESPONSE = 0;

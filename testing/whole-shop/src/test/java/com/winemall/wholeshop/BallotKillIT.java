@@ -3,9 +3,9 @@ package com.winemall.wholeshop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.winemall.local.components.Component;
 import com.winemall.local.demo.BallotDemo;
 import com.winemall.local.demo.VerifyBallotScript;
-import com.winemall.local.components.Component;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;

@@ -56,7 +56,8 @@ class BehindProxyIT {
     }
 
     @Test
-    void at_another_address_the_rejection_and_the_log_say_what_to_set(Page page) throws IOException {
+    void at_another_address_the_rejection_and_the_log_say_what_to_set(Page page)
+            throws IOException {
         try (var _ = ReverseProxy.nginx(directory)) {
             page.navigate("https://other.localhost:8443/login");
 

@@ -83,7 +83,8 @@ class DocumentedCommandsIT {
     /// A misspelt path would get 404, too, so `DocumentsTest` checks the paths.
     @ParameterizedTest
     @MethodSource("callsWithAnotherId")
-    void the_shop_accepts_the_form_of_a_request_about_an_unknown_id(String call) throws IOException {
+    void the_shop_accepts_the_form_of_a_request_about_an_unknown_id(String call)
+            throws IOException {
         assertThat(statusesOf(call.replaceAll("<[a-z ]*id>", UUID.randomUUID().toString())))
                 .containsOnly("404");
     }

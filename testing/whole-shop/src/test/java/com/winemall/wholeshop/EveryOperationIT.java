@@ -156,7 +156,10 @@ class EveryOperationIT {
             var name = parameter.get("name").asString();
             var place = parameter.get("in").asString();
             if (place.equals("path")) {
-                var value = values.of(parameter.get("schema"), resourceId == null ? ids : List.of(resourceId));
+                var value =
+                        values.of(
+                                parameter.get("schema"),
+                                resourceId == null ? ids : List.of(resourceId));
                 path = path.replace("{" + name + "}", encoded(value).replace("+", "%20"));
             } else if (place.equals("query")
                     && (parameter.path("required").asBoolean(false) || random.nextInt(3) == 0)) {

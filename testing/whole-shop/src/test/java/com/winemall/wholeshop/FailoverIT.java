@@ -322,7 +322,8 @@ class FailoverIT {
 
     private static void awaitConnections() {
         eventually()
-                .until(() -> MALL.brokenRules().stream().noneMatch(it -> it.contains("no response")));
+                .until(() ->
+                        MALL.brokenRules().stream().noneMatch(it -> it.contains("no response")));
     }
 
     private void cancel(Placed order) {

@@ -94,11 +94,14 @@ class FlashSaleKillIT {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void confirmed_admissions_survive_the_kill_of_any_component(Fault fault) throws InterruptedException {
+    void confirmed_admissions_survive_the_kill_of_any_component(Fault fault)
+            throws InterruptedException {
         var customers = CustomerFactory.create(CUSTOMERS, MALL.admin());
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Flash sale", UNITS);
-        var sale = "/api/sales/" + offers.release("Flash sale", wine, UNITS, Map.of("hasWaitlist", true));
+        var sale =
+                "/api/sales/"
+                        + offers.release("Flash sale", wine, UNITS, Map.of("hasWaitlist", true));
         var campaign = "/api/coupon-campaigns/" + offers.campaign("Flash sale", COUPONS);
         var responses = new CountDownLatch(RESPONSES_BEFORE_THE_FAULT);
         var entries = new Clicks(sale + "/entries", responses);
@@ -139,8 +142,8 @@ class FlashSaleKillIT {
         assertThat(admitted.values().stream().map(told -> number(me, told)).sorted())
                 .containsExactlyElementsOf(oneTo(UNITS));
         eventually()
-                .untilAsserted(
-                        () -> assertThat(admitted.values()).allSatisfy(FlashSaleKillIT::assertHasOrder));
+                .untilAsserted(() ->
+                        assertThat(admitted.values()).allSatisfy(FlashSaleKillIT::assertHasOrder));
         assertOthersWaitlisted(entries, admitted, me);
         assertNoDrift(sale);
     }
@@ -160,7 +163,8 @@ class FlashSaleKillIT {
     }
 
     /// The other customers are waitlisted, without gaps in the positions.
-    private static void assertOthersWaitlisted(Clicks clicks, Map<String, ClickResult> served, String me) {
+    private static void assertOthersWaitlisted(
+            Clicks clicks, Map<String, ClickResult> served, String me) {
         var waiting =
                 clicks.results.stream()
                         .filter(told -> !served.containsKey(told.customer().id()))
@@ -250,11 +254,12 @@ class FlashSaleKillIT {
 
         /// Number of responses by outcome.
         Map<String, Long> counts() {
-            return results.stream().collect(groupingBy(ClickResult::outcome, TreeMap::new, counting()));
+            return results.stream()
+                    .collect(groupingBy(ClickResult::outcome, TreeMap::new, counting()));
         }
 
-        /// The responses that contain this field, by customer id. All responses to one customer must
-        /// agree.
+        /// The responses that contain this field, by customer id. All responses to one customer
+        /// must agree.
         Map<String, ClickResult> resultsWith(String field) {
             Map<String, ClickResult> each = new TreeMap<>();
             for (var it : results) {
@@ -283,7 +288,9 @@ class FlashSaleKillIT {
                             responses.countDown();
                             return;
                         }
-                        assertThat(response.status()).as(response.toString()).isIn(500, 502, 503, 504);
+                        assertThat(response.status())
+                                .as(response.toString())
+                                .isIn(500, 502, 503, 504);
                     } catch (UncheckedIOException e) {
                         OUT.println(e);
                     }

@@ -4,8 +4,8 @@ import static com.winemall.wholeshop.MallExtension.OUT;
 import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.bench.SaleBench;
 import com.winemall.local.bench.Sale;
+import com.winemall.local.bench.SaleBench;
 import com.winemall.local.bench.Visitors;
 import java.io.IOException;
 import java.net.URI;
@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Thousands of open pages on two gateways and two instances of order-service. One gateway is killed
-/// ten seconds before the start. Two cores carry these nine processes and 2,000 pages; on a larger
-/// machine, try `-Dmall.pages=10000`.
+/// Thousands of open pages on two gateways and two instances of order-service. One gateway is
+/// killed ten seconds before the start. Two cores carry these nine processes and 2,000 pages; on a
+/// larger machine, try `-Dmall.pages=10000`.
 @Tag("nightly")
 @Tag("load")
 class GatewayCrashUnderLoadIT {

@@ -264,7 +264,9 @@ class KafkaFaultsIT {
                     StandardOpenOption.APPEND);
             control.put("/services/" + service, null, Map.of());
         }
-        eventually().until(() -> LAGGING_SERVICES.stream().allMatch(it -> MALL.component(it).isReady()));
+        eventually()
+                .until(() ->
+                        LAGGING_SERVICES.stream().allMatch(it -> MALL.component(it).isReady()));
         eventually()
                 .untilAsserted(() -> MALL.client().get("/api/users/me", MALL.admin()).expect(200));
         isDisconnected = !broker.equals(MallKafka.ADDRESS);

@@ -42,10 +42,10 @@ import tools.jackson.databind.JsonNode;
 /// Every order has to end as expected, the audit to hold, and no customer to get an email twice or
 /// a wrong charge.
 ///
-/// Groups of components are killed during orders, one group after the other, and the one process during
-/// payments. `-Dmall.all=true` also kills groups during payments, and each component alone. With several
-/// instances of each service (see [MallExtension]) the first one is killed. Skipped if another program,
-/// such as a running mall, uses the mall's ports.
+/// Groups of components are killed during orders, one group after the other, and the one process
+/// during payments. `-Dmall.all=true` also kills groups during payments, and each component alone.
+/// With several instances of each service (see [MallExtension]) the first one is killed. Skipped if
+/// another program, such as a running mall, uses the mall's ports.
 abstract class KillsUnderLoad {
 
     private static final int CUSTOMERS = 50;
@@ -174,7 +174,8 @@ abstract class KillsUnderLoad {
 
     /// @param completed number of requests that are finished
     /// @param between number of further finished requests before the next group is killed
-    private static void killAndStart(List<List<String>> groups, AtomicInteger completed, int between) {
+    private static void killAndStart(
+            List<List<String>> groups, AtomicInteger completed, int between) {
         int enough = 0;
         for (var victims : groups) {
             enough += between;
@@ -226,7 +227,8 @@ abstract class KillsUnderLoad {
             }
             var emails = emailsAbout(order);
             if (emails.stream().noneMatch(email -> status(email).equals("IN_DOUBT"))) {
-                unnotified.put(order, emails.isEmpty() ? "no email was written" : emails.toString());
+                unnotified.put(
+                        order, emails.isEmpty() ? "no email was written" : emails.toString());
             }
         }
         return unnotified;
@@ -483,11 +485,16 @@ abstract class KillsUnderLoad {
                                     customer.accessToken(),
                                     Map.of("method", "CARD", "token", card));
                     if (response.status() == 200
-                            || response.body().path("orderStatus").asString("").equals("PREPARING")) {
+                            || response.body()
+                                    .path("orderStatus")
+                                    .asString("")
+                                    .equals("PREPARING")) {
                         return;
                     }
                     rejection = response.toString();
-                    assertThat(response.status()).as(rejection).isIn(202, 402, 409, 500, 502, 503, 504);
+                    assertThat(response.status())
+                            .as(rejection)
+                            .isIn(202, 402, 409, 500, 502, 503, 504);
                 } catch (UncheckedIOException e) {
                     rejection = e.toString();
                 }

@@ -10,9 +10,9 @@ import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.command.ComponentStarter;
 import com.winemall.local.command.ComponentStopper;
 import com.winemall.local.command.ServiceScaler;
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Probe;
 import com.winemall.local.components.Settings;
 import java.io.PrintWriter;
@@ -63,8 +63,8 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         running.serve(context.getTags().contains(ONE_PROCESS));
     }
 
-    /// Starts the components that a failed test has left dead. Gets a new token for each test, because
-    /// it may expire during the tests on a slow machine.
+    /// Starts the components that a failed test has left dead. Gets a new token for each test,
+    /// because it may expire during the tests on a slow machine.
     @Override
     public void beforeEach(ExtensionContext context) {
         reopen();
@@ -132,7 +132,9 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
     static void assumeFreePorts(Components components) {
         for (var component : components.all()) {
             for (int port : component.ports()) {
-                assumeTrue(Probe.isFree(port), "port " + port + " of " + component.name() + " is taken");
+                assumeTrue(
+                        Probe.isFree(port),
+                        "port " + port + " of " + component.name() + " is taken");
             }
         }
     }
@@ -141,8 +143,8 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         return eventually(TIMEOUT);
     }
 
-    /// Also retries after error responses: a component that was just started may still have to reconnect
-    /// to another one.
+    /// Also retries after error responses: a component that was just started may still have to
+    /// reconnect to another one.
     static ConditionFactory eventually(Duration timeout) {
         return await().atMost(timeout)
                 .pollInterval(POLL_INTERVAL)

@@ -94,8 +94,8 @@ final class MallKafka implements AutoCloseable {
         await(admin.deleteRecords(all).all());
     }
 
-    /// Resets all consumers' offsets while they run. Offsets can be changed only in an empty group, so
-    /// the members are removed first. They join again at their next heartbeat, and if that comes
+    /// Resets all consumers' offsets while they run. Offsets can be changed only in an empty group,
+    /// so the members are removed first. They join again at their next heartbeat, and if that comes
     /// too soon, it is retried.
     void rewindTo(Map<TopicPartition, Long> start) {
         groups(group -> !committed(group).isEmpty()).parallelStream()

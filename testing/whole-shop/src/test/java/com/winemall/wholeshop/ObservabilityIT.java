@@ -84,7 +84,8 @@ class ObservabilityIT {
         await().atMost(TIMEOUT)
                 .pollInterval(POLL_INTERVAL)
                 .untilAsserted(() ->
-                        assertThat(MonitoringConfig.in(MALL.home().project()).unknown(scrapes())).isEmpty());
+                        assertThat(MonitoringConfig.in(MALL.home().project()).unknown(scrapes()))
+                                .isEmpty());
     }
 
     /// Places and pays an order with a coupon. It is large enough to make its customer VIP.

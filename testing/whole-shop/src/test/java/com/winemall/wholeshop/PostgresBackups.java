@@ -131,7 +131,8 @@ final class PostgresBackups implements AutoCloseable {
         var log = directory.resolve("recovery.log");
         try (var _ = PostgresServer.start(directory.resolve("bin"), data, RECOVERY_PORT, log)) {
             eventually()
-                    .until(() -> !query(RECOVERY_PORT, "select pg_is_in_recovery()", Boolean.class));
+                    .until(() ->
+                            !query(RECOVERY_PORT, "select pg_is_in_recovery()", Boolean.class));
             dump.run(at(RECOVERY_PORT, database), "--format=custom", "--file=" + file);
         }
         restore.run(at(PORT, database), "--exit-on-error", file);

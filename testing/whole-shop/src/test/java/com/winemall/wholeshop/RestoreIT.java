@@ -110,7 +110,10 @@ class RestoreIT {
         var payments = MALL.component("payments");
         payments.stop();
         MALL.starter()
-                .start(MALL.components().all().stream().filter(component -> component != payments).toList());
+                .start(
+                        MALL.components().all().stream()
+                                .filter(component -> component != payments)
+                                .toList());
         MALL.logIn();
         eventually()
                 .untilAsserted(() ->

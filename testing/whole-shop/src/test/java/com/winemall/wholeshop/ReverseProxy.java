@@ -15,9 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/// A proxy with HTTPS at [MallExtension#SHOP_URL], configured as `docs/operations/operations.md` says.
-/// Only the host and the paths differ, it listens on the loopback interface, and HAProxy takes
-/// fewer connections.
+/// A proxy with HTTPS at [MallExtension#SHOP_URL], configured as `docs/operations/operations.md`
+/// says. Only the host and the paths differ, it listens on the loopback interface, and HAProxy
+/// takes fewer connections.
 final class ReverseProxy implements AutoCloseable {
 
     static final URI PLAIN_ADDRESS = URI.create("http://localhost:8079");

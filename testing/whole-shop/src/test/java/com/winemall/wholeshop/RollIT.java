@@ -98,7 +98,8 @@ class RollIT {
             eventually()
                     .untilAsserted(() -> {
                         orders.payRemaining();
-                        assertThat(Set.copyOf(orders.statuses().values())).containsOnly("PREPARING");
+                        assertThat(Set.copyOf(orders.statuses().values()))
+                                .containsOnly("PREPARING");
                     });
             eachOrderIsThereOnce(orders);
             assertThat(ledger.totals().captured() - capturedBefore)

@@ -43,7 +43,8 @@ final class ShopCalls {
     private final Iterator<Customer> customers;
     private String admin;
 
-    /// Creates all customers at once, because only the first instance of user-service can create them.
+    /// Creates all customers at once, because only the first instance of user-service can create
+    /// them.
     ShopCalls(MallClient client) {
         this.client = client;
         logIn();
@@ -159,6 +160,8 @@ final class ShopCalls {
 
     /// Unlike [MallExtension#eventually()], this fails at the first request that gets an error.
     private static ConditionFactory withoutErrors() {
-        return Awaitility.await().atMost(MallExtension.TIMEOUT).pollInterval(Duration.ofMillis(250));
+        return Awaitility.await()
+                .atMost(MallExtension.TIMEOUT)
+                .pollInterval(Duration.ofMillis(250));
     }
 }

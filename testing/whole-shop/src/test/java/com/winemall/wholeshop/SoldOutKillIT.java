@@ -188,5 +188,6 @@ class SoldOutKillIT {
     }
 
     private record Burst(
-            List<CompletableFuture<MallResponse>> losers, List<CompletableFuture<MallResponse>> winners) {}
+            List<CompletableFuture<MallResponse>> losers,
+            List<CompletableFuture<MallResponse>> winners) {}
 }

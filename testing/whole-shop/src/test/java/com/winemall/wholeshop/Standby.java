@@ -4,8 +4,8 @@ import static com.winemall.wholeshop.MallExtension.eventually;
 
 import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.PostgresServer;
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
+import com.winemall.local.components.MallHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

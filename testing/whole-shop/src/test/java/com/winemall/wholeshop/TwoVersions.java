@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.local.command.ComponentStarter;
 import com.winemall.local.command.ComponentStopper;
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -15,11 +15,6 @@ import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
 import com.winemall.user.consent.MarketingConsentService;
-import com.winemall.user.email.ConfirmEmailHandler;
-import com.winemall.user.password.PasswordHasher;
-import com.winemall.user.password.PasswordLength;
-import com.winemall.user.session.LoginHistoryRepository;
-import com.winemall.user.session.SessionRepository;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.DeleteAccountHandler;
 import com.winemall.user.domain.EmailAddress;
@@ -35,6 +30,11 @@ import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserNotFoundException;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.domain.ValidEmailAddress;
+import com.winemall.user.email.ConfirmEmailHandler;
+import com.winemall.user.password.PasswordHasher;
+import com.winemall.user.password.PasswordLength;
+import com.winemall.user.session.LoginHistoryRepository;
+import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -306,7 +306,10 @@ class UserController {
     })
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void delete(Caller caller, @Valid @RequestBody AccountDeletionRequest body, HttpServletRequest request) {
+    void delete(
+            Caller caller,
+            @Valid @RequestBody AccountDeletionRequest body,
+            HttpServletRequest request) {
         deleteAccount.handle(verifier.verify(caller, body.password(), request));
     }
 

@@ -13,10 +13,10 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
-import com.winemall.user.session.RevocationRepository;
 import com.winemall.user.domain.LastAdministratorGuard;
 import com.winemall.user.domain.SecurityChangePublisher;
 import com.winemall.user.domain.User;
+import com.winemall.user.session.RevocationRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +34,8 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class ApiKeyRepository {
 
-    /// A key that is older has outlasted the email about its creation, and a POS system may depend on it.
+    /// A key that is older has outlasted the email about its creation, and a POS system may depend
+    /// on it.
     private static final Duration RECENT = Duration.ofDays(7);
 
     private static final String COLUMNS =
@@ -93,8 +94,8 @@ public class ApiKeyRepository {
         return id;
     }
 
-    /// Revokes the keys that an administrator has made in the last seven days, and reports to
-    /// all administrators which keys these were, and which keys of the shop are still valid.
+    /// Revokes the keys that an administrator has made in the last seven days, and reports to all
+    /// administrators which keys these were, and which keys of the shop are still valid.
     public void revokeRecentOf(User administrator) {
         var now = clock.instant();
         var recent =

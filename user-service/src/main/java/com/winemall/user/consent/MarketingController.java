@@ -72,7 +72,8 @@ class MarketingController {
     @ProblemCodes("400 INVALID_LINK")
     @GetMapping(UNSUBSCRIBE)
     @ApiResponse(responseCode = "303", content = @Content)
-    ResponseEntity<Void> showUnsubscribePage(@RequestParam(required = false) @Nullable String token) {
+    ResponseEntity<Void> showUnsubscribePage(
+            @RequestParam(required = false) @Nullable String token) {
         return ResponseEntity.status(HttpStatus.SEE_OTHER)
                 .location(URI.create("/unsubscribe?token=" + wellFormed(token)))
                 .build();

@@ -9,8 +9,8 @@ import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
 
 /// The accounts in the console's list of customers. order-service puts that list together, because
-/// it can be sorted by what the customers have spent: it requests the ids, and then the entries
-/// of one page.
+/// it can be sorted by what the customers have spent: it requests the ids, and then the entries of
+/// one page.
 @RestController
 class DirectoryController implements DirectoryApi {
 

@@ -14,8 +14,9 @@ import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Mailboxes that accounts had and no longer have, as keyed hashes. A new account with one of them cannot
-/// take part in sales and campaigns that are already open, and an import does not bring them back.
+/// Mailboxes that accounts had and no longer have, as keyed hashes. A new account with one of them
+/// cannot take part in sales and campaigns that are already open, and an import does not bring them
+/// back.
 @Component
 public class FormerMailboxRepository implements RetentionPolicyProvider {
 

@@ -27,8 +27,8 @@ public record NewUser(
         this(email, name, passwordHash, locale, role, verified, true);
     }
 
-    /// Returns the same user with a language that is only a default. Emails use it, but the frontend
-    /// does not switch to it.
+    /// Returns the same user with a language that is only a default. Emails use it, but the
+    /// frontend does not switch to it.
     public NewUser withLocaleAsDefault() {
         return new NewUser(email, name, passwordHash, locale, role, verified, false);
     }

@@ -32,8 +32,8 @@ public class SecurityChangePublisher {
         publish(change, by, subjects, roles, null);
     }
 
-    /// Reports a change to a user. An administrator who loses that role is notified, too, because an
-    /// intruder would otherwise remove all others first.
+    /// Reports a change to a user. An administrator who loses that role is notified, too, because
+    /// an intruder would otherwise remove all others first.
     ///
     /// @param user the user before the change
     public void reportAbout(User user, SecurityChange change, CustomerId by, List<Role> roles) {

@@ -2,11 +2,11 @@ package com.winemall.user.email;
 
 import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
-import com.winemall.user.email.EmailTokenRepository.Requester;
-import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
+import com.winemall.user.email.EmailTokenRepository.Purpose;
+import com.winemall.user.email.EmailTokenRepository.Requester;
 import java.time.Clock;
 import java.util.Optional;
 import org.springframework.stereotype.Component;

@@ -2,11 +2,11 @@ package com.winemall.user.email;
 
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
-import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.session.SessionRepository;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserRepository;
+import com.winemall.user.email.EmailTokenRepository.Purpose;
+import com.winemall.user.session.SessionRepository;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

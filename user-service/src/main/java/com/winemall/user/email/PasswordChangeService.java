@@ -1,9 +1,9 @@
 package com.winemall.user.email;
 
+import com.winemall.user.domain.User;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
-import com.winemall.user.domain.User;
 import org.springframework.stereotype.Component;
 
 /// Replaces a password, and ends every other way into the account: its logins, its passkeys and the

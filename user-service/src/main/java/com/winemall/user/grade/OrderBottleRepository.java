@@ -28,8 +28,8 @@ public class OrderBottleRepository {
         this.clock = clock;
     }
 
-    /// Stores the bottles of these orders, unless fewer are stored already. The row of a deleted user
-    /// gets no user id.
+    /// Stores the bottles of these orders, unless fewer are stored already. The row of a deleted
+    /// user gets no user id.
     ///
     /// @param orders each order once
     /// @return the users whose paid orders these are, ordered by id

@@ -89,7 +89,8 @@ class IdentificationController {
                             UserProblem.UNDER_AGE,
                             "You may buy wine from 1 January of the year in which you turn 19");
                 }
-                yield identifiedPersonRepository.identify(caller.id(), person)
+                yield identifiedPersonRepository
+                        .identify(caller.id(), person)
                         .orElseThrow(AccountDeletedException::new)
                         .profile();
             }

@@ -5,12 +5,12 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
-import com.winemall.user.secret.ServiceSecret;
-import com.winemall.user.secret.ServiceSecret.Purpose;
-import com.winemall.user.token.AccessTokenIssuer;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
+import com.winemall.user.secret.ServiceSecret;
+import com.winemall.user.secret.ServiceSecret.Purpose;
+import com.winemall.user.token.AccessTokenIssuer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,12 +23,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Identified people, including those who have deleted their accounts. Of their identity, only a keyed hash is kept.
+/// Identified people, including those who have deleted their accounts. Of their identity, only a
+/// keyed hash is kept.
 @Component
 class IdentifiedPersonRepository implements RetentionPolicyProvider {
 
-    /// How long a person is retained after deleting the last account. It is longer than any sale
-    /// or campaign.
+    /// How long a person is retained after deleting the last account. It is longer than any sale or
+    /// campaign.
     private static final Duration RETENTION = Duration.ofDays(365);
 
     private static final Logger log = LoggerFactory.getLogger(IdentifiedPersonRepository.class);
@@ -109,8 +110,7 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.removedBy(
-                        IdentifiedPersonRepository::markDeleted, Duration.ZERO),
+                RetentionPolicy.removedBy(IdentifiedPersonRepository::markDeleted, Duration.ZERO),
                 RetentionPolicy.forTable("person", "deleted_at <= :before", RETENTION));
     }
 

@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Reads the date of a consent as shops and newsletter tools write it. The year comes first, or
-/// the date is `day.month.year`. `3/1/2024` is not read, because it is a different day in America
-/// and in Europe.
+/// Reads the date of a consent as shops and newsletter tools write it. The year comes first, or the
+/// date is `day.month.year`. `3/1/2024` is not read, because it is a different day in America and
+/// in Europe.
 final class ConsentDates {
 
     private static final String TIME =

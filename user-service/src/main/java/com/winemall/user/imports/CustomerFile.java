@@ -5,10 +5,10 @@ import com.winemall.settings.Languages;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.domain.ConsentStatement;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.PersonName;
+import com.winemall.user.group.CustomerGroupService;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -101,7 +101,8 @@ final class CustomerFile {
                             "수신거부 일시",
                             "수신거부일"));
 
-    /// How export tools write that a customer has not unsubscribed: `[]` or `0000-00-00`, for example.
+    /// How export tools write that a customer has not unsubscribed: `[]` or `0000-00-00`, for
+    /// example.
     private static final Pattern PLACEHOLDER = Pattern.compile("(?i)[-0:. \\[\\]]+|null|n/a");
 
     private static final Pattern HANGUL = Pattern.compile("\\p{IsHangul}+");

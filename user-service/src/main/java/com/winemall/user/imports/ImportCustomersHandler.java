@@ -4,8 +4,6 @@ import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
 import com.winemall.user.consent.MarketingConsentService;
-import com.winemall.user.group.CustomerGroupService;
-import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.EmailTakenException;
 import com.winemall.user.domain.FormerMailboxRepository;
@@ -14,6 +12,8 @@ import com.winemall.user.domain.RegisterUsersHandler;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
+import com.winemall.user.group.CustomerGroupService;
+import com.winemall.user.password.PasswordHasher;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -136,7 +136,10 @@ class ImportCustomersHandler {
             if (skipReason != null) {
                 report.remark(skipReason, row);
                 applyOnlyOptOut(
-                        row, existingUser == null ? byConfirmedMailbox.get(row.email().mailbox()) : existingUser);
+                        row,
+                        existingUser == null
+                                ? byConfirmedMailbox.get(row.email().mailbox())
+                                : existingUser);
                 return;
             }
             var user = existingUser == null ? newAccount(row) : existingUser;
@@ -166,7 +169,9 @@ class ImportCustomersHandler {
 
         private @Nullable Remark skipReason(CustomerRow row, @Nullable User existingUser) {
             if (existingUser != null) {
-                return existingUser.emailConfirmed() || existingUser.isUnclaimed() ? null : Remark.NOT_CONFIRMED;
+                return existingUser.emailConfirmed() || existingUser.isUnclaimed()
+                        ? null
+                        : Remark.NOT_CONFIRMED;
             }
             if (byConfirmedMailbox.containsKey(row.email().mailbox())) {
                 return Remark.SAME_MAILBOX;

@@ -1,7 +1,7 @@
 package com.winemall.user.imports;
 
-/// Why a row of a file was left out, or was imported only in part. A marketing opt-out counts
-/// even if its row is left out.
+/// Why a row of a file was left out, or was imported only in part. A marketing opt-out counts even
+/// if its row is left out.
 enum Remark {
     /// The row has no valid email address.
     NO_ADDRESS(true),

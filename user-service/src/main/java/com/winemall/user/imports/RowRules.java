@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Objects;
 
 /// What a row of a file changes in an account, whether that is new or not. A file only adds: it
-/// never overwrites what the customer or staff have entered in the shop. The exception is a marketing
-/// opt-out, which always wins.
+/// never overwrites what the customer or staff have entered in the shop. The exception is a
+/// marketing opt-out, which always wins.
 record RowRules(Instant now, ImportReport report) {
 
     private static final int RENEWAL_YEARS = 2;
@@ -58,9 +58,10 @@ record RowRules(Instant now, ImportReport report) {
         return true;
     }
 
-    /// An opt-out ends every consent, except one that the customer has given in the shop afterwards.
-    /// An answer that is not understood may be an opt-out, so it ends a consent, too. For a user
-    /// without a consent it is not stored, so that the corrected file can still bring one.
+    /// An opt-out ends every consent, except one that the customer has given in the shop
+    /// afterwards. An answer that is not understood may be an opt-out, so it ends a consent, too.
+    /// For a user without a consent it is not stored, so that the corrected file can still bring
+    /// one.
     ///
     /// @return whether the user has a new decision
     boolean applyOptOut(CustomerRow row, User user) {

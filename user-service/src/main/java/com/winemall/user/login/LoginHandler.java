@@ -1,16 +1,15 @@
 package com.winemall.user.login;
 
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
+import com.winemall.user.domain.AccountBlockedException;
+import com.winemall.user.domain.PasswordVerifier;
+import com.winemall.user.domain.User;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;
 import com.winemall.user.token.AccessTokenIssuer.AccessToken;
 import com.winemall.user.twofactor.TwoFactorService;
-import com.winemall.user.domain.AccountBlockedException;
-import com.winemall.user.domain.PasswordVerifier;
-import com.winemall.user.domain.User;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;

@@ -7,6 +7,11 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.UserProblem;
+import com.winemall.user.domain.AccountBlockedException;
+import com.winemall.user.domain.AccountDeletedException;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserEventPublisher;
+import com.winemall.user.domain.UserRepository;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
@@ -17,11 +22,6 @@ import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.twofactor.TwoFactorService;
-import com.winemall.user.domain.AccountBlockedException;
-import com.winemall.user.domain.AccountDeletedException;
-import com.winemall.user.domain.User;
-import com.winemall.user.domain.UserEventPublisher;
-import com.winemall.user.domain.UserRepository;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -73,7 +73,8 @@ class PasskeyHandler {
 
     /// @throws ProblemException `PASSKEY_UNKNOWN`, `PASSKEY_REJECTED` or `ACCOUNT_BLOCKED`
     TokenPair login(PasskeyAssertion assertion) {
-        var credential = passkeys.find(assertion.credentialId()).orElseThrow(PasskeyHandler::unknown);
+        var credential =
+                passkeys.find(assertion.credentialId()).orElseThrow(PasskeyHandler::unknown);
         long signCount = relyingParty.verifyLogin(credential, assertion);
         return transaction.execute(_ -> {
             var user =

@@ -5,9 +5,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.user.oidc.Identity;
 import com.winemall.user.domain.AccountDeletionListener;
 import com.winemall.user.domain.User;
+import com.winemall.user.oidc.Identity;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -63,8 +63,8 @@ class ProviderLinkRepository implements AccountDeletionListener {
                 .list();
     }
 
-    /// Replaces an earlier link of the identity. If the provider was still to be notified of the end
-    /// of that link, that request is dropped, because it would end the new one.
+    /// Replaces an earlier link of the identity. If the provider was still to be notified of the
+    /// end of that link, that request is dropped, because it would end the new one.
     void add(Identity identity, User user) {
         jdbc.sql("delete from provider_unlink where issuer = ? and subject = ?")
                 .params(identity.issuer(), identity.subject())

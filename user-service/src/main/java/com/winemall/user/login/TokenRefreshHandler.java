@@ -4,12 +4,12 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserRepository;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.session.SessionRepository.RefreshResult;
 import com.winemall.user.session.SessionRepository.Use;
-import com.winemall.user.domain.User;
-import com.winemall.user.domain.UserRepository;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,8 @@ import org.springframework.transaction.support.TransactionOperations;
 @Component
 class TokenRefreshHandler {
 
-    /// The code is not `UNAUTHENTICATED`, because many clients respond to that with another refresh.
+    /// The code is not `UNAUTHENTICATED`, because many clients respond to that with another
+    /// refresh.
     private static final Outcome NOT_VALID =
             new Outcome.Rejected(
                     UserProblem.BAD_CREDENTIALS,

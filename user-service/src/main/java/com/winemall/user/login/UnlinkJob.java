@@ -19,7 +19,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Ends at their providers the links that users have deleted, alone or with their accounts. The
-/// requests are made in the background, so that a user can delete the account while a provider is down.
+/// requests are made in the background, so that a user can delete the account while a provider is
+/// down.
 @Component
 class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
 

@@ -53,8 +53,8 @@ public final class OidcClient {
 
     private static final Logger log = LoggerFactory.getLogger(OidcClient.class);
 
-    /// The timeouts are short, because a login takes three requests (code, keys and user info) and the
-    /// gateway waits for only 10 s.
+    /// The timeouts are short, because a login takes three requests (code, keys and user info) and
+    /// the gateway waits for only 10 s.
     private static final HttpTimeouts TIMEOUTS =
             new HttpTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(3));
 
@@ -165,7 +165,10 @@ public final class OidcClient {
     public Identity finish(Authorization authorization, Secret state, Secret code) {
         var exchange =
                 new OAuth2AuthorizationExchange(
-                        request(authorization.state(), authorization.nonce(), authorization.verifier()),
+                        request(
+                                authorization.state(),
+                                authorization.nonce(),
+                                authorization.verifier()),
                         OAuth2AuthorizationResponse.success(code.value())
                                 .state(state.value())
                                 .redirectUri(requireNonNull(registration.getRedirectUri()))
@@ -176,7 +179,8 @@ public final class OidcClient {
                     (OAuth2LoginAuthenticationToken)
                             requireNonNull(authentication.authenticate(login));
             return identityOf(
-                    (OidcUser) requireNonNull(authenticated.getPrincipal()), authenticated.getRefreshToken());
+                    (OidcUser) requireNonNull(authenticated.getPrincipal()),
+                    authenticated.getRefreshToken());
         } catch (OAuth2AuthenticationException e) {
             // The error's description is not logged, because it may contain the user's claims.
             log.atWarn()

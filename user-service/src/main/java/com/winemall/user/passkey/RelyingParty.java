@@ -26,9 +26,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// The shop as WebAuthn's relying party. It verifies that a device has signed a challenge on a
-/// page of the shop, and has verified its user by a fingerprint, a face or a PIN. Whether the
-/// challenge is the shop's own is checked by [PasskeyChallengeService].
+/// The shop as WebAuthn's relying party. It verifies that a device has signed a challenge on a page
+/// of the shop, and has verified its user by a fingerprint, a face or a PIN. Whether the challenge
+/// is the shop's own is checked by [PasskeyChallengeService].
 @Component
 public class RelyingParty {
 

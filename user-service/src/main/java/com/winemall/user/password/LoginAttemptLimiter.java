@@ -128,8 +128,7 @@ public class LoginAttemptLimiter implements RetentionPolicyProvider {
 
     @Override
     public List<RetentionPolicy> retentionPolicies() {
-        return List.of(
-                RetentionPolicy.forTable("password_guess", "last_at < :before", RETENTION));
+        return List.of(RetentionPolicy.forTable("password_guess", "last_at < :before", RETENTION));
     }
 
     private static RetryLaterException locked(Duration remaining) {

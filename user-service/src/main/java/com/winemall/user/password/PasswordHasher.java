@@ -70,8 +70,8 @@ public class PasswordHasher implements AutoCloseable {
         return limited(() -> encoder.matches(composed(password), hash));
     }
 
-    /// Takes as long as [#matches], so that the response time does not reveal whether an address has
-    /// an account.
+    /// Takes as long as [#matches], so that the response time does not reveal whether an address
+    /// has an account.
     ///
     /// @return false
     public boolean matchesDummy(Secret password) {

@@ -30,7 +30,8 @@ public record Session(
         return isRefreshable(beganAt, provider, role, now);
     }
 
-    static boolean isRefreshable(Instant beganAt, @Nullable String provider, Role role, Instant now) {
+    static boolean isRefreshable(
+            Instant beganAt, @Nullable String provider, Role role, Instant now) {
         return role == Role.CUSTOMER
                 ? now.isBefore(beganAt.plus(LIFETIME_OF_CUSTOMERS))
                 : provider == null && now.isBefore(beganAt.plus(LIFETIME_OF_STAFF));

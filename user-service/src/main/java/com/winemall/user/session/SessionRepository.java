@@ -106,8 +106,8 @@ public class SessionRepository implements RetentionPolicyProvider {
     }
 
     /// Exchanges refresh tokens for their successors, with the same few statements for any number
-    /// of them. A rejection is returned and not thrown, because the transaction must commit if it has
-    /// ended a login.
+    /// of them. A rejection is returned and not thrown, because the transaction must commit if it
+    /// has ended a login.
     ///
     /// @return one result for each use
     @Transactional(propagation = Propagation.MANDATORY)
@@ -168,8 +168,9 @@ public class SessionRepository implements RetentionPolicyProvider {
         }
     }
 
-    /// The few batches that end logins run one at a time, so that they cannot deadlock. Sorting would not
-    /// do, because a batch ends its stolen logins before it knows which others have expired.
+    /// The few batches that end logins run one at a time, so that they cannot deadlock. Sorting
+    /// would not do, because a batch ends its stolen logins before it knows which others have
+    /// expired.
     private boolean endInBatch(UUID loginId, Reason reason) {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('ending logins'))").query().singleRow();
         return end("id = :key", loginId, reason);
@@ -437,7 +438,8 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
             return use.retryable()
                     && endedBecause == null
                     && spentAt != null
-                    && (hasSameKey || spentAt.plus(RETRY_GRACE_PERIOD).isAfter(now.minus(use.waited())))
+                    && (hasSameKey
+                            || spentAt.plus(RETRY_GRACE_PERIOD).isAfter(now.minus(use.waited())))
                     && successor != null
                     && successor.spentAt() == null
                     && successor.expiresAt().isAfter(now);

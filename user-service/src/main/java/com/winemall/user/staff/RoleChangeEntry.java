@@ -12,7 +12,8 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.UUID;
 
-/// Records which administrator has changed the role of a user. It is kept when either account is deleted.
+/// Records which administrator has changed the role of a user. It is kept when either account is
+/// deleted.
 @Entity
 @Table(name = "role_change")
 @SuppressWarnings("UnusedVariable") // StaffRepository reads the columns with SQL.

@@ -8,10 +8,6 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.passkey.PasskeyRepository;
-import com.winemall.user.secret.RandomToken;
-import com.winemall.user.session.RevocationRepository;
-import com.winemall.user.session.SessionRepository;
 import com.winemall.user.domain.AccountBlockedException;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.LastAdministratorGuard;
@@ -21,6 +17,10 @@ import com.winemall.user.domain.SecurityChangePublisher;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
+import com.winemall.user.passkey.PasskeyRepository;
+import com.winemall.user.secret.RandomToken;
+import com.winemall.user.session.RevocationRepository;
+import com.winemall.user.session.SessionRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -181,7 +181,8 @@ class StaffRoleService {
     ///   another role than `to`
     private void change(User user, Role to, CustomerId changedBy) {
         administrators.requireAnother(user);
-        roleChangeEntryRepository.saveAndFlush(new RoleChangeEntry(ids.next(), user, to, changedBy, clock.instant()));
+        roleChangeEntryRepository.saveAndFlush(
+                new RoleChangeEntry(ids.next(), user, to, changedBy, clock.instant()));
         log.atInfo()
                 .addKeyValue("customerId", user.id())
                 .addKeyValue("from", user.role())

@@ -11,11 +11,11 @@ import com.winemall.tokens.KeyExchange;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.tokens.TokenDecoder;
+import com.winemall.user.domain.EmailAddress;
+import com.winemall.user.domain.User;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
-import com.winemall.user.domain.EmailAddress;
-import com.winemall.user.domain.User;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,7 +122,8 @@ public class AccessTokenIssuer {
         return Stream.of(Role.CUSTOMER, role).distinct().map(Role::name).toList();
     }
 
-    /// For an integration with an API key. Its name is marked, so that histories distinguish it from a person.
+    /// For an integration with an API key. Its name is marked, so that histories distinguish it
+    /// from a person.
     ///
     /// @param end the key's expiry time, which caps the token's; null if it has none
     public AccessToken issueToKey(UUID id, String name, List<Role> roles, @Nullable Instant end) {

@@ -463,7 +463,8 @@ class ProfileIT {
                 .update();
         assertThat(StoredText.tablesWith(email, jdbc)).contains("idempotency_key", "dead_letter");
 
-        assertThat(api.deleteAccount(new Api.Account(id, email, token, "")).status()).isEqualTo(204);
+        assertThat(api.deleteAccount(new Api.Account(id, email, token, "")).status())
+                .isEqualTo(204);
 
         await().untilAsserted(() -> assertThat(StoredText.tablesWith(email, jdbc)).isEmpty());
         assertThat(api.post("/api/users", Api.signUpOf(email), key).outcome())

@@ -176,7 +176,10 @@ class SignUpIT {
                 .containsOnlyOnce("201")
                 .containsOnly("201", "409 EMAIL_TAKEN");
         var winner =
-                responses.stream().filter(response -> response.status() == 201).findFirst().orElseThrow();
+                responses.stream()
+                        .filter(response -> response.status() == 201)
+                        .findFirst()
+                        .orElseThrow();
         assertThat(events.about(winner.text("id"))).hasSize(1);
     }
 

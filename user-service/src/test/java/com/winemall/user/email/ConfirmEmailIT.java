@@ -149,7 +149,8 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void who_deletes_the_account_and_signs_up_again_does_not_count_in_what_is_open() throws ParseException {
+    void who_deletes_the_account_and_signs_up_again_does_not_count_in_what_is_open()
+            throws ParseException {
         var before = api.aUser();
         confirm(events.tokens(before.id()).getFirst());
         assertThat(countsFrom(before.email())).isNull();

@@ -105,7 +105,8 @@ class IdentificationIT {
     }
 
     @Test
-    void a_person_who_deleted_the_account_and_signed_up_again_is_recognised() throws ParseException {
+    void a_person_who_deleted_the_account_and_signed_up_again_is_recognised()
+            throws ParseException {
         var person = "tok_adult:" + UUID.randomUUID();
         var before = api.aUser();
         identify(before, person);

@@ -88,7 +88,10 @@ class RefreshIT {
                 .containsOnlyOnce("200")
                 .containsOnly("200", "401 REFRESH_REUSED");
         var winner =
-                responses.stream().filter(response -> response.status() == 200).findFirst().orElseThrow();
+                responses.stream()
+                        .filter(response -> response.status() == 200)
+                        .findFirst()
+                        .orElseThrow();
         assertThat(api.refresh(winner.text("refreshToken")).outcome())
                 .isEqualTo("401 REFRESH_REUSED");
     }

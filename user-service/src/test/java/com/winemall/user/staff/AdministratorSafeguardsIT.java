@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// What an intruder can do with an administrator's token, who is notified of it, and what is left of it
-/// after the account's recovery.
+/// What an intruder can do with an administrator's token, who is notified of it, and what is left
+/// of it after the account's recovery.
 @UserServiceTest
 class AdministratorSafeguardsIT {
 

@@ -182,7 +182,8 @@ class StaffIT {
         var deleting = List.of(anAdministrator(), anAdministrator());
         setRoleOfTheFirst("CUSTOMER");
         try {
-            var outcomes = AtOnce.run(2, number -> api.deleteAccount(deleting.get(number)).outcome());
+            var outcomes =
+                    AtOnce.run(2, number -> api.deleteAccount(deleting.get(number)).outcome());
 
             assertThat(outcomes).containsExactlyInAnyOrder("204", "409 LAST_ADMINISTRATOR");
         } finally {

@@ -14,14 +14,14 @@ import com.winemall.user.Api.Response;
 import com.winemall.user.Device;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
+import com.winemall.user.domain.SecurityChangePublisher;
+import com.winemall.user.domain.UserRepository;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
 import com.winemall.user.twofactor.TwoFactorService.TwoFactorSettings;
-import com.winemall.user.domain.SecurityChangePublisher;
-import com.winemall.user.domain.UserRepository;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
@@ -80,7 +80,10 @@ class TwoFactorIT {
     @Test
     void the_app_shows_the_shops_name() {
         var enrolment =
-                api.post(MY_TWO_FACTOR, Map.of("password", PASSWORD), api.confirmed(api.aUser()).bearer());
+                api.post(
+                        MY_TWO_FACTOR,
+                        Map.of("password", PASSWORD),
+                        api.confirmed(api.aUser()).bearer());
 
         assertThat(enrolment.json().path("uri").asString()).endsWith("&issuer=Test%20Cellar");
     }
@@ -297,7 +300,8 @@ class TwoFactorIT {
     }
 
     private Response confirm(Account user, byte[] key) {
-        var response = api.post(MY_TWO_FACTOR + "/confirmation", Map.of("code", code(key)), user.bearer());
+        var response =
+                api.post(MY_TWO_FACTOR + "/confirmation", Map.of("code", code(key)), user.bearer());
         assertThat(response.status()).isEqualTo(200);
         return response;
     }

@@ -13,6 +13,7 @@ public interface AuditTimingApi {
 
     /// @param dataLosses the data losses that block fulfilment until a full audit, started after
     ///   this response, lists them in its [OrderFindings]
-    /// @param isReleaseStarting whether many customers are arriving for a release, entering it, or paying
+    /// @param isReleaseStarting whether many customers are arriving for a release, entering it, or
+    ///   paying
     record AuditTiming(Set<NoticedDataLoss> dataLosses, boolean isReleaseStarting) {}
 }

@@ -8,4 +8,5 @@ import java.util.Set;
 /// @param held the subjects of the open findings whose rules hold an order
 /// @param accepted the orders whose differences from the provider's ledger are acknowledged
 /// @param audited the data losses after which the audit has checked all orders
-public record OrderFindings(Set<OrderId> held, Set<OrderId> accepted, Set<NoticedDataLoss> audited) {}
+public record OrderFindings(
+        Set<OrderId> held, Set<OrderId> accepted, Set<NoticedDataLoss> audited) {}

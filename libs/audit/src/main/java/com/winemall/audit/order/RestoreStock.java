@@ -29,7 +29,8 @@ public record RestoreStock(
     /// @param sold the units that have left the stock for the order now
     /// @param reclaimed the units that the stock still counted as the order's
     /// @param missing the units that are not free
-    /// @param alreadyReturned the units that were already returned to the stock, although the order has them
+    /// @param alreadyReturned the units that were already returned to the stock, although the order
+    ///   has them
     /// @param restocked whether those are for sale again
     public record Outcome(
             List<OrderLine> sold,

@@ -60,8 +60,7 @@ public sealed interface StockCommand extends ProductCommand {
         }
     }
 
-    /// The order was adjusted: release the removed units. Has no effect on an order that has
-    /// ended.
+    /// The order was adjusted: release the removed units. Has no effect on an order that has ended.
     ///
     /// @param orderVersion the order version after the adjustment
     /// @param left the remaining quantity of each wine
@@ -89,8 +88,8 @@ public sealed interface StockCommand extends ProductCommand {
         }
     }
 
-    /// Compensating command. The order was cancelled after its payment: return its units to the stock. Also
-    /// valid if `CommitStock` has not arrived.
+    /// Compensating command. The order was cancelled after its payment: return its units to the
+    /// stock. Also valid if `CommitStock` has not arrived.
     ///
     /// @param writtenOff the units that are not restocked; absent if there are none
     record ReturnStock(

@@ -5,7 +5,8 @@ import com.winemall.contracts.OrderId;
 import java.time.Instant;
 
 /// The email to the winner of a ballot was sent, or never will be. The payment window starts then.
-public record WinnerNotified(CommandId commandId, OrderId orderId, Instant at) implements OrderReply {
+public record WinnerNotified(CommandId commandId, OrderId orderId, Instant at)
+        implements OrderReply {
 
     @Override
     public String key() {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Removes deleted accounts from all waitlists and lotteries. Each of them has a row in `account_deletion`
-/// until that is done, so a crash or an outage of Redis only delays it.
+/// Removes deleted accounts from all waitlists and lotteries. Each of them has a row in
+/// `account_deletion` until that is done, so a crash or an outage of Redis only delays it.
 public class AccountDeletionJob extends LeasedJob<UUID> {
 
     private static final int CALLS_MAX = 20;
@@ -30,8 +30,8 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
         this.service = service;
     }
 
-    /// Removes these users from the waitlists after the current transaction commits. This method
-    /// is idempotent.
+    /// Removes these users from the waitlists after the current transaction commits. This method is
+    /// idempotent.
     public void add(Collection<UUID> people) {
         jdbc.sql(
                         """
@@ -85,7 +85,9 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
                 throw new IllegalStateException("pool " + poolId + " is still being rebuilt");
             }
         }
-        jdbc.sql("delete from account_deletion where person = :person").param("person", person).update();
+        jdbc.sql("delete from account_deletion where person = :person")
+                .param("person", person)
+                .update();
     }
 
     private List<UUID> poolsOf(UUID person) {

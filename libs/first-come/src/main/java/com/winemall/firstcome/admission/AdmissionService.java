@@ -205,7 +205,8 @@ public class AdmissionService {
         return attempt(poolId, arrivals.stream().map(it -> it.withReference(ids.next())).toList());
     }
 
-    private AdmissionAttempt attempt(ScriptReply reply, UUID person, Map<String, String> rejections) {
+    private AdmissionAttempt attempt(
+            ScriptReply reply, UUID person, Map<String, String> rejections) {
         return switch (reply.text(0)) {
             case SOON -> new AdmissionAttempt.Retry(Duration.ofMillis(reply.number(1)), Wait.TURN);
             case IN_LOTTERY, DRAWN_SOON -> attemptWithLot(reply, rejections);
@@ -323,7 +324,8 @@ public class AdmissionService {
         return entries.isEmpty() || !writer.write(entries).containsKey(entries.getFirst().id());
     }
 
-    /// Counts a request in the statistics that the pool's owner rejected before it reached the pool.
+    /// Counts a request in the statistics that the pool's owner rejected before it reached the
+    /// pool.
     public void count(UUID poolId, String code) {
         scripts.count(poolId, code);
     }
@@ -382,7 +384,8 @@ public class AdmissionService {
 
     private static AdmissionResult.Admitted admitted(
             ScriptReply reply, UUID person, boolean replayed) {
-        return new AdmissionResult.Admitted(reply.admissions(2, person), reply.positions(1), replayed);
+        return new AdmissionResult.Admitted(
+                reply.admissions(2, person), reply.positions(1), replayed);
     }
 
     /// Reads all lines that were admitted with this one. A restored database may lack them.

@@ -44,7 +44,10 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
 
     /// What this instance has saved last.
     private final Cache<UUID, Set<CountPerSecond>> saved =
-            Caffeine.newBuilder().maximumSize(POOLS_CACHED_MAX).expireAfterAccess(CACHE_TTL).build();
+            Caffeine.newBuilder()
+                    .maximumSize(POOLS_CACHED_MAX)
+                    .expireAfterAccess(CACHE_TTL)
+                    .build();
 
     StatisticsRecorder(PoolScriptClient scripts, JdbcPoolRepository pools) {
         this.scripts = scripts;
@@ -86,7 +89,8 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
                 RetentionPolicy.removedBy(
-                                (_, before, max) -> pools.sumUpCounts(before, max), PER_SECOND_RETENTION)
+                                (_, before, max) -> pools.sumUpCounts(before, max),
+                                PER_SECOND_RETENTION)
                         .rarely());
     }
 

@@ -4,7 +4,8 @@ import com.winemall.starter.secret.Secret;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A pool entry that was queued at the gateway, received as an HTTP request or over a WebSocket connection. Except for its time, all its values are as the client sent them, and must be
+/// A pool entry that was queued at the gateway, received as an HTTP request or over a WebSocket
+/// connection. Except for its time, all its values are as the client sent them, and must be
 /// validated.
 ///
 /// @param token the customer's access token

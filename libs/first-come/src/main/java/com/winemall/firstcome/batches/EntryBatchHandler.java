@@ -54,7 +54,10 @@ public class EntryBatchHandler {
     private final TrafficSpikeDetector spikeDetector;
 
     EntryBatchHandler(
-            WatermarkTracker watermarks, JwtDecoder tokens, JsonMapper json, TrafficSpikeDetector spikeDetector) {
+            WatermarkTracker watermarks,
+            JwtDecoder tokens,
+            JsonMapper json,
+            TrafficSpikeDetector spikeDetector) {
         this.watermarks = watermarks;
         this.tokens = tokens;
         this.json = json;
@@ -160,7 +163,8 @@ public class EntryBatchHandler {
                 slots.forEach(slot -> slot.decision = decisions.next());
             } catch (RuntimeException e) {
                 if (slots.size() > 1 && !EntryWriter.isOutage(e)) {
-                    // Each entry is retried individually, so that only the one that caused the exception fails. A
+                    // Each entry is retried individually, so that only the one that caused the
+                    // exception fails. A
                     // person who was admitted before the exception now gets that admission.
                     slots.forEach(slot -> decide(poolId, List.of(slot)));
                 } else {
@@ -348,8 +352,8 @@ public class EntryBatchHandler {
 
     /// Has either a response or the other two fields.
     ///
-    /// @param retryAfterMillis the delay in milliseconds before the gateway retries the entry in another
-    ///   batch
+    /// @param retryAfterMillis the delay in milliseconds before the gateway retries the entry in
+    ///   another batch
     /// @param waitsFor the reason for the retry; see [AdmissionAttempt.Again]
     public record Reply(
             @Nullable Response response,

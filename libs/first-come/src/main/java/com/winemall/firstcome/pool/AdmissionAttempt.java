@@ -15,7 +15,8 @@ public sealed interface AdmissionAttempt {
         /// Its turn in the entry queue, or a write or a rebuild in progress. The arrival keeps its
         /// time.
         TURN,
-        /// The opening, which is at most a second away. The person has a lot, and requests its result as a new arrival.
+        /// The opening, which is at most a second away. The person has a lot, and requests its
+        /// result as a new arrival.
         OPENING,
         /// The draw of an opening that came before the arrival. The arrival keeps its time, and
         /// later ones must not overtake it. The pool limits how long this takes.

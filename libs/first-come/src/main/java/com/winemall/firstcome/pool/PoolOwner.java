@@ -32,7 +32,8 @@ public interface PoolOwner {
         return false;
     }
 
-    /// Called for confirmed admissions that the database has lost and that are not restored. Their numbers are never given to other people.
+    /// Called for confirmed admissions that the database has lost and that are not restored. Their
+    /// numbers are never given to other people.
     default void lost(List<Admission> admissions) {
         unserved(admissions);
     }

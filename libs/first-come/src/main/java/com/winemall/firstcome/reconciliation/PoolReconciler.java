@@ -180,7 +180,8 @@ public class PoolReconciler {
         if (locked == null || !(isForced || isLost(scripts.read(poolId), locked))) {
             return Optional.empty();
         }
-        // A lost admission that has ended since cannot be recovered. Its ticket and its number must not be issued again, so the rebuilt pool continues after those that Redis has issued.
+        // A lost admission that has ended since cannot be recovered. Its ticket and its number must
+        // not be issued again, so the rebuilt pool continues after those that Redis has issued.
         boolean skipsIssued = lostAdmissions.recover(locked) || isForced;
         var issued = skipsIssued ? scripts.issued(poolId) : new PoolSequences(0, 0);
         // After a data loss, the database lacks lots that it has confirmed.

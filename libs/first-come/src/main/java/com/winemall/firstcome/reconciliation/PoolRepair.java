@@ -46,7 +46,8 @@ public class PoolRepair implements Repair {
 
     @Override
     public List<Plan> plans(Request request) {
-        return poolRepository.find(request.subject()).filter(this::differs).map(this::plan).stream().toList();
+        return poolRepository.find(request.subject()).filter(this::differs).map(this::plan).stream()
+                .toList();
     }
 
     private boolean differs(PoolRow pool) {

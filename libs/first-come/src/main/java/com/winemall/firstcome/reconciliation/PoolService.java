@@ -68,18 +68,23 @@ public class PoolService {
     public void pause(UUID poolId, String reason) {
         change(
                 poolId,
-                () -> poolRepository.changeState(poolId, List.of(PoolState.OPEN), PoolState.PAUSED, reason));
+                () ->
+                        poolRepository.changeState(
+                                poolId, List.of(PoolState.OPEN), PoolState.PAUSED, reason));
     }
 
     public void resume(UUID poolId) {
         change(
                 poolId,
-                () -> poolRepository.changeState(poolId, List.of(PoolState.PAUSED), PoolState.OPEN, null));
+                () ->
+                        poolRepository.changeState(
+                                poolId, List.of(PoolState.PAUSED), PoolState.OPEN, null));
     }
 
     /// Adds units. People on the waitlist get them first.
     public void grow(UUID itemId, long units) {
-        poolRepository.ofItem(itemId)
+        poolRepository
+                .ofItem(itemId)
                 .ifPresent(pool ->
                         change(
                                 pool.poolId(),
@@ -107,7 +112,8 @@ public class PoolService {
 
     private boolean removeUnits(UUID itemId, long units, Predicate<ItemRow> isAllowed) {
         var pool =
-                poolRepository.ofItem(itemId)
+                poolRepository
+                        .ofItem(itemId)
                         .map(this::lock)
                         .filter(it -> isAllowed.test(it.item(itemId).orElseThrow()));
         pool.ifPresent(it -> change(it.poolId(), () -> poolRepository.resize(itemId, -units)));
@@ -115,12 +121,14 @@ public class PoolService {
     }
 
     private PoolRow lock(PoolRow pool) {
-        return Objects.requireNonNull(poolRepository.lock(List.of(pool.poolId())).get(pool.poolId()));
+        return Objects.requireNonNull(
+                poolRepository.lock(List.of(pool.poolId())).get(pool.poolId()));
     }
 
     /// Returns the units of the stored admissions that are held or sold.
     public long taken(UUID itemId) {
-        return poolRepository.ofItem(itemId)
+        return poolRepository
+                .ofItem(itemId)
                 .flatMap(pool -> pool.item(itemId))
                 .map(ItemRow::taken)
                 .orElse(0L);
@@ -130,7 +138,9 @@ public class PoolService {
     ///
     /// @return false if the pool is closed already
     public boolean closeAt(UUID itemId, Instant closesAt) {
-        poolRepository.ofItem(itemId).ifPresent(pool -> AfterCommit.run(() -> dirtyPools.add(pool.poolId())));
+        poolRepository
+                .ofItem(itemId)
+                .ifPresent(pool -> AfterCommit.run(() -> dirtyPools.add(pool.poolId())));
         return poolRepository.closeAt(itemId, closesAt);
     }
 
@@ -142,14 +152,16 @@ public class PoolService {
     /// Stops new admissions to an item permanently, and closes the pool with its last open item.
     /// `PoolOwner.settled` is called when the item's earlier admissions are stored.
     public void close(UUID itemId) {
-        poolRepository.ofItem(itemId)
+        poolRepository
+                .ofItem(itemId)
                 .ifPresent(pool -> change(pool.poolId(), () -> close(lock(pool), itemId)));
     }
 
     private void close(PoolRow locked, UUID itemId) {
         var open = locked.items().stream().filter(it -> !it.isOver()).map(ItemRow::itemId).toList();
         if (open.equals(List.of(itemId))) {
-            poolRepository.changeState(locked.poolId(), List.of(locked.state()), PoolState.CLOSED, null);
+            poolRepository.changeState(
+                    locked.poolId(), List.of(locked.state()), PoolState.CLOSED, null);
         } else if (open.contains(itemId)) {
             poolRepository.changeItemState(itemId, PoolState.CLOSED);
         }

@@ -56,7 +56,12 @@ final class ArrivalArguments {
                 wave.holdbacks().stream()
                         .map(it -> ScriptReply.micros(it.until()) + ":" + it.units())
                         .collect(Collectors.joining(" "));
-        return units + ",\"per_person\":" + wave.perPerson() + ",\"holdbacks\":\"" + holdbacks + "\"}";
+        return units
+                + ",\"per_person\":"
+                + wave.perPerson()
+                + ",\"holdbacks\":\""
+                + holdbacks
+                + "\"}";
     }
 
     /// The part of an arrival that most arrivals of a batch have in common.

@@ -175,8 +175,8 @@ public class PoolScriptClient {
 
     /// Acknowledges in Redis the entries that PostgreSQL has stored.
     ///
-    /// @param rejected the entries that PostgreSQL rejected. Redis treats a rejected admission as not
-    ///   stored until it has ended there, too, so it is never confirmed to a retried request.
+    /// @param rejected the entries that PostgreSQL rejected. Redis treats a rejected admission as
+    ///   not stored until it has ended there, too, so it is never confirmed to a retried request.
     public void stored(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> rejected) {
         // An entry that was claimed from another instance can be in one commit twice.
         chunks(new LinkedHashSet<>(entries)).forEach(chunk -> acknowledge(poolId, chunk, rejected));

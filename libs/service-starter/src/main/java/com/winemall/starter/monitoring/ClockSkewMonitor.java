@@ -80,7 +80,9 @@ class ClockSkewMonitor {
         if (serverTime.isBefore(sentAt)) {
             return Duration.between(sentAt, serverTime);
         }
-        return serverTime.isAfter(receivedAt) ? Duration.between(receivedAt, serverTime) : Duration.ZERO;
+        return serverTime.isAfter(receivedAt)
+                ? Duration.between(receivedAt, serverTime)
+                : Duration.ZERO;
     }
 
     private Duration offsetOf(ServerClock server) {

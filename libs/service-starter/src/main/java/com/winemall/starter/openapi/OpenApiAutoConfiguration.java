@@ -210,7 +210,8 @@ public class OpenApiAutoConfiguration {
                         .filter(response ->
                                 response.getContent() != null
                                         && response.getContent().size() > 1
-                                        && response.getContent().containsKey(APPLICATION_JSON_VALUE))
+                                        && response.getContent()
+                                                .containsKey(APPLICATION_JSON_VALUE))
                         .forEach(OpenApiAutoConfiguration::describeFilesInWords);
     }
 

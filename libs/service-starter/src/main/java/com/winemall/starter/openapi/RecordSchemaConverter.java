@@ -18,9 +18,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Declares in a record's schema which fields are required and which may be `null`. springdoc does not
-/// read that from JSpecify's annotations or from [JsonInclude], and would make every response field
-/// optional.
+/// Declares in a record's schema which fields are required and which may be `null`. springdoc does
+/// not read that from JSpecify's annotations or from [JsonInclude], and would make every response
+/// field optional.
 final class RecordSchemaConverter implements ModelConverter {
 
     @Override

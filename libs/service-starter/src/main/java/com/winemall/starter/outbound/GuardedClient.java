@@ -1,7 +1,7 @@
 package com.winemall.starter.outbound;
 
-import com.winemall.starter.outbound.CallResult.Responded;
 import com.winemall.starter.outbound.CallResult.NoResponse;
+import com.winemall.starter.outbound.CallResult.Responded;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

@@ -24,7 +24,8 @@ final class ServiceKeyAuthorizer implements AuthorizationManager<RequestAuthoriz
 
     @Override
     public AuthorizationResult authorize(
-            Supplier<? extends @Nullable Authentication> caller, RequestAuthorizationContext context) {
+            Supplier<? extends @Nullable Authentication> caller,
+            RequestAuthorizationContext context) {
         var key = context.getRequest().getHeader(ServiceKeys.HEADER);
         boolean isService = key != null && keys.accepts(key);
         if (!isService) {

@@ -85,7 +85,8 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
     /// Returns the document in force if it is newer than this version.
     Optional<String> documentAfter(long version) {
         var snapshot = current.get();
-        return Optional.ofNullable(snapshot.document()).filter(_ -> snapshot.settings().version() > version);
+        return Optional.ofNullable(snapshot.document())
+                .filter(_ -> snapshot.settings().version() > version);
     }
 
     @Override

@@ -39,7 +39,8 @@ public interface Patch {
                         .addModule(
                                 new SimpleModule("patch")
                                         .setDeserializers(new AbsentAsNull.Factory())
-                                        .setDeserializerModifier(new NullRejectingDeserializer.Modifier()))
+                                        .setDeserializerModifier(
+                                                new NullRejectingDeserializer.Modifier()))
                         .build();
         converter.registerMappersForType(
                 Patch.class,

@@ -47,8 +47,8 @@ public final class SecurityLog {
                 .log("request rejected");
     }
 
-    /// The path itself may contain an email address or a promo code. Roles are checked before
-    /// the route is known, and then only the beginning of the path is returned.
+    /// The path itself may contain an email address or a promo code. Roles are checked before the
+    /// route is known, and then only the beginning of the path is returned.
     private static String routeOf(HttpServletRequest request) {
         var route = request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);
         if (route != null) {

@@ -34,7 +34,8 @@ class ClockSkewMonitorTest {
 
         clockSkewMonitor.measure();
 
-        assertThat(clockSkewMonitor.differing()).containsExactly(new ClockOffset("Redis", -180_000));
+        assertThat(clockSkewMonitor.differing())
+                .containsExactly(new ClockOffset("Redis", -180_000));
         assertThat(gauge("Redis")).isEqualTo(-180);
         assertThat(gauge("PostgreSQL")).isEqualTo(2);
 

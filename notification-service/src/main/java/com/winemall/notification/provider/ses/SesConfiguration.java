@@ -34,12 +34,15 @@ class SesConfiguration {
 
     @Bean
     EmailGateway sesEmailGateway(
-            SesV2Client ses, SesSettings settings, EmailSettings emails, CurrentSettings currentSettings) {
+            SesV2Client ses,
+            SesSettings settings,
+            EmailSettings emails,
+            CurrentSettings currentSettings) {
         return new SesEmailGateway(ses, settings, emails, currentSettings);
     }
 
-    /// The SDK's retries are turned off, because they would also resend a request whose response was
-    /// lost. An email is retried from its row instead.
+    /// The SDK's retries are turned off, because they would also resend a request whose response
+    /// was lost. An email is retried from its row instead.
     @Bean
     SesV2Client ses(SesSettings settings, EmailSettings emails, Environment environment) {
         boolean isSimulator = Providers.of(environment).email() == Providers.Email.SIMULATOR;

@@ -37,7 +37,10 @@ class SesEmailGateway implements EmailGateway {
     private final CurrentSettings currentSettings;
 
     SesEmailGateway(
-            SesV2Client ses, SesSettings settings, EmailSettings emails, CurrentSettings currentSettings) {
+            SesV2Client ses,
+            SesSettings settings,
+            EmailSettings emails,
+            CurrentSettings currentSettings) {
         this.ses = ses;
         this.settings = settings;
         this.from = new FromAddress(emails, currentSettings);
@@ -73,7 +76,8 @@ class SesEmailGateway implements EmailGateway {
         }
         return SendEmailRequest.builder()
                 .fromEmailAddress(from.withName().toString())
-                .replyToAddresses(Stream.ofNullable(currentSettings.get().merchant().email()).toList())
+                .replyToAddresses(
+                        Stream.ofNullable(currentSettings.get().merchant().email()).toList())
                 .destination(Destination.builder().toAddresses(email.to()).build())
                 .content(EmailContent.builder().simple(message.build()).build())
                 .emailTags(tag("email-id", emailId), tag("kind", email.kind().name()))

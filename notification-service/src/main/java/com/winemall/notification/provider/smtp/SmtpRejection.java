@@ -67,8 +67,8 @@ record SmtpRejection(Step step, int code, String reply) {
     }
 
     /// Many servers reject the shop's login or its sender's address only when they get the
-    /// recipient. Such an email is retried, as after an error of an SES account. Taking the rejection
-    /// for a bounce would suppress the address of every customer.
+    /// recipient. Such an email is retried, as after an error of an SES account. Taking the
+    /// rejection for a bounce would suppress the address of every customer.
     SendResult result(RenderedEmail email) {
         var reason = email.reason(reply);
         if (code < 500 || step == Step.SENDER) {

@@ -50,7 +50,8 @@ public final class SesServer implements AutoCloseable {
 
     /// The responses to the next requests for this address. Further requests are accepted.
     public void plan(String address, Response... responses) {
-        plans.computeIfAbsent(address, _ -> new ConcurrentLinkedQueue<>()).addAll(List.of(responses));
+        plans.computeIfAbsent(address, _ -> new ConcurrentLinkedQueue<>())
+                .addAll(List.of(responses));
     }
 
     /// All requests for this address, whatever the response was.

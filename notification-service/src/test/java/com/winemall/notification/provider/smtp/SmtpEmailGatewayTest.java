@@ -152,7 +152,9 @@ class SmtpEmailGatewayTest {
                                 .showAuthCapabilitiesBeforeSTARTTLS(true));
 
         var result =
-                gateway(loggingIn("localhost", Security.TLS, SmtpServer.PASSWORD, BUNDLE), LONG_TIMEOUT)
+                gateway(
+                                loggingIn("localhost", Security.TLS, SmtpServer.PASSWORD, BUNDLE),
+                                LONG_TIMEOUT)
                         .send(EMAIL);
 
         assertThat(result).isInstanceOf(SendResult.Sent.class);

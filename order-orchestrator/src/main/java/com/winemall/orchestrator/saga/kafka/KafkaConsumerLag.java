@@ -55,7 +55,8 @@ class KafkaConsumerLag implements ConsumerLag {
 
     private static long lag(Admin kafka, String group, String topic)
             throws InterruptedException, ExecutionException {
-        var committedOffsets = kafka.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
+        var committedOffsets =
+                kafka.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
         var partitions =
                 kafka.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
                         .flatMap(description -> description.partitions().stream())

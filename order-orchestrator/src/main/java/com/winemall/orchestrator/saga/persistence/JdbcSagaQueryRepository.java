@@ -14,10 +14,6 @@ import com.winemall.orchestrator.saga.Direction;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.SagaPhase;
 import com.winemall.orchestrator.saga.SagaQueryRepository;
-import com.winemall.orchestrator.saga.SagaQueryRepository.Entry;
-import com.winemall.orchestrator.saga.SagaQueryRepository.Group;
-import com.winemall.orchestrator.saga.SagaQueryRepository.Minute;
-import com.winemall.orchestrator.saga.SagaQueryRepository.Search;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.SagaTimes;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -157,7 +153,8 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
                         """
                                 .formatted(SagaArchiveRepository.LOG_ENTRIES))
                 .param("ids", texts(orders, OrderId::value))
-                .query((row, _) -> sagaRowMapper.read(row.getString("message"), OrderAdjusted.class))
+                .query((row, _) ->
+                        sagaRowMapper.read(row.getString("message"), OrderAdjusted.class))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(OrderAdjusted::orderId, it -> it));
@@ -302,7 +299,8 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     }
 
     private Entry entry(ResultSet row, int number) throws SQLException {
-        return new Entry(sagaRowMapper.saga(row), instant(row, "created_at"), instant(row, "updated_at"));
+        return new Entry(
+                sagaRowMapper.saga(row), instant(row, "created_at"), instant(row, "updated_at"));
     }
 
     private LogEntry logEntry(ResultSet row, int number) throws SQLException {

@@ -49,7 +49,8 @@ class JdbcSagaRepository implements SagaRepository {
     private final SagaRowMapper sagaRowMapper;
     private final SagaArchiveRepository archive;
 
-    JdbcSagaRepository(JdbcClient jdbc, SagaRowMapper sagaRowMapper, SagaArchiveRepository archive) {
+    JdbcSagaRepository(
+            JdbcClient jdbc, SagaRowMapper sagaRowMapper, SagaArchiveRepository archive) {
         this.jdbc = jdbc;
         this.sagaRowMapper = sagaRowMapper;
         this.archive = archive;
@@ -189,7 +190,8 @@ class JdbcSagaRepository implements SagaRepository {
                 .param("datas", texts(sagas, sagaRowMapper::data));
     }
 
-    /// Removes delivery addresses from the messages, because the log is retained after an account is deleted.
+    /// Removes delivery addresses from the messages, because the log is retained after an account
+    /// is deleted.
     @Override
     public void append(List<Logged> entries) {
         if (entries.isEmpty()) {

@@ -321,7 +321,7 @@ final class Timeline {
         var code =
                 switch (money.kind()) {
                     case RECEIVED -> TimelineCode.MONEY_RECEIVED;
-                    case REPAID -> TimelineCode.MONEY_REFUNDED;
+                    case REPAID -> TimelineCode.MONEY_REPAID;
                     case WITHDRAWN -> TimelineCode.MONEY_CORRECTED;
                 };
         var movedTo = money.movedTo() == null ? null : money.movedTo().number();
@@ -464,7 +464,8 @@ final class Timeline {
     }
 
     /// Returns an entry whose sentence depends on more than its code.
-    private TimelineEntry entryWithDetail(TimelineCode code, String detail, @Nullable Object... values) {
+    private TimelineEntry entryWithDetail(
+            TimelineCode code, String detail, @Nullable Object... values) {
         return TimelineEntry.of(now, code, code.data(values), null, detail);
     }
 }

@@ -52,7 +52,7 @@ enum TimelineCode {
     PAY_AT_PICKUP_CHOSEN("PAY_AT_PICKUP", WAITING, "due", "dueAt"),
     PAY_BY_TRANSFER_CHOSEN("PAY_BY_TRANSFER", WAITING, "due", "dueAt"),
     MONEY_RECEIVED("MONEY", DONE, "amount", "missing", "surplus", "movedTo"),
-    MONEY_REFUNDED("MONEY", ENDED, "amount", "missing", "surplus", "movedTo"),
+    MONEY_REPAID("MONEY", ENDED, "amount", "missing", "surplus", "movedTo"),
     MONEY_CORRECTED("MONEY_CORRECTION", DONE, "amount", "missing", "surplus", "movedTo"),
     OFFLINE_PAYMENT_ACCEPTED("PAYMENT", DONE),
     OFFLINE_PAYMENT_COMPLETED("PAYMENT", DONE, "amount"),

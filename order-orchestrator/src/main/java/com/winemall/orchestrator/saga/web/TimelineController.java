@@ -86,7 +86,8 @@ class TimelineController {
     private static Language languageOfReader(
             Jwt token, HttpServletRequest request, ShopSettings shop) {
         var userLocale = token.getClaimAsString("locale");
-        var requested = userLocale == null ? request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) : userLocale;
+        var requested =
+                userLocale == null ? request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) : userLocale;
         return Languages.preferred(requested, shop.offeredLanguages()).orElseGet(shop::language);
     }
 }

@@ -90,7 +90,8 @@ class SalesReportService {
                 .toList();
     }
 
-    private static List<CustomerSales> customers(SalesTally tally, LookupCache lookupCache, int limit) {
+    private static List<CustomerSales> customers(
+            SalesTally tally, LookupCache lookupCache, int limit) {
         var best = best(tally.byCustomer, limit);
         lookupCache.lookUpBuyers(best.stream().map(Map.Entry::getKey));
         return best.stream()

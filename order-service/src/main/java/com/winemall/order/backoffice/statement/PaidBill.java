@@ -21,7 +21,8 @@ record PaidBill(AmountBreakdown payment, List<AmountBreakdown> refunds) {
                 var removed =
                         AmountBreakdown.of(adjustment.before())
                                 .minus(AmountBreakdown.of(adjustment.after()));
-                refunds.add(removed.minus(removed.inProportion(removed.total() - adjustment.amount())));
+                refunds.add(
+                        removed.minus(removed.inProportion(removed.total() - adjustment.amount())));
                 if (adjustment.before().bottles().count() > 0) {
                     withWines = refunds.size();
                 }
@@ -30,7 +31,9 @@ record PaidBill(AmountBreakdown payment, List<AmountBreakdown> refunds) {
         if (order.isEnded()) {
             var remaining = refunds.stream().reduce(payment, AmountBreakdown::minus);
             // It comes before the later refunds of the delivery, which may have the same amount.
-            refunds.add(withWines, remaining.minus(AmountBreakdown.of(DELIVERY, 0, order.keptForBox())));
+            refunds.add(
+                    withWines,
+                    remaining.minus(AmountBreakdown.of(DELIVERY, 0, order.keptForBox())));
         }
         return new PaidBill(payment, refunds);
     }

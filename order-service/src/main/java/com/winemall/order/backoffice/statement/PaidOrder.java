@@ -62,7 +62,8 @@ record PaidOrder(
                 case Moved moved -> {
                     to = destinations.next();
                     if (moved.isRebooked()) {
-                        bookings.add(booking(moved.at(), Kind.REVERSAL, moved.from(), retained, NONE));
+                        bookings.add(
+                                booking(moved.at(), Kind.REVERSAL, moved.from(), retained, NONE));
                         bookings.add(booking(moved.at(), Kind.REBOOKING, to, NONE, retained));
                     }
                 }

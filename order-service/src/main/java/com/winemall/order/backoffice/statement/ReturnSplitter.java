@@ -34,7 +34,8 @@ final class ReturnSplitter {
         }
         // A refund has failed after all, or a lost dispute was won.
         due.addFirst(
-                take(completed, -money.amount()).orElseGet(() -> payment.inProportion(-money.amount())));
+                take(completed, -money.amount())
+                        .orElseGet(() -> payment.inProportion(-money.amount())));
         return due.getFirst();
     }
 

@@ -16,7 +16,8 @@ public final class StaffWorkbook {
     private final WorkbookTexts texts;
     private final LookupCache lookupCache;
 
-    StaffWorkbook(XlsxWriter file, ShopSettings shop, WorkbookTexts texts, LookupCache lookupCache) {
+    StaffWorkbook(
+            XlsxWriter file, ShopSettings shop, WorkbookTexts texts, LookupCache lookupCache) {
         this.file = file;
         this.shop = shop;
         this.texts = texts;
@@ -44,7 +45,9 @@ public final class StaffWorkbook {
 
     /// Returns the name of a buyer who was looked up, or says that the account was deleted.
     public @Nullable String buyer(CustomerId id) {
-        return lookupCache.isFormerCustomer(id) ? texts.of("cell.formerCustomer") : lookupCache.name(id);
+        return lookupCache.isFormerCustomer(id)
+                ? texts.of("cell.formerCustomer")
+                : lookupCache.name(id);
     }
 
     public ShopSettings shop() {

@@ -130,7 +130,8 @@ class AddressController {
                         new ProblemException(
                                 CommonProblem.NOT_FOUND, "This shop has no address search"));
         return switch (directory.find(body.q())) {
-            case SearchResult.Found(var addresses, var total) -> new FoundAddresses(addresses, total);
+            case SearchResult.Found(var addresses, var total) ->
+                    new FoundAddresses(addresses, total);
             case SearchResult.TooVague _ ->
                     throw new ProblemException(
                             SEARCH_TOO_VAGUE,

@@ -38,8 +38,7 @@ class AddressHistoryService {
             if (!hidden.contains(delivery.orderId())) {
                 newest.putIfAbsent(
                         delivery.address(),
-                        new RecentAddress(
-                                delivery.orderId(), delivery.address(), delivery.note()));
+                        new RecentAddress(delivery.orderId(), delivery.address(), delivery.note()));
             }
         }
         return newest.values().stream().limit(MAX).toList();

@@ -69,7 +69,10 @@ class JusoAddressClient implements AddressSearch {
         try {
             var body =
                     http.get()
-                            .uri(SEARCH, key, FORBIDDEN_TERMS.matcher(query).replaceAll(" ").strip())
+                            .uri(
+                                    SEARCH,
+                                    key,
+                                    FORBIDDEN_TERMS.matcher(query).replaceAll(" ").strip())
                             .retrieve()
                             .body(byte[].class);
             return body == null

@@ -166,7 +166,8 @@ final class FacturX {
         return switch (invoice.tax().category()) {
             case STANDARD -> STANDARDRATE;
             case ZERO_RATE -> ZEROTAXPRODUCTS;
-            case EXPORT -> nonBlank(invoice.seller().vatNumber()).isPresent() ? FREEEXPORT : TAXEXEMPT;
+            case EXPORT ->
+                    nonBlank(invoice.seller().vatNumber()).isPresent() ? FREEEXPORT : TAXEXEMPT;
             case NO_RATE -> TAXEXEMPT;
         };
     }
@@ -185,7 +186,8 @@ final class FacturX {
                 registration(texts.sellerSiren(), seller.businessNumber())
                         .orElseGet(LegalOrganisation::new)
                         .setTradingBusinessName(invoice.letterhead().shopName()));
-        nonBlank(seller.vatNumber()).ifPresent(it -> party.setVATID(withPrefix(it, seller.country())));
+        nonBlank(seller.vatNumber())
+                .ifPresent(it -> party.setVATID(withPrefix(it, seller.country())));
         if (party.getVATID() == null) {
             nonBlank(seller.businessNumber()).ifPresent(party::setTaxID);
         }

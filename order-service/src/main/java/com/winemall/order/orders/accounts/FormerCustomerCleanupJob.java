@@ -103,7 +103,8 @@ class FormerCustomerCleanupJob {
 
     void handle(List<CustomerDeleted> deletedAccounts) {
         add(deletedAccounts);
-        var customers = deletedAccounts.stream().map(customer -> customer.customerId().value()).toList();
+        var customers =
+                deletedAccounts.stream().map(customer -> customer.customerId().value()).toList();
         cancel(
                 jdbc.sql(OPEN_ORDERS + "and customer_id = any(:customers::uuid[])")
                         .param("customers", texts(customers, id -> id)));
@@ -135,7 +136,8 @@ class FormerCustomerCleanupJob {
 
     private static @Nullable String[] ofContacts(
             List<CustomerDeleted> deletedAccounts, Function<Contact, String> field) {
-        return texts(deletedAccounts, it -> it.contact() == null ? null : field.apply(it.contact()));
+        return texts(
+                deletedAccounts, it -> it.contact() == null ? null : field.apply(it.contact()));
     }
 
     /// Cancels the orders that could not be cancelled when their accounts were deleted, because a
@@ -146,7 +148,8 @@ class FormerCustomerCleanupJob {
     }
 
     private void cancel(JdbcClient.StatementSpec orders) {
-        orderChanges.changeAll(ids(orders), batch -> batch.all().forEach(LockedOrder::customerDeleted));
+        orderChanges.changeAll(
+                ids(orders), batch -> batch.all().forEach(LockedOrder::customerDeleted));
     }
 
     private static Set<OrderId> ids(JdbcClient.StatementSpec orders) {
@@ -175,7 +178,8 @@ class FormerCustomerCleanupJob {
                             jdbc.sql(WITH_PERSONAL_DATA)
                                     .param("before", before)
                                     .param("max", ERASE_BATCH_SIZE));
-            orderChanges.changeAll(due, batch -> batch.all().forEach(LockedOrder::erasePersonalData));
+            orderChanges.changeAll(
+                    due, batch -> batch.all().forEach(LockedOrder::erasePersonalData));
             logErased(due.size());
         } while (due.size() == ERASE_BATCH_SIZE);
     }

@@ -13,7 +13,8 @@ class AdjustmentRetryJob implements PollingJob {
     private final OrderChangeService orderChanges;
     private final Clock clock;
 
-    AdjustmentRetryJob(AdjustmentRepository adjustments, OrderChangeService orderChanges, Clock clock) {
+    AdjustmentRetryJob(
+            AdjustmentRepository adjustments, OrderChangeService orderChanges, Clock clock) {
         this.adjustments = adjustments;
         this.orderChanges = orderChanges;
         this.clock = clock;
@@ -32,7 +33,8 @@ class AdjustmentRetryJob implements PollingJob {
     @Override
     public int handleDue(int max) {
         var due = adjustments.dueOrders(clock.instant(), max);
-        orderChanges.changeAll(due, batch -> batch.all().forEach(it -> it.adjustments().handleDue()));
+        orderChanges.changeAll(
+                due, batch -> batch.all().forEach(it -> it.adjustments().handleDue()));
         return due.size();
     }
 }

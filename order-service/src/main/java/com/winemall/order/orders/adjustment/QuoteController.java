@@ -52,7 +52,8 @@ class QuoteController {
     QuoteView quote(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewQuote body) {
         var lines = RequestedLine.toOrderLines(body.lines());
         Predicate<Order> isOwn = order -> order.customerId().equals(caller.id());
-        return orderChanges.change(
+        return orderChanges
+                .change(
                         new OrderId(id),
                         isOwn.or(_ -> caller.isStaff()),
                         it ->

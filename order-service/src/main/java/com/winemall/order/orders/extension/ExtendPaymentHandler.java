@@ -43,7 +43,8 @@ class ExtendPaymentHandler {
 
     /// @return empty if there is no such order, or it belongs to another customer
     Optional<Outcome> handle(OrderId id, CustomerId customer) {
-        return orderChanges.change(
+        return orderChanges
+                .change(
                         id,
                         order -> order.customerId().equals(customer),
                         it -> it.extension().request())
@@ -54,7 +55,8 @@ class ExtendPaymentHandler {
     ///
     /// @return empty if there is no such order
     Optional<Outcome> extendTo(OrderId id, Instant later) {
-        return orderChanges.change(id, it -> it.deadlines().extendTo(later))
+        return orderChanges
+                .change(id, it -> it.deadlines().extendTo(later))
                 .map(it -> it instanceof Outcome.ReplyPending(var order) ? awaitReply(order) : it);
     }
 

@@ -110,7 +110,8 @@ class PaymentExtensionController {
             case Outcome.OthersWaiting(var order) ->
                     throw rejected(
                             OrderProblem.OTHERS_WAITING,
-                            "Other customers are waiting for this wine. Pay by " + order.paymentDueAt(),
+                            "Other customers are waiting for this wine. Pay by "
+                                    + order.paymentDueAt(),
                             order);
             case Outcome.LimitReached(var order) ->
                     throw rejected(

@@ -6,7 +6,6 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.OrderListRepository;
-import com.winemall.order.orders.OrderListRepository.Search;
 import com.winemall.order.orders.core.order.Order;
 import java.time.Instant;
 import java.util.List;

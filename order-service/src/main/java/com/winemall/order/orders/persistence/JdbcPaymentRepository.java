@@ -6,7 +6,6 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.PaymentRepository;
-import com.winemall.order.orders.PaymentRepository.InFlightPayments;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.starter.database.jdbc.RecordMapper;

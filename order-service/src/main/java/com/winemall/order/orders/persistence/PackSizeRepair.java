@@ -12,7 +12,8 @@ class PackSizeRepair {
 
     /// The one missing item is `PACK_SIZE` and the number of bottles.
     @Bean
-    Resync correctPackSize(JdbcPackSizeRepository packSizeRepository, TransactionOperations transaction) {
+    Resync correctPackSize(
+            JdbcPackSizeRepository packSizeRepository, TransactionOperations transaction) {
         return new Resync(
                 "pack-size",
                 gap -> {

@@ -111,10 +111,12 @@ public record NewFulfilment(
                     String country) {
 
         /// @throws ProblemException if the phone number or the postal code is not valid
-        public Fulfilment delivery(@Nullable String note, Tariff tariff, String shopCountry, String path) {
+        public Fulfilment delivery(
+                @Nullable String note, Tariff tariff, String shopCountry, String path) {
             var to = country == null ? shopCountry : country;
             List<InvalidField> errors = new ArrayList<>();
-            if (!PhoneNumbers.isValidFrom(to, phone) && !PhoneNumbers.isValidFrom(shopCountry, phone)) {
+            if (!PhoneNumbers.isValidFrom(to, phone)
+                    && !PhoneNumbers.isValidFrom(shopCountry, phone)) {
                 errors.add(
                         new InvalidField(
                                 path + "address.phone",

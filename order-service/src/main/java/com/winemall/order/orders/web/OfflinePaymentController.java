@@ -131,7 +131,8 @@ class OfflinePaymentController {
                 .filter(mayChoose.and(it -> it.offlinePayment() == null))
                 .ifPresent(it -> longHolds.requireConfirmedAddress(it, caller));
         var order =
-                orderChanges.change(new OrderId(id), mayChoose, it -> apply(it, choice, caller))
+                orderChanges
+                        .change(new OrderId(id), mayChoose, it -> apply(it, choice, caller))
                         .orElseThrow(() -> OrderProblem.notFound(id));
         if (isOwn(order, caller)) {
             payers.paying(order, caller.mailbox());

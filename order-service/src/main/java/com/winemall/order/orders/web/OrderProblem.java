@@ -28,7 +28,8 @@ public interface OrderProblem {
     Problem PAYMENT_ACTION_REQUIRED =
             new Problem("PAYMENT_ACTION_REQUIRED", 402, "The payment needs one more step");
     Problem NOT_PAYABLE = new Problem("NOT_PAYABLE", 409, "The order cannot be paid");
-    Problem TOTAL_INCREASED = new Problem("TOTAL_INCREASED", 409, "The order costs more than was shown");
+    Problem TOTAL_INCREASED =
+            new Problem("TOTAL_INCREASED", 409, "The order costs more than was shown");
     Problem PAYMENT_WINDOW_CLOSED =
             new Problem("PAYMENT_WINDOW_CLOSED", 410, "The payment deadline has passed");
     Problem PAYMENT_UNAVAILABLE =

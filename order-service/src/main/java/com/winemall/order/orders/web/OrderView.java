@@ -157,7 +157,9 @@ public record OrderView(
                 OfflinePaymentView.of(order, showsLedger),
                 order.position(),
                 order.saleId(),
-                order.billing().minimumBottlesRemaining() == 0 ? null : order.billing().minimumBottlesRemaining(),
+                order.billing().minimumBottlesRemaining() == 0
+                        ? null
+                        : order.billing().minimumBottlesRemaining(),
                 ShipmentView.of(order.handover().shipment()),
                 order.fulfilment(),
                 PickupView.of(order.handover().pickup()),

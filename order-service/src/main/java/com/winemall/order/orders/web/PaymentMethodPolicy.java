@@ -40,7 +40,8 @@ public class PaymentMethodPolicy {
     ///
     /// @param groups the customer's groups
     public Set<PaymentMethod> of(Order order, Set<CustomerGroupId> groups) {
-        return settings.get().paymentMethodsFor(groups, methodsOfSale(order), provider.isConfigured());
+        return settings.get()
+                .paymentMethodsFor(groups, methodsOfSale(order), provider.isConfigured());
     }
 
     /// @throws ProblemException `PAYMENT_METHOD_NOT_OFFERED`

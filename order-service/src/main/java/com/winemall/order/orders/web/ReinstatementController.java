@@ -105,17 +105,20 @@ class ReinstatementController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody Reinstatement body) {
         var lapsed = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
         requireOrdering(lapsed);
-        var forSale = stock.forSale(lapsed.remainingLines().stream().map(LineItem::productId).toList());
+        var forSale =
+                stock.forSale(lapsed.remainingLines().stream().map(LineItem::productId).toList());
         var latePayment = body.payment() == null ? null : body.payment().by(caller);
         var by = new Order.Staff(caller.id(), caller.name());
         var ledger = lapsed.offlinePayment();
         var within =
-                currentSettings.get()
+                currentSettings
+                        .get()
                         .paymentMethods()
                         .timeFor(ledger == null ? PaymentMethod.TRANSFER : ledger.method());
         var outcome =
                 orderChanges.change(
-                        lapsed.id(), it -> it.reinstatement().place(latePayment, by, within, forSale));
+                        lapsed.id(),
+                        it -> it.reinstatement().place(latePayment, by, within, forSale));
         return switch (outcome.orElseThrow()) {
             case Outcome.Placed(var successor) -> OrderView.forStaff(awaitSaga(successor));
             case Outcome.OutOfStock(var wine, int available) ->

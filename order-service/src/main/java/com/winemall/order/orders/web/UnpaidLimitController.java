@@ -46,7 +46,10 @@ class UnpaidLimitController {
     private final Clock clock;
 
     UnpaidLimitController(
-            RaisedLimitRepository raisedLimits, OrderLimitPolicy limits, UserClient users, Clock clock) {
+            RaisedLimitRepository raisedLimits,
+            OrderLimitPolicy limits,
+            UserClient users,
+            Clock clock) {
         this.raisedLimits = raisedLimits;
         this.limits = limits;
         this.users = users;
@@ -91,7 +94,8 @@ class UnpaidLimitController {
             throw new ProblemException(
                     OrderProblem.CUSTOMER_NOT_FOUND, "There is no customer " + customer);
         }
-        raisedLimits.set(customer, new RaisedLimit(body.bottlesMax(), caller.name(), clock.instant()));
+        raisedLimits.set(
+                customer, new RaisedLimit(body.bottlesMax(), caller.name(), clock.instant()));
         log.atInfo()
                 .addKeyValue("customerId", id)
                 .addKeyValue("callerId", caller.id())

@@ -81,7 +81,8 @@ class DisputeController {
         }
         var order = new OrderId(orderId);
         var decided =
-                orderChanges.change(order, it -> it.disputes().decide(body.status(), caller.name()));
+                orderChanges.change(
+                        order, it -> it.disputes().decide(body.status(), caller.name()));
         if (!decided.orElse(false)) {
             throw new ProblemException(NOT_DISPUTED, "It is decided, or was never disputed");
         }

@@ -24,7 +24,8 @@ public class DisputeHandler {
     /// @param reported the disputes of the order's payment, as the provider has just listed them
     public void update(OrderId order, List<Dispute> reported) {
         if (!reported.isEmpty()) {
-            orderChanges.changeAll(Set.of(order), batch -> batch.get(order).disputes().update(reported));
+            orderChanges.changeAll(
+                    Set.of(order), batch -> batch.get(order).disputes().update(reported));
         }
     }
 

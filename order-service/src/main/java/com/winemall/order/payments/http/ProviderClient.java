@@ -19,7 +19,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Calls the REST interface of a payment provider. It throws nothing: each request has a [Response].
+/// Calls the REST interface of a payment provider. It throws nothing: each request has a
+/// [Response].
 public final class ProviderClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
@@ -73,7 +74,8 @@ public final class ProviderClient {
     private Response withoutResponse(boolean sent, Throwable cause) {
         var code = cause.getClass().getSimpleName();
         return new Response(
-                sent ? NO_RESPONSE : SERVICE_UNAVAILABLE, json.createObjectNode().put("code", code));
+                sent ? NO_RESPONSE : SERVICE_UNAVAILABLE,
+                json.createObjectNode().put("code", code));
     }
 
     private JsonNode json(byte[] body) {

@@ -62,7 +62,8 @@ final class PortOneClient {
 
     Response payment(OrderId order) {
         var id = paymentId(order);
-        return providerClient.send(it -> it.get().uri("/payments/{id}?storeId={storeId}", id, storeId));
+        return providerClient.send(
+                it -> it.get().uri("/payments/{id}?storeId={storeId}", id, storeId));
     }
 
     /// @param key the idempotency key, unique within the payment and reused on retries
@@ -102,6 +103,7 @@ final class PortOneClient {
     static String reason(Response response) {
         var body = response.body();
         return body.path("pgMessage")
-                .asString(body.path("type").asString(body.path("status").asString(response.code())));
+                .asString(
+                        body.path("type").asString(body.path("status").asString(response.code())));
     }
 }

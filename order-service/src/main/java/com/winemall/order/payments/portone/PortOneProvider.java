@@ -243,7 +243,8 @@ class PortOneProvider implements PaymentProvider {
                     // looked up.
                     return switch (find(new Charge(order, amount, 1, null))) {
                         case Intent it -> it.entry(order);
-                        case IntentNotFound _ -> new LedgerEntry(order, Money.NONE, 0, 0, mode.get());
+                        case IntentNotFound _ ->
+                                new LedgerEntry(order, Money.NONE, 0, 0, mode.get());
                         case Unknown(var reason) -> throw new LedgerUnavailableException(reason);
                     };
                 });

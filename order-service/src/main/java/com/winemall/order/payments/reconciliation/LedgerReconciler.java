@@ -14,10 +14,10 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
@@ -142,7 +142,10 @@ class LedgerReconciler implements Comparison {
                 found.putIfAbsent(order, existing);
             } else if (!found.containsKey(order)) {
                 confirm(order, existing.reference(), null)
-                        .or(() -> payments.find(order).filter(this::hasJustChanged).map(_ -> existing))
+                        .or(() ->
+                                payments.find(order)
+                                        .filter(this::hasJustChanged)
+                                        .map(_ -> existing))
                         .ifPresentOrElse(it -> found.put(order, it), () -> settled.add(order));
             }
         }
@@ -185,7 +188,8 @@ class LedgerReconciler implements Comparison {
             });
             // The remaining payments have changed in this service, but are not in this part of the
             // ledger.
-            shopPayments.keySet()
+            shopPayments
+                    .keySet()
                     .forEach(order ->
                             confirm(order, /* reference= */ null, /* entry= */ null)
                                     .ifPresent(it -> found.put(order, it)));

@@ -1,8 +1,8 @@
 package com.winemall.order.payments.reconciliation;
 
 import com.winemall.audit.RepairService;
-import com.winemall.audit.order.OrderSnapshot;
 import com.winemall.audit.order.OrderRepairApi;
+import com.winemall.audit.order.OrderSnapshot;
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
@@ -79,7 +79,8 @@ class OrderRepairController implements OrderRepairApi {
         if (customer == null) {
             returnDirectly(order, intent);
         } else if (!lostOrders.cancel(order, customer, body.lines(), intent, body.message())
-                && !orderChanges.change(order, it -> it.repairs().end(intent, body.message()))
+                && !orderChanges
+                        .change(order, it -> it.repairs().end(intent, body.message()))
                         .orElseThrow()) {
             throw RepairService.outdated();
         }

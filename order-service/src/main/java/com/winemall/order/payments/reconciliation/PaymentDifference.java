@@ -123,7 +123,8 @@ record PaymentDifference(
     private static boolean capturedAlike(Payment payment, LedgerEntry entry) {
         return entry.refunded() <= payment.refunded()
                 && (entry.money() == Money.CAPTURED
-                        || (entry.money() == Money.RETURNED && entry.refunded() == payment.amount()));
+                        || (entry.money() == Money.RETURNED
+                                && entry.refunded() == payment.amount()));
     }
 
     private static Kind kind(Payment payment, LedgerEntry entry) {
@@ -158,6 +159,7 @@ record PaymentDifference(
                 providerStatus == Money.NONE
                         ? "no money"
                         : "%d as %s".formatted(providerAmount, providerStatus);
-        return "%s has %s in the shop, and the provider has %s".formatted(orderId, shopSide, providerSide);
+        return "%s has %s in the shop, and the provider has %s"
+                .formatted(orderId, shopSide, providerSide);
     }
 }

@@ -66,7 +66,9 @@ class OpenRefundController {
     @ProblemCodes({"403 OWN_ORDER", "404 REFUND_NOT_FOUND", "409 REFUND_NOT_FAILED"})
     @PostMapping("/{id}/retry")
     Refund retry(@PathVariable UUID id) {
-        return refundJob.change(find(id), rules -> rules.retry(id)).orElseThrow(() -> notFailed(id));
+        return refundJob
+                .change(find(id), rules -> rules.retry(id))
+                .orElseThrow(() -> notFailed(id));
     }
 
     /// @param id the refund ID
@@ -82,7 +84,8 @@ class OpenRefundController {
     @PostMapping("/{id}/settlement")
     Refund settle(Caller caller, @PathVariable UUID id, @Valid @RequestBody Settlement body) {
         var settlement = body.settlement().strip();
-        return refundJob.change(find(id), rules -> rules.settle(id, settlement, caller.name()))
+        return refundJob
+                .change(find(id), rules -> rules.settle(id, settlement, caller.name()))
                 .orElseThrow(() -> notFailed(id));
     }
 

@@ -159,7 +159,8 @@ class SimulatorProvider implements PaymentProvider {
 
     @Override
     public IntentLookup find(Charge charge) {
-        var response = providerClient.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
+        var response =
+                providerClient.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
         if (response.isSuccessful()) {
             return intent(response.body());
         }
@@ -168,7 +169,8 @@ class SimulatorProvider implements PaymentProvider {
 
     @Override
     public CardLookup cardOf(Charge charge) {
-        var response = providerClient.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
+        var response =
+                providerClient.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
         return response.isSuccessful()
                 ? new CardFound(response.body().at("/terms/fingerprint").asStringOpt().orElse(null))
                 : response.unknown();

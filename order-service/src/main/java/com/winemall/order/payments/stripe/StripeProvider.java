@@ -152,7 +152,9 @@ class StripeProvider implements PaymentProvider {
                         .setAmount(amountOf(charge))
                         .setCurrency(currency())
                         .setDescription(
-                                currentSettings.get().look().name() + " " + charge.orderId().number())
+                                currentSettings.get().look().name()
+                                        + " "
+                                        + charge.orderId().number())
                         .setCaptureMethod(PaymentIntentCreateParams.CaptureMethod.MANUAL)
                         .addAllowedPaymentMethodType(
                                 PaymentIntentCreateParams.AllowedPaymentMethodType.CARD)
@@ -368,7 +370,8 @@ class StripeProvider implements PaymentProvider {
 
     private ProviderNotification aboutIntent(String id) {
         try {
-            return retrieve(id).flatMap(intent ->
+            return retrieve(id)
+                    .flatMap(intent ->
                             StripeEventParser.orderId(
                                     intent.getMetadata().getOrDefault(StripeEventParser.ORDER, "")))
                     .<ProviderNotification>map(order -> new PaymentUpdated(order, null))

@@ -51,7 +51,9 @@ class ProviderProbeController {
             return new ProviderStatus(name, State.WORKS, null);
         } catch (LedgerUnavailableException e) {
             return new ProviderStatus(
-                    name, e.isKeyRejected() ? State.KEY_REJECTED : State.NO_RESPONSE, e.getMessage());
+                    name,
+                    e.isKeyRejected() ? State.KEY_REJECTED : State.NO_RESPONSE,
+                    e.getMessage());
         }
     }
 }

@@ -8,10 +8,10 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeOpened;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.rules.LockedOrder;
@@ -127,7 +127,9 @@ class PaymentNoticeHandler {
             disputes.update(order.id(), intent.disputes());
             if ((payment != null && payment.isOffline())
                     || (order.status().isEnded() && intent.money() == Money.CAPTURED)) {
-                return orderChanges.change(order.id(), it -> settleLateCharge(it, intent)).orElseThrow();
+                return orderChanges
+                        .change(order.id(), it -> settleLateCharge(it, intent))
+                        .orElseThrow();
             }
         }
         return !(found instanceof Unknown);

@@ -136,7 +136,8 @@ class GrantController {
 
     private AllocationOrder place(
             UUID id, @Nullable UUID productId, CustomerId customer, int units, Caller staff) {
-        return saleChanges.change(
+        return saleChanges
+                .change(
                         SaleFinder.itemOf(saleFinder.allocation(id), productId).id(),
                         it ->
                                 views.orderOrThrow(

@@ -148,7 +148,9 @@ class NewListController {
             consumes = {CSV, FILE})
     FilePreview columns(@PathVariable UUID id, ColumnChoice choice, @RequestBody byte[] file) {
         return choices.preview(
-                ListFile.of(saleFinder.allocation(id)).layout(), SpreadsheetReader.read(file), choice);
+                ListFile.of(saleFinder.allocation(id)).layout(),
+                SpreadsheetReader.read(file),
+                choice);
     }
 
     /// @param id the sale ID
@@ -192,7 +194,8 @@ class NewListController {
 
     private AllocationView set(Offer offer, CheckedList checked, Caller caller) {
         var list = checked.toList();
-        return saleChanges.changeOffer(
+        return saleChanges
+                .changeOffer(
                         offer.id(),
                         locked -> {
                             if (!locked.current().wines().equals(offer.wines())) {

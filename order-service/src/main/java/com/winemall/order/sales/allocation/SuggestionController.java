@@ -102,7 +102,11 @@ class SuggestionController {
             var user = Objects.requireNonNull(usersById.get(buyer.customerId()));
             rows.add(
                     new SuggestedShare(
-                            user.email(), user.name(), shares.get(itemIndex), shares, buyer.spent()));
+                            user.email(),
+                            user.name(),
+                            shares.get(itemIndex),
+                            shares,
+                            buyer.spent()));
         }
         var rule =
                 ("%d units in proportion to what each customer has paid in the last %d months, less"

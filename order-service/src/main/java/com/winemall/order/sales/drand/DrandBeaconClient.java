@@ -79,7 +79,9 @@ class DrandBeaconClient implements Beacon {
 
     @Override
     public Optional<Value> find(Round round) {
-        return settings.relays().stream().flatMap(relay -> fetch(relay, round).stream()).findFirst();
+        return settings.relays().stream()
+                .flatMap(relay -> fetch(relay, round).stream())
+                .findFirst();
     }
 
     private Optional<Value> fetch(String relay, Round round) {

@@ -83,7 +83,8 @@ public class EnterBallotHandler {
             var rejection =
                     offer.wines().equals(request.offer().wines())
                             ? rules.checkEntry(entry.units(), packSizes::of)
-                            : SaleRejection.wrongStatus("The wines have just changed; choose again");
+                            : SaleRejection.wrongStatus(
+                                    "The wines have just changed; choose again");
             if (rejection.isEmpty() && !isEligible.test(request)) {
                 rejection = Optional.of(new SaleRejection.NoShare());
             }

@@ -114,7 +114,8 @@ public class EnterReleaseHandler {
                                         > it.tierSchedule().perCustomer(entry.eligibility()))
                 .findFirst()
                 .map(it ->
-                        new AdmissionResult.TooMany(it.tierSchedule().perCustomer(entry.eligibility())));
+                        new AdmissionResult.TooMany(
+                                it.tierSchedule().perCustomer(entry.eligibility())));
     }
 
     private static boolean isAccountAdmitted(EnterSale entry) {
@@ -195,8 +196,7 @@ public class EnterReleaseHandler {
 
     /// Returns the result for the customer, and adds a rejection to the entry history.
     private AdmissionResult finish(EnterSale entry, AdmissionResult decided) {
-        var result =
-                decided instanceof AdmissionResult.Closed ? replayAdmission(entry) : decided;
+        var result = decided instanceof AdmissionResult.Closed ? replayAdmission(entry) : decided;
         var outcome = rejectionOf(result);
         if (outcome != null) {
             recordRejection(entry, outcome);

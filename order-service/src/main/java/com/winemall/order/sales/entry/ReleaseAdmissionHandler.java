@@ -99,7 +99,8 @@ class ReleaseAdmissionHandler implements PoolOwner {
     /// Rejects customers who have deleted their accounts, for example while they were in a lottery.
     @Override
     public Map<Admission, String> admitted(List<Admission> all) {
-        var former = buyers.findDeleted(all.stream().map(it -> new CustomerId(it.person())).toList());
+        var former =
+                buyers.findDeleted(all.stream().map(it -> new CustomerId(it.person())).toList());
         Map<Admission, String> rejected =
                 all.stream()
                         .filter(it -> former.contains(new CustomerId(it.person())))
@@ -107,7 +108,8 @@ class ReleaseAdmissionHandler implements PoolOwner {
         var admissions = all.stream().filter(it -> !rejected.containsKey(it)).toList();
         var now = clock.instant();
         var byOrder = Admission.byReference(admissions);
-        orderChanges.insertWithOutboxEvents(byOrder.stream().map(lines -> order(lines, now)).toList());
+        orderChanges.insertWithOutboxEvents(
+                byOrder.stream().map(lines -> order(lines, now)).toList());
         history.add(byOrder.stream().map(lines -> admission(lines.getFirst(), now)).toList());
         // Only customers from the waitlist are notified. The others were admitted at once, and got
         // the result in the HTTP response.

@@ -92,7 +92,8 @@ public class TakeSharesHandler implements CommitOwner {
         if (listed.isEmpty()) {
             return rejectAll(entries);
         }
-        return saleChanges.changeShares(
+        return saleChanges
+                .changeShares(
                         id,
                         listed,
                         shares ->

@@ -28,7 +28,9 @@ class ProductReplyListener implements PollListener<OrderReply> {
     private final ExtensionReplyHandler extensions;
 
     ProductReplyListener(
-            ShortageHandler shortages, SaleChangeService saleChanges, ExtensionReplyHandler extensions) {
+            ShortageHandler shortages,
+            SaleChangeService saleChanges,
+            ExtensionReplyHandler extensions) {
         this.shortages = shortages;
         this.saleChanges = saleChanges;
         this.extensions = extensions;

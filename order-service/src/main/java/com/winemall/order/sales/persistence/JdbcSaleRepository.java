@@ -156,7 +156,10 @@ class JdbcSaleRepository implements SaleRepository {
                             column(
                                     "notified",
                                     "integer",
-                                    it -> it.cancellation() == null ? 0 : it.cancellation().notified()),
+                                    it ->
+                                            it.cancellation() == null
+                                                    ? 0
+                                                    : it.cancellation().notified()),
                             column(
                                     "cancellation_due_at",
                                     "timestamptz",

@@ -78,7 +78,8 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
             // The row becomes due again when the order is paid.
             return true;
         }
-        var response = payment.isOffline() ? new CardFound(null) : provider.cardOf(payment.charge());
+        var response =
+                payment.isOffline() ? new CardFound(null) : provider.cardOf(payment.charge());
         if (response instanceof CardFound(var fingerprint)) {
             reviews.storeCard(due, fingerprint);
             return true;

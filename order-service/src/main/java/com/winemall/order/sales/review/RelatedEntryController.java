@@ -28,7 +28,8 @@ class RelatedEntryController {
     private final SaleFinder saleFinder;
     private final UserClient users;
 
-    RelatedEntryController(RelatedEntryRepository related, SaleFinder saleFinder, UserClient users) {
+    RelatedEntryController(
+            RelatedEntryRepository related, SaleFinder saleFinder, UserClient users) {
         this.related = related;
         this.saleFinder = saleFinder;
         this.users = users;

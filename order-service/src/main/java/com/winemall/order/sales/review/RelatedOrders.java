@@ -22,7 +22,9 @@ record RelatedOrders(Set<MatchAttribute> shared, List<ReviewRepository.Row> rows
         var relations = new Relations<ReviewRepository.Row>();
         for (var row : rows) {
             int member = relations.add(row);
-            row.attributes().forEach((attribute, value) -> relations.addAttribute(member, attribute, value));
+            row.attributes()
+                    .forEach(
+                            (attribute, value) -> relations.addAttribute(member, attribute, value));
         }
         return relations.groups(_ -> true).stream()
                 .map(group -> new RelatedOrders(group.shared(), group.members()))

@@ -47,7 +47,8 @@ final class Relations<T> {
     List<Group<T>> groups(Predicate<T> isListedAlone) {
         var parents = IntStream.range(0, members.size()).toArray();
         Map<MatchAttribute, boolean[]> sharing = new EnumMap<>(MatchAttribute.class);
-        values.forEach((attribute, attributeValues) -> sharing.put(attribute, unite(attributeValues, parents)));
+        values.forEach((attribute, attributeValues) ->
+                sharing.put(attribute, unite(attributeValues, parents)));
         Map<Integer, Group<T>> groups = new TreeMap<>();
         for (int member = 0; member < parents.length; member++) {
             var shared = sharedBy(member, sharing);

@@ -249,5 +249,6 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
 
     /// @param attributes the attribute hashes, usable only for comparison
     /// @param clearedBy the name of a member of staff
-    record Row(OrderId orderId, Map<MatchAttribute, String> attributes, @Nullable String clearedBy) {}
+    record Row(
+            OrderId orderId, Map<MatchAttribute, String> attributes, @Nullable String clearedBy) {}
 }

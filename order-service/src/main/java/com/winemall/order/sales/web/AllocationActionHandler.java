@@ -59,8 +59,8 @@ class AllocationActionHandler implements CustomerActionHandler {
     List<Decision> enter(List<EnterSale> entries) {
         var results = takeHandler.handleAll(entries);
         return IntStream.range(0, entries.size())
-                .<Decision>mapToObj(
-                        i -> new Decision.Response(() -> toResponse(entries.get(i), results.get(i))))
+                .<Decision>mapToObj(i ->
+                        new Decision.Response(() -> toResponse(entries.get(i), results.get(i))))
                 .toList();
     }
 
@@ -118,7 +118,8 @@ class AllocationActionHandler implements CustomerActionHandler {
     public OwnAllocationRequest requestOf(Sale allocation, Caller caller) {
         var balances = balances(allocation, caller.id());
         var share = balances.shareOf(caller.id());
-        var granted = balances.last(caller.id(), it -> it.action() == AllocationLogEntry.Action.GRANTED);
+        var granted =
+                balances.last(caller.id(), it -> it.action() == AllocationLogEntry.Action.GRANTED);
         return new OwnAllocationRequest(
                 share == null ? 0 : share.requested(),
                 granted.isEmpty()
@@ -156,7 +157,8 @@ class AllocationActionHandler implements CustomerActionHandler {
         if (offer.items().stream().noneMatch(it -> balances(it, customer).include(customer))) {
             throw views.problem(allocation, offer.rejectionWithoutShare(clock.instant()));
         }
-        return saleChanges.changeShare(offer.id(), customer, rule)
+        return saleChanges
+                .changeShare(offer.id(), customer, rule)
                 .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
     }
 

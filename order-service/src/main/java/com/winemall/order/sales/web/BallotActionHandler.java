@@ -54,7 +54,9 @@ class BallotActionHandler implements CustomerActionHandler {
                 .<Decision>mapToObj(i ->
                         new Decision.Response(() -> {
                             var request = entries.get(i);
-                            rejections.get(i).ifPresent(rejection -> reject(request.sale(), rejection));
+                            rejections
+                                    .get(i)
+                                    .ifPresent(rejection -> reject(request.sale(), rejection));
                             return ResponseEntity.accepted()
                                     .body(
                                             view(
@@ -132,7 +134,9 @@ class BallotActionHandler implements CustomerActionHandler {
 
     @Override
     public void leave(Sale ballot, Caller caller) {
-        enterHandler.withdraw(ballot.id(), caller.id()).ifPresent(rejection -> reject(ballot, rejection));
+        enterHandler
+                .withdraw(ballot.id(), caller.id())
+                .ifPresent(rejection -> reject(ballot, rejection));
     }
 
     @Override

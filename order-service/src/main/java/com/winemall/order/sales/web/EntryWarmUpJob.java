@@ -93,7 +93,8 @@ public class EntryWarmUpJob {
         // The receipt names no real pool, so it could prove nothing.
         var admitted = new AdmissionResult.Admitted(admission(ids.next(), 1, now), false);
         json.writeValueAsString(
-                responseMapper.of(
+                responseMapper
+                        .of(
                                 new Offer(List.of(release)),
                                 admitted,
                                 new Eligibility(Grade.STANDARD, Set.of()))

@@ -32,7 +32,10 @@ class ExclusionController {
     private final BallotActionHandler actions;
     private final EnterBallotHandler enterBallotHandler;
 
-    ExclusionController(SaleFinder saleFinder, BallotActionHandler actions, EnterBallotHandler enterBallotHandler) {
+    ExclusionController(
+            SaleFinder saleFinder,
+            BallotActionHandler actions,
+            EnterBallotHandler enterBallotHandler) {
         this.saleFinder = saleFinder;
         this.actions = actions;
         this.enterBallotHandler = enterBallotHandler;
@@ -65,7 +68,8 @@ class ExclusionController {
             @Valid @RequestBody NewExclusion body) {
         var ballot = saleFinder.get(id);
         var entry = actions.stored(ballot, new CustomerId(customerId));
-        enterBallotHandler.exclude(ballot.id(), entry.customerId(), body.reason().strip(), caller.name())
+        enterBallotHandler
+                .exclude(ballot.id(), entry.customerId(), body.reason().strip(), caller.name())
                 .ifPresent(rejection -> actions.reject(ballot, rejection));
     }
 
@@ -90,7 +94,8 @@ class ExclusionController {
     void readmit(@PathVariable UUID id, @PathVariable UUID customerId) {
         var ballot = saleFinder.get(id);
         var entry = actions.stored(ballot, new CustomerId(customerId));
-        enterBallotHandler.readmit(ballot.id(), entry.customerId())
+        enterBallotHandler
+                .readmit(ballot.id(), entry.customerId())
                 .ifPresent(rejection -> actions.reject(ballot, rejection));
     }
 

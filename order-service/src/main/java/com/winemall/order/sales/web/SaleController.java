@@ -177,7 +177,8 @@ class SaleController {
     private Offer schedule(
             SaleKind kind, List<SalePlan> plans, Leftover leftover, @Nullable SaleStory story) {
         var offer =
-                saleChanges.schedule(kind, plans, it -> saleFinder.requireValid(leftover, it, "leftover."));
+                saleChanges.schedule(
+                        kind, plans, it -> saleFinder.requireValid(leftover, it, "leftover."));
         if (story != null) {
             stories.store(offer.id(), story);
         }

@@ -149,7 +149,8 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
                 arrivedAt);
     }
 
-    private static Map<SaleId, Integer> quantities(Offer offer, List<@Nullable NewEntryItem> items) {
+    private static Map<SaleId, Integer> quantities(
+            Offer offer, List<@Nullable NewEntryItem> items) {
         Map<SaleId, Integer> quantities = new HashMap<>();
         for (int i = 0; i < items.size(); i++) {
             var requested = items.get(i);
@@ -215,8 +216,8 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
                 .map(entry ->
                         attempts.next()
                                 .map(attempt -> attempt.thenApply(it -> decision(entry, it)))
-                                .orElseGet(
-                                        () -> completedFuture(new Decision.Rejection(ineligible()))))
+                                .orElseGet(() ->
+                                        completedFuture(new Decision.Rejection(ineligible()))))
                 .toList();
     }
 

@@ -181,7 +181,8 @@ public class SaleViewAssembler {
                                     + (wine.equals(sale.plan().productId())
                                             ? ""
                                             : " for the wine " + wine));
-            case SaleRejection.FewerThanTheMinimum(var bottles) -> SaleProblem.belowMinimum(bottles);
+            case SaleRejection.FewerThanTheMinimum(var bottles) ->
+                    SaleProblem.belowMinimum(bottles);
             case SaleRejection.UnitsNotReleased _ ->
                     new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,

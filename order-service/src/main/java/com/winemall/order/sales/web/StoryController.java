@@ -25,7 +25,8 @@ class StoryController {
     private final SaleFinder saleFinder;
     private final ShopPictureRepository pictures;
 
-    StoryController(StoryRepository stories, SaleFinder saleFinder, ShopPictureRepository pictures) {
+    StoryController(
+            StoryRepository stories, SaleFinder saleFinder, ShopPictureRepository pictures) {
         this.stories = stories;
         this.saleFinder = saleFinder;
         this.pictures = pictures;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.TestResponse;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.TestResponse;
 import com.winemall.starter.jobs.PollingJob;
 import java.util.ArrayList;
 import java.util.List;

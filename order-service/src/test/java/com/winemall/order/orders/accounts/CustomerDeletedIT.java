@@ -10,9 +10,9 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
-import com.winemall.order.TestResponse;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TestResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.StoredText;
@@ -35,7 +35,8 @@ class CustomerDeletedIT {
     private final FormerCustomerCleanupJob customers;
     @AutoClose private final Shop shop;
 
-    CustomerDeletedIT(JdbcClient jdbc, FormerCustomerCleanupJob customers, @LocalServerPort int port) {
+    CustomerDeletedIT(
+            JdbcClient jdbc, FormerCustomerCleanupJob customers, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.customers = customers;
         this.shop = new Shop(port);

@@ -204,10 +204,12 @@ class PossibleOrdersTest {
                         steps.add(locked -> locked.payment().applyResponse(it.payment, response)));
         var refund = lastRefund(it);
         if (refund != null && refund.state() == RefundState.REQUESTED) {
-            steps.add(locked -> locked.refunds().applyResponse(refund, new PaymentProvider.Refunded()));
+            steps.add(locked ->
+                    locked.refunds().applyResponse(refund, new PaymentProvider.Refunded()));
             steps.add(locked ->
                     locked.refunds()
-                            .applyResponse(refund, new PaymentProvider.RefundFailed("card closed")));
+                            .applyResponse(
+                                    refund, new PaymentProvider.RefundFailed("card closed")));
         }
         if (it.payment != null
                 && !it.payment.isOffline()

@@ -37,11 +37,11 @@ import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.PublicHolidays;
@@ -153,7 +153,14 @@ public final class StoredOrder {
                 List.of(LineItem.ordered(ALMAVIVA, 2, 29_000L), LineItem.ordered(BAROLO, 1, null));
         return new StoredOrder(
                 Order.placed(
-                        ID, CUSTOMER, lines, WhenOutOfStock.CANCEL, checkout, requested, TIMES, NOON));
+                        ID,
+                        CUSTOMER,
+                        lines,
+                        WhenOutOfStock.CANCEL,
+                        checkout,
+                        requested,
+                        TIMES,
+                        NOON));
     }
 
     /// Returns an order of these lines that can be paid. Its delivery costs 3,000 won, and is free
@@ -370,8 +377,10 @@ public final class StoredOrder {
         return then(it -> it.disputes().update(List.of(dispute)));
     }
 
-    public AdjustOrder.Outcome cancel(Order.Cancellation cancellation, ProductId wine, int quantity) {
-        return change(it -> it.adjustments().cancel(List.of(new OrderLine(wine, quantity)), cancellation));
+    public AdjustOrder.Outcome cancel(
+            Order.Cancellation cancellation, ProductId wine, int quantity) {
+        return change(it ->
+                it.adjustments().cancel(List.of(new OrderLine(wine, quantity)), cancellation));
     }
 
     public AdjustOrder.Outcome refund(ProductId wine, int quantity, boolean restock) {

@@ -16,7 +16,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
@@ -25,12 +24,13 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeOpened;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Released;
@@ -291,7 +291,8 @@ class PortOneProviderTest {
         "409, PAYMENT_ALREADY_CANCELLED, Unknown",
         "401, UNAUTHORIZED, Unknown"
     })
-    void a_rejection_shows_whether_another_attempt_may_work(int status, String type, String meaning) {
+    void a_rejection_shows_whether_another_attempt_may_work(
+            int status, String type, String meaning) {
         portOne.respond(CANCEL, status, "{\"type\": \"%s\"}".formatted(type));
 
         assertThat(provider.refund(CHARGE, PART).getClass().getSimpleName()).isEqualTo(meaning);
@@ -396,7 +397,8 @@ class PortOneProviderTest {
         assertThat(theirs).isInstanceOf(WebhookTransactionPaid.class);
         assertThat(provider.parseWebhook(headers, body.getBytes(UTF_8)))
                 .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken(ID)));
-        assertThat(provider.parseWebhook(headers, "{}".getBytes(UTF_8))).isEqualTo(new BadSignature());
+        assertThat(provider.parseWebhook(headers, "{}".getBytes(UTF_8)))
+                .isEqualTo(new BadSignature());
     }
 
     @Test

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
@@ -17,13 +16,14 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
@@ -76,7 +76,8 @@ class SimulatorProviderTest {
     @Test
     void each_call_succeeds_with_a_key_that_a_retry_reuses() {
         stubAllPosts(
-                200, "{\"postCapture\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"SUCCEEDED\"}]}}");
+                200,
+                "{\"postCapture\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"SUCCEEDED\"}]}}");
 
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized(ORDER.toString()));
         assertThat(provider.capture(CHARGE)).isEqualTo(new Captured());
@@ -298,7 +299,8 @@ class SimulatorProviderTest {
 
         assertThat(provider.parseWebhook(headers, body))
                 .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken("pay_1")));
-        assertThat(provider.parseWebhook(headers, "{}".getBytes(UTF_8))).isEqualTo(new BadSignature());
+        assertThat(provider.parseWebhook(headers, "{}".getBytes(UTF_8)))
+                .isEqualTo(new BadSignature());
         assertThat(provider.parseWebhook(Map.of(), body)).isEqualTo(new BadSignature());
     }
 

@@ -10,7 +10,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
@@ -21,13 +20,14 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Released;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
@@ -349,7 +349,8 @@ class StripeProviderTest {
         "429, rate_limit, Unknown",
         "409, idempotency_key_in_use, Unknown"
     })
-    void a_rejection_shows_whether_another_attempt_may_work(int status, String code, String meaning) {
+    void a_rejection_shows_whether_another_attempt_may_work(
+            int status, String code, String meaning) {
         stripe.respond(REFUND, status, error(code, "null"));
 
         assertThat(provider.refund(CHARGE, PART).getClass().getSimpleName()).isEqualTo(meaning);
@@ -457,10 +458,12 @@ class StripeProviderTest {
                 .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken("pi_1")));
         assertThat(provider.parseWebhook(signed(refunded), refunded.getBytes(UTF_8)))
                 .isEqualTo(new PaymentUpdated(ORDER, null));
-        assertThat(provider.parseWebhook(signed("{}"), "{}".getBytes(UTF_8))).isEqualTo(new Irrelevant());
+        assertThat(provider.parseWebhook(signed("{}"), "{}".getBytes(UTF_8)))
+                .isEqualTo(new Irrelevant());
         assertThat(provider.parseWebhook(signed("{}"), refunded.getBytes(UTF_8)))
                 .isEqualTo(new BadSignature());
-        assertThat(provider.parseWebhook(Map.of(), refunded.getBytes(UTF_8))).isEqualTo(new BadSignature());
+        assertThat(provider.parseWebhook(Map.of(), refunded.getBytes(UTF_8)))
+                .isEqualTo(new BadSignature());
     }
 
     @Test

@@ -358,7 +358,8 @@ final class BottlingColumns {
     }
 
     private static Optional<Integer> ask(WrittenRow row, String field, String word) {
-        var standardSize = word.equals(row.text(SIZE)) ? SIZE_CELLS.get(NumberParser.plain(word)) : null;
+        var standardSize =
+                word.equals(row.text(SIZE)) ? SIZE_CELLS.get(NumberParser.plain(word)) : null;
         var offered = field.equals(SIZE) ? OFFERED_SIZES : CasePriceResolver.USUAL_PACKS;
         return standardSize != null
                 ? Optional.of(standardSize)

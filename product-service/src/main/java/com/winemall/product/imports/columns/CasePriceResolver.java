@@ -47,8 +47,8 @@ final class CasePriceResolver {
                         null);
     }
 
-    /// This is for the import modes that do not always ask. A case in the name or the size is what is
-    /// sold. A column of cases may only say how the supplier ships.
+    /// This is for the import modes that do not always ask. A case in the name or the size is what
+    /// is sold. A column of cases may only say how the supplier ships.
     private static @Nullable PricePer presumedPricePer(MappedFile file, ImportMode mode) {
         if (mode != ImportMode.ROW_BY_ROW || !file.has("price") || file.title(PACK).equals(PACK)) {
             return PricePer.CASE;

@@ -110,7 +110,11 @@ final class HeadingReader {
                 ? Question.NONE
                 : questionResolver.ask(
                         Question.aboutWord(
-                                KIND_FIELD, KIND_FIELD, text, MEANINGS, presumed(shelf.remainder())));
+                                KIND_FIELD,
+                                KIND_FIELD,
+                                text,
+                                MEANINGS,
+                                presumed(shelf.remainder())));
     }
 
     private @Nullable String presumed(String text) {
@@ -136,7 +140,8 @@ final class HeadingReader {
     }
 
     /// @param remainder the text without its sizes
-    private static Map<String, String> values(String text, String remainder, @Nullable String answer) {
+    private static Map<String, String> values(
+            String text, String remainder, @Nullable String answer) {
         Map<String, String> values = new HashMap<>();
         // `Dessert & Fortified` gives no type, but ends that of an earlier heading.
         if (!PRODUCER.equals(answer) && !TypeWords.of(text).types().isEmpty()) {

@@ -106,7 +106,8 @@ final class PriceColumn {
         this.vat = isAskedAbout(file, mode) ? vat(title, certain) : null;
     }
 
-    /// Whether the merchant has to say what the prices are for, and whether they include VAT. No title shows that reliably.
+    /// Whether the merchant has to say what the prices are for, and whether they include VAT. No
+    /// title shows that reliably.
     static boolean isAskedAbout(MappedFile file, ImportMode mode) {
         return mode == ImportMode.GUIDED
                 && !isOwnFile(file)

@@ -54,7 +54,9 @@ final class TypeColumns {
                         .toList();
         // If one column says beer, the merchant need not explain the words in the others.
         var skipping =
-                asked.stream().filter(it -> Question.SKIP.equals(questionResolver.answer(it))).findFirst();
+                asked.stream()
+                        .filter(it -> Question.SKIP.equals(questionResolver.answer(it)))
+                        .findFirst();
         var answers =
                 skipping.map(List::of).orElse(asked).stream().flatMap(it -> row.ask(it).stream());
         var types =

@@ -21,7 +21,8 @@ public final class WineListLayout {
 
     /// For integrations, which see no preview. A guessed column must not add or archive wines
     /// unreviewed, and their import has no job that downloads photos.
-    static final ImportLayout FOR_INTEGRATIONS = layout(it -> !it.matches("price\\d+|archived|photos"));
+    static final ImportLayout FOR_INTEGRATIONS =
+            layout(it -> !it.matches("price\\d+|archived|photos"));
 
     private WineListLayout() {}
 

@@ -80,8 +80,8 @@ public class WineListReader {
                 .ifPresent(it -> remembered.add(it, list.readings().answersUsed()));
     }
 
-    /// Reads an integration's file by its titles alone, so that no choice in the console changes what it
-    /// means.
+    /// Reads an integration's file by its titles alone, so that no choice in the console changes
+    /// what it means.
     public WineList byTitles(byte[] file) {
         var sheet = SpreadsheetReader.read(file);
         return list(

@@ -28,7 +28,10 @@ final class WrittenRow {
 
     /// @param written a function that returns the text of a field
     WrittenRow(
-            int number, UnaryOperator<String> written, QuestionResolver questionResolver, ImportMode mode) {
+            int number,
+            UnaryOperator<String> written,
+            QuestionResolver questionResolver,
+            ImportMode mode) {
         this.number = number;
         this.written = written;
         this.questionResolver = questionResolver;

@@ -166,7 +166,8 @@ public final class ImportPlan {
         }
         completed.putAll(cells);
         completed.remove("sku");
-        var found = knownWines.withSku(number).isEmpty() ? find(completed) : knownWines.withSku(number);
+        var found =
+                knownWines.withSku(number).isEmpty() ? find(completed) : knownWines.withSku(number);
         if (!found.isEmpty()) {
             cells.remove("sku");
             return addOrChange(row, cells, found, remarks);

@@ -56,7 +56,8 @@ public final class KnownWines {
         return byKey.getOrDefault(List.of("sku", sku), List.of());
     }
 
-    /// @param mayChangeRegion whether the row may mean a wine of its name with another region. It is tested only if no such wine has the row's region
+    /// @param mayChangeRegion whether the row may mean a wine of its name with another region. It
+    ///   is tested only if no such wine has the row's region
     /// @return empty for a new wine; several if the shop has the wine more than once
     public List<Map<String, String>> find(
             Map<String, String> row, Predicate<Map<String, String>> mayChangeRegion) {

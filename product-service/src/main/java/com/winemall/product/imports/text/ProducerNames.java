@@ -113,10 +113,13 @@ public final class ProducerNames {
                 SearchText.joined(String.join(" ", name.stream().limit(distinctiveWords).toList()))
                                 .equals(
                                         SearchText.joined(
-                                                String.join(" ", producer.subList(0, distinctiveWords))))
+                                                String.join(
+                                                        " ",
+                                                        producer.subList(0, distinctiveWords))))
                         && remainder.stream().limit(1).noneMatch(ProducerNames::isKindOfHouse);
         return String.join(
-                " ", isShortened ? Stream.concat(producer.stream(), remainder.stream()).toList() : name);
+                " ",
+                isShortened ? Stream.concat(producer.stream(), remainder.stream()).toList() : name);
     }
 
     private static boolean isKindOfHouse(String word) {

@@ -159,7 +159,10 @@ public record WrittenName(
 
     /// Whether the text has nothing but a year, a size, a case and the word for a bottle.
     public boolean isUnderstood() {
-        return BOTTLE.matcher(remainder).replaceAll("").chars().noneMatch(Character::isLetterOrDigit);
+        return BOTTLE.matcher(remainder)
+                .replaceAll("")
+                .chars()
+                .noneMatch(Character::isLetterOrDigit);
     }
 
     private Optional<String> first(Pattern pattern) {

@@ -50,7 +50,17 @@ record HoldRow(
             case State.Returned(var writtenOff) -> ofUnits(hold, "RETURNED", null, 0, writtenOff);
             case State.Rejected(var reason, var available) ->
                     new HoldRow(
-                            hold, "REJECTED", null, null, null, null, null, reason, available, 0, 0);
+                            hold,
+                            "REJECTED",
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            reason,
+                            available,
+                            0,
+                            0);
             case State.Backordered backordered ->
                     new HoldRow(
                             hold,

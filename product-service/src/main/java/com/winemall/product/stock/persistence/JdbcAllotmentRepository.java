@@ -158,7 +158,8 @@ class JdbcAllotmentRepository {
 
         static AllotmentRow of(Allotment allotment) {
             return switch (allotment.state()) {
-                case State.Open(var units, var remaining) -> ofUnits(allotment, "OPEN", units, remaining);
+                case State.Open(var units, var remaining) ->
+                        ofUnits(allotment, "OPEN", units, remaining);
                 case State.Returned(var units, var remaining) ->
                         ofUnits(allotment, "RETURNED", units, remaining);
                 case State.Rejected(var requested, var available) ->

@@ -16,7 +16,8 @@ class JdbcMovementAuthorRepository implements MovementAuthorRepository {
     }
 
     @Override
-    public void recordAuthor(ProductId productId, StockMovement.Kind kind, String reference, String name) {
+    public void recordAuthor(
+            ProductId productId, StockMovement.Kind kind, String reference, String name) {
         jdbc.sql(
                         "update stock_movement set recorded_by = ? where product_id = ? and kind = ? and reference = ?")
                 .params(name, productId.value(), kind.name(), reference)

@@ -11,7 +11,6 @@ import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.StockRepository;
-import com.winemall.product.stock.StockRepository.Holds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -91,7 +90,12 @@ class JdbcStockRepository implements StockRepository {
                 .flatMap(hold -> Stream.ofNullable(hold.saleId()))
                 .forEach(affectedSales::add);
         return new StockBatch(
-                now, stocks, allotments.of(affectedSales), earmarks.of(stocks), orderHolds, expired);
+                now,
+                stocks,
+                allotments.of(affectedSales),
+                earmarks.of(stocks),
+                orderHolds,
+                expired);
     }
 
     private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> sales) {

@@ -192,7 +192,15 @@ final class OrderHistory {
                 "admission",
                 ofPool,
                 admissions,
-                Map.of("ticket", "n", "number", "n", "reference", COPY_ID, "unsynced_epoch", "null"));
+                Map.of(
+                        "ticket",
+                        "n",
+                        "number",
+                        "n",
+                        "reference",
+                        COPY_ID,
+                        "unsynced_epoch",
+                        "null"));
     }
 
     private void addEmails() {

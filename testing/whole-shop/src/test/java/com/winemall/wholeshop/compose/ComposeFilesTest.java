@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Queries compose for what the containers would get, which needs no engine. The tests that do so are
-/// skipped where compose is not installed.
+/// Queries compose for what the containers would get, which needs no engine. The tests that do so
+/// are skipped where compose is not installed.
 @EnabledOnOs(OS.LINUX)
 class ComposeFilesTest {
 

@@ -192,7 +192,9 @@ final class ComposedMall {
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(settings);
         var result = run(builder);
-        assertThat(result.exitCode()).as(String.join(" ", command) + "\n" + result.output()).isZero();
+        assertThat(result.exitCode())
+                .as(String.join(" ", command) + "\n" + result.output())
+                .isZero();
         return result.output();
     }
 

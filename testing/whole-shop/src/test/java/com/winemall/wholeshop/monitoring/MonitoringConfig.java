@@ -20,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param alerts the alerts, in file order
 /// @param panels the panels of all dashboards
 /// @param runbook sections of the runbook by their anchor
-public record MonitoringConfig(List<Alert> alerts, List<Panel> panels, Map<String, String> runbook) {
+public record MonitoringConfig(
+        List<Alert> alerts, List<Panel> panels, Map<String, String> runbook) {
 
     /// Metrics that Prometheus itself adds to each target.
     private static final Set<String> OF_PROMETHEUS = Set.of("up");

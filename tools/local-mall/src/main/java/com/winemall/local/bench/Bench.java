@@ -123,7 +123,8 @@ public final class Bench {
         out.printf("    pay to PREPARING   %s%n", purchases.latencies());
         out.printf(
                 "    amount captured    %,d won%s%n",
-                captured, captured == expected ? "" : ", but paid orders total %,d".formatted(expected));
+                captured,
+                captured == expected ? "" : ", but paid orders total %,d".formatted(expected));
         printErrors(client);
         return passed && captured == expected;
     }

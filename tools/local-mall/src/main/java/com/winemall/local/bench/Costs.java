@@ -16,7 +16,8 @@ import java.util.Set;
 public record Costs(Map<String, ProcessCost> components, Duration generator) {
 
     /// Simulators and the fault panel, which do not count as the mall's CPU time.
-    static final Set<String> EXCLUDED_FROM_TOTAL = Set.of("simulators", "payments", Components.FAULT_PANEL);
+    static final Set<String> EXCLUDED_FROM_TOTAL =
+            Set.of("simulators", "payments", Components.FAULT_PANEL);
 
     public static Costs now(Components components) {
         Map<String, ProcessCost> costs = new LinkedHashMap<>();

@@ -63,7 +63,9 @@ public record Load(int clients, int perSecond) {
     }
 
     static void awaitMoment(long moment) {
-        for (long remaining = moment - System.nanoTime(); remaining > 0; remaining = moment - System.nanoTime()) {
+        for (long remaining = moment - System.nanoTime();
+                remaining > 0;
+                remaining = moment - System.nanoTime()) {
             LockSupport.parkNanos(remaining);
         }
     }

@@ -142,14 +142,16 @@ final class OrderClient implements AutoCloseable {
             return body.contains("\"status\":\"" + orderStatus + "\"");
         }
 
-        /// The status and the codes in the response, without ids, so that equal responses are counted
-        /// together.
+        /// The status and the codes in the response, without ids, so that equal responses are
+        /// counted together.
         String summary() {
             if (status == NO_RESPONSE) {
                 return "no response: " + body;
             }
             var summary = new StringBuilder().append(status);
-            CODES.matcher(body).results().forEach(word -> summary.append(' ').append(word.group(1)));
+            CODES.matcher(body)
+                    .results()
+                    .forEach(word -> summary.append(' ').append(word.group(1)));
             return summary.toString();
         }
     }

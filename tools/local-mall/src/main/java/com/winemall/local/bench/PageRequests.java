@@ -67,7 +67,9 @@ final class PageRequests {
         recorder.accept(method + " " + path);
         boolean isReused = connection != null;
         var response = sendOnce(method, path, body, headers);
-        return response.status() == 0 && isReused ? sendOnce(method, path, body, headers) : response;
+        return response.status() == 0 && isReused
+                ? sendOnce(method, path, body, headers)
+                : response;
     }
 
     private Response sendOnce(

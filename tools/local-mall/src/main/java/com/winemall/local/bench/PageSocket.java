@@ -13,8 +13,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The WebSocket of one page (RFC 6455), as far as the frontend uses it. A virtual thread can
-/// wait on it, and ten thousand of them cost less CPU than with the JDK's client.
+/// The WebSocket of one page (RFC 6455), as far as the frontend uses it. A virtual thread can wait
+/// on it, and ten thousand of them cost less CPU than with the JDK's client.
 final class PageSocket implements AutoCloseable {
 
     static final String PATH = "/api/orders/live";

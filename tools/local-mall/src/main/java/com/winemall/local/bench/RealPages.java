@@ -205,7 +205,8 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
     }
 
     @Override
-    public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence fragment, boolean isLast) {
+    public @Nullable CompletionStage<?> onText(
+            WebSocket from, CharSequence fragment, boolean isLast) {
         message.append(fragment);
         if (isLast) {
             var received = JSON.readTree(message.toString());

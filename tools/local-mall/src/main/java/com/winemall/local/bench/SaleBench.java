@@ -7,9 +7,9 @@ import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.CustomerFactory.Login;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
+import com.winemall.local.components.Components;
 import com.winemall.local.components.JvmUsage;
 import com.winemall.local.components.MallHome;
-import com.winemall.local.components.Components;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -28,9 +28,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/// Measures a release or a coupon campaign under the load of thousands of open pages. The pages arrive
-/// until shortly before the start, and all click in its first second. One in ten wins, and the
-/// winners of a release pay. Each page is a [Visit], except for three in a real browser.
+/// Measures a release or a coupon campaign under the load of thousands of open pages. The pages
+/// arrive until shortly before the start, and all click in its first second. One in ten wins, and
+/// the winners of a release pay. Each page is a [Visit], except for three in a real browser.
 public final class SaleBench {
 
     private static final int PAGES_PER_UNIT = 10;
@@ -58,7 +58,11 @@ public final class SaleBench {
 
     /// @param gateways the pages are spread over them; the real ones use the first
     public SaleBench(
-            Components components, List<URI> gateways, MallClient mall, String adminToken, PrintWriter out) {
+            Components components,
+            List<URI> gateways,
+            MallClient mall,
+            String adminToken,
+            PrintWriter out) {
         this.components = components;
         this.gateways = gateways;
         this.offers = new OfferClient(mall, adminToken);
@@ -275,10 +279,10 @@ public final class SaleBench {
             print("  payment page redirect    %s", results.checkouts);
             print("  payment                  %s", results.payments);
         }
-        results.retries.forEach(
-                (description, times) -> print("  client retries           %5d times: %s", times, description));
-        results.errors.forEach(
-                (description, times) -> print("  ERROR                    %5d times: %s", times, description));
+        results.retries.forEach((description, times) ->
+                print("  client retries           %5d times: %s", times, description));
+        results.errors.forEach((description, times) ->
+                print("  ERROR                    %5d times: %s", times, description));
         print(
                 "%d pages: %d responses, max %.1f s; %d winners %s, max %.1f s",
                 pages,

@@ -189,7 +189,10 @@ final class Tab implements AutoCloseable {
         }
         if (now() >= pollAt) {
             int retryAfter = poll(subscriptions.getFirst()).retryAfter();
-            pollAt = now() + retryAfter * 1000L + between(POLL_INTERVAL * 3 / 4, POLL_INTERVAL * 5 / 4);
+            pollAt =
+                    now()
+                            + retryAfter * 1000L
+                            + between(POLL_INTERVAL * 3 / 4, POLL_INTERVAL * 5 / 4);
         }
     }
 
@@ -204,7 +207,9 @@ final class Tab implements AutoCloseable {
         long wait = Math.min(RETRY_MAX, 2000L << Math.min(retries++, 3));
         connectAt = now() + between(wait / 4, wait);
         if (!subscriptions.isEmpty()) {
-            pollAt = Math.min(polling, now() + between(POLL_INTERVAL * 3 / 4, POLL_INTERVAL * 5 / 4));
+            pollAt =
+                    Math.min(
+                            polling, now() + between(POLL_INTERVAL * 3 / 4, POLL_INTERVAL * 5 / 4));
         }
     }
 

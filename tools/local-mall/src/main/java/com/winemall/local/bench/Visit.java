@@ -153,7 +153,8 @@ final class Visit {
         }
     }
 
-    /// Presses the button, and waits for the response and, after a win, until the order can be paid.
+    /// Presses the button, and waits for the response and, after a win, until the order can be
+    /// paid.
     ///
     /// @param clickAt all times are measured from this moment, even if the generator is late
     /// @return the id of the order; null unless the customer has won a bottle
@@ -162,7 +163,8 @@ final class Visit {
         var response = enter();
         boolean hasWon = response.status() == 201;
         if (!hasWon
-                && !response.body().contains(response.status() == 409 ? "SOLD_OUT" : "WAITLISTED")) {
+                && !response.body()
+                        .contains(response.status() == 409 ? "SOLD_OUT" : "WAITLISTED")) {
             throw new IllegalStateException(
                     "entry returned " + response.status() + " " + field(response.body(), "code"));
         }
@@ -213,7 +215,9 @@ final class Visit {
         while (true) {
             var response = enterOnce(key);
             boolean isOpening = now() - sale.start().toEpochMilli() < OPENS_WITHIN;
-            if (response.status() == 409 && isOpening && response.body().contains("SALE_NOT_OPEN")) {
+            if (response.status() == 409
+                    && isOpening
+                    && response.body().contains("SALE_NOT_OPEN")) {
                 results.recordRetry("entry returned SALE_NOT_OPEN");
                 waitFor(between(250, 500));
             } else if ((response.status() == 0 || response.status() >= 502) && attempt < ATTEMPTS) {
@@ -234,7 +238,10 @@ final class Visit {
                         + "\"key\":\""
                         + key
                         + "\"}");
-        var frame = tab.isConnected() ? tab.await(now() + RESPONSE_TIMEOUT, this::isEntryResponse) : null;
+        var frame =
+                tab.isConnected()
+                        ? tab.await(now() + RESPONSE_TIMEOUT, this::isEntryResponse)
+                        : null;
         if (frame != null) {
             int status = frame.indexOf("\"status\":") + "\"status\":".length();
             return new EntryResponse(Integer.parseInt(frame, status, status + 3, 10), frame, true);
@@ -321,7 +328,9 @@ final class Visit {
         var status = field((isRejected ? tab.get(path) : response).text(), "status");
         tab.connect(List.of("/api/holiday"));
         while (status.equals("PAYING") && now() < startedAt + ORDER_TIMEOUT) {
-            var paid = tab.await(now() + ORDER_POLL_INTERVAL, frame -> frame.contains("\"PREPARING\""));
+            var paid =
+                    tab.await(
+                            now() + ORDER_POLL_INTERVAL, frame -> frame.contains("\"PREPARING\""));
             boolean hasOrder = paid != null && paid.contains("\"order\":");
             status = hasOrder ? "PREPARING" : field(tab.get(path).text(), "status");
         }

@@ -17,7 +17,8 @@ public final class Addresses {
     public static final URI PAYMENTS = URI.create("http://127.0.0.1:" + Components.PAYMENTS_PORT);
 
     /// Not 127.0.0.1: browsers keep the console's login for `localhost`.
-    public static final URI FAULT_PANEL = URI.create("http://localhost:" + Components.FAULT_PANEL_PORT);
+    public static final URI FAULT_PANEL =
+            URI.create("http://localhost:" + Components.FAULT_PANEL_PORT);
 
     private Addresses() {}
 

@@ -26,7 +26,8 @@ public final class CustomerFactory {
         while (created.size() < count) {
             int batchSize = Math.min(PER_REQUEST, count - created.size());
             created.addAll(
-                    request(batchSize, Math.max(0, logins - created.size()), adminToken).list(Login.class));
+                    request(batchSize, Math.max(0, logins - created.size()), adminToken)
+                            .list(Login.class));
         }
         return created;
     }

@@ -68,7 +68,8 @@ public final class MallClient {
                 .executor(Executors.newVirtualThreadPerTaskExecutor());
     }
 
-    /// Returns a client that retries a rejected request after its `Retry-After`, as the frontend does.
+    /// Returns a client that retries a rejected request after its `Retry-After`, as the frontend
+    /// does.
     public MallClient withRetries() {
         return new MallClient(gateway, http, RETRY_ATTEMPTS_MAX);
     }

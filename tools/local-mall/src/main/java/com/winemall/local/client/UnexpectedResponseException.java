@@ -6,6 +6,8 @@ public final class UnexpectedResponseException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     UnexpectedResponseException(MallClient.MallResponse response) {
-        super("%s returned %d: %s".formatted(response.request(), response.status(), response.body()));
+        super(
+                "%s returned %d: %s"
+                        .formatted(response.request(), response.status(), response.body()));
     }
 }

@@ -1,9 +1,9 @@
 package com.winemall.local.command;
 
 import com.winemall.local.bench.Bench;
-import com.winemall.local.bench.SaleBench;
 import com.winemall.local.bench.Load;
 import com.winemall.local.bench.Sale;
+import com.winemall.local.bench.SaleBench;
 import com.winemall.local.bench.Visitors;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.LedgerClient;

@@ -1,8 +1,8 @@
 package com.winemall.local.command;
 
 import com.winemall.embedded.RedisNotInstalledException;
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
+import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Probe;
 import com.winemall.local.components.ProcessCost;
 import java.io.PrintWriter;
@@ -47,8 +47,8 @@ public final class ComponentStarter {
         this.out = out;
     }
 
-    /// Starts components in this order but gateways last, as many at once as the machine has cores, and
-    /// returns when all are ready.
+    /// Starts components in this order but gateways last, as many at once as the machine has cores,
+    /// and returns when all are ready.
     ///
     /// @throws CommandFailedException if a port is taken, or a process exits or stalls
     public void start(List<Component> components) {
@@ -61,7 +61,8 @@ public final class ComponentStarter {
     Started begin(List<Component> components) {
         requireFreePorts(components);
         long startedAt = System.nanoTime();
-        // Checked before any component starts: services that share a process also start together, so one
+        // Checked before any component starts: services that share a process also start together,
+        // so one
         // can become ready before its turn.
         var alreadyReady = components.stream().filter(Component::isReady).toList();
         Consumer<Component> start =
@@ -78,7 +79,9 @@ public final class ComponentStarter {
                 .filter(component -> !component.isGateway())
                 .forEach(component ->
                         ready.put(
-                                component, CompletableFuture.runAsync(() -> start.accept(component), executor)));
+                                component,
+                                CompletableFuture.runAsync(
+                                        () -> start.accept(component), executor)));
         // Their failures are reported from their own entries.
         var others =
                 CompletableFuture.allOf(ready.values().toArray(CompletableFuture<?>[]::new))
@@ -86,7 +89,9 @@ public final class ComponentStarter {
         components.stream()
                 .filter(Component::isGateway)
                 .forEach(component ->
-                        ready.put(component, others.thenRunAsync(() -> start.accept(component), executor)));
+                        ready.put(
+                                component,
+                                others.thenRunAsync(() -> start.accept(component), executor)));
         return new Started(ready);
     }
 
@@ -176,8 +181,8 @@ public final class ComponentStarter {
         }
     }
 
-    /// @throws CommandFailedException if another program listens on the port of a component that does
-    ///   not run
+    /// @throws CommandFailedException if another program listens on the port of a component that
+    ///   does not run
     static void requireFreePorts(List<Component> components) {
         List<String> problems = new ArrayList<>();
         for (var component : components.stream().filter(it -> !it.isRunning()).toList()) {
@@ -209,7 +214,11 @@ public final class ComponentStarter {
         /// @throws CommandFailedException that lists each process that exited, failed or stalled
         void await(List<Component> components) {
             var failures =
-                    components.stream().map(this::failure).flatMap(Optional::stream).distinct().toList();
+                    components.stream()
+                            .map(this::failure)
+                            .flatMap(Optional::stream)
+                            .distinct()
+                            .toList();
             if (!failures.isEmpty()) {
                 throw new CommandFailedException(String.join("\n", failures));
             }

@@ -2,9 +2,9 @@ package com.winemall.local.command;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +24,8 @@ record Context(MallHome home, Settings settings, Components components) {
     }
 
     Component component(String name) {
-        return components.find(name)
+        return components
+                .find(name)
                 .orElseThrow(() ->
                         new CommandFailedException(
                                 "Unknown process "

@@ -7,6 +7,10 @@ import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.SignUpClient;
+import com.winemall.local.components.Component;
+import com.winemall.local.components.Components;
+import com.winemall.local.components.JvmUsage;
+import com.winemall.local.components.Settings;
 import com.winemall.local.demo.AllocationDemo;
 import com.winemall.local.demo.BallotDemo;
 import com.winemall.local.demo.BotsDemo;
@@ -19,10 +23,6 @@ import com.winemall.local.demo.ReleaseDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
 import com.winemall.local.demo.SoakDemo;
 import com.winemall.local.demo.VerifyBallotScript;
-import com.winemall.local.components.JvmUsage;
-import com.winemall.local.components.Component;
-import com.winemall.local.components.Components;
-import com.winemall.local.components.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -293,7 +293,8 @@ public final class DemoCommand implements Callable<Integer> {
                             .formatted(SoakDemo.ROUNDS_MIN));
         }
         victims.addAll(extraInstances);
-        var survivors = components.services().stream().filter(it -> !extraInstances.contains(it)).toList();
+        var survivors =
+                components.services().stream().filter(it -> !extraInstances.contains(it)).toList();
         return verdict(
                 new SoakDemo(
                                 context.mall(),

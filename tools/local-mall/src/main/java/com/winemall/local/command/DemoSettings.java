@@ -59,7 +59,8 @@ final class DemoSettings implements AutoCloseable {
     @Override
     public void close() {
         if (restore()) {
-            new ComponentStarter(original.home(), out).start(original.components().instances(service));
+            new ComponentStarter(original.home(), out)
+                    .start(original.components().instances(service));
         }
     }
 
@@ -70,7 +71,8 @@ final class DemoSettings implements AutoCloseable {
             out.printf("restarting %s with %s%n", service, change);
             out.flush();
             changed.settings().save(changed.home());
-            new ComponentStarter(changed.home(), out).restart(changed.components().instances(service));
+            new ComponentStarter(changed.home(), out)
+                    .restart(changed.components().instances(service));
         }
         return this;
     }

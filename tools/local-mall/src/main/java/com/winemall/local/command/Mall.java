@@ -113,7 +113,9 @@ public final class Mall {
                 out().printf("%-22s %-9s %8s %12s%n", component.name(), "stopped", "", ports);
                 continue;
             }
-            out().printf("%-22s %-9s %8d %12s ", component.name(), component.state(), process.pid(), ports);
+            out().printf(
+                            "%-22s %-9s %8d %12s ",
+                            component.name(), component.state(), process.pid(), ports);
             if (!counted.add(process.pid())) {
                 out().println("  (same process)");
                 continue;
@@ -184,7 +186,10 @@ public final class Mall {
         context.requireScalable(service);
         if (count < 1 || count > Components.INSTANCES_MAX) {
             throw new CommandFailedException(
-                    "A service must have 1 to " + Components.INSTANCES_MAX + " instances, not " + count);
+                    "A service must have 1 to "
+                            + Components.INSTANCES_MAX
+                            + " instances, not "
+                            + count);
         }
         context.requireRunning();
         new ServiceScaler(context.home(), context.components(), out()).scale(service, count);

@@ -2,8 +2,8 @@ package com.winemall.local.command;
 
 import java.time.Duration;
 
-/// Distinguishes a component that starts slowly on a busy machine from a stalled one, by the CPU time it
-/// uses. A JVM that only waits for another component uses a little, too.
+/// Distinguishes a component that starts slowly on a busy machine from a stalled one, by the CPU
+/// time it uses. A JVM that only waits for another component uses a little, too.
 final class Progress {
 
     static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);

@@ -1,9 +1,9 @@
 package com.winemall.local.command;
 
 import com.winemall.embedded.TcpProxy;
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
 import com.winemall.local.scale.ScaleBench;
 import com.winemall.local.scale.Scenario;
@@ -73,7 +73,8 @@ final class ScaleBenchCommand implements Callable<Integer> {
         MallHome.deleteRecursively(home.logs());
         try (var postgres = TcpProxy.to(Components.POSTGRES_PORT)) {
             configureServices(home, postgres);
-            var bench = new ScaleBench(components, postgres, Duration.ofMillis(latency), orders, out);
+            var bench =
+                    new ScaleBench(components, postgres, Duration.ofMillis(latency), orders, out);
             for (var scenario : scenarios) {
                 out.printf("%s: %d orders, %d ms per round trip%n", scenario, orders, latency);
                 home.deleteData();

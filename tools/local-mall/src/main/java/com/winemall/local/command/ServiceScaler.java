@@ -1,8 +1,8 @@
 package com.winemall.local.command;
 
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.MallHome;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,8 @@ public final class ServiceScaler {
         long startedAt = System.nanoTime();
         component.stop();
         out.printf(
-                "  %-22s stopped after %4.1f s%n", component.name(), (System.nanoTime() - startedAt) / 1e9);
+                "  %-22s stopped after %4.1f s%n",
+                component.name(), (System.nanoTime() - startedAt) / 1e9);
         out.flush();
     }
 }

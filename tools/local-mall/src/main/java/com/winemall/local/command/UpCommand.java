@@ -78,7 +78,10 @@ public final class UpCommand implements Runnable {
         var before = Context.current();
         var context = before.with(settings());
         if (fresh || !context.settings().equals(before.settings())) {
-            stopOld(before.components(), context.settings().port() != before.settings().port(), out);
+            stopOld(
+                    before.components(),
+                    context.settings().port() != before.settings().port(),
+                    out);
         }
         if (fresh) {
             context.home().deleteData();
@@ -101,8 +104,8 @@ public final class UpCommand implements Runnable {
         }
     }
 
-    /// If no service starts, the other components are stopped again. If only some services start, they
-    /// go on, and the failure lists the others. A mall in the foreground always ends with this
+    /// If no service starts, the other components are stopped again. If only some services start,
+    /// they go on, and the failure lists the others. A mall in the foreground always ends with this
     /// process.
     private void start(Context context, ComponentStarter starter, PrintWriter out) {
         var components = context.components();
@@ -130,7 +133,10 @@ public final class UpCommand implements Runnable {
     }
 
     private static void cleanUp(
-            ComponentStarter starter, Components components, List<Component> started, PrintWriter out) {
+            ComponentStarter starter,
+            Components components,
+            List<Component> started,
+            PrintWriter out) {
         starter.cancel();
         if (components.services().stream().anyMatch(Component::isRunning)) {
             out.println(

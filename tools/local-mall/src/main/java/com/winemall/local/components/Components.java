@@ -144,7 +144,9 @@ public final class Components {
 
     /// Sends requests for a service to these instances only.
     public void register(String service, List<Component> instances) {
-        registry.put(service, instances.stream().map(component -> component.ports().getFirst()).toList());
+        registry.put(
+                service,
+                instances.stream().map(component -> component.ports().getFirst()).toList());
     }
 
     /// Sends requests to all configured instances.
@@ -152,7 +154,8 @@ public final class Components {
         scalable().forEach(service -> register(service, instances(service)));
     }
 
-    /// Makes the missing start caches in the background, from what the running components have loaded.
+    /// Makes the missing start caches in the background, from what the running components have
+    /// loaded.
     public void makeStartCaches() {
         launcher.makeStartCaches();
     }
@@ -267,7 +270,9 @@ public final class Components {
                 () -> launcher.simulators(arguments),
                 () ->
                         ports.stream()
-                                .allMatch(port -> Probe.responds(InstanceRegistry.address(port) + "/health")));
+                                .allMatch(port ->
+                                        Probe.responds(
+                                                InstanceRegistry.address(port) + "/health")));
     }
 
     private Component service(MallService service, int instance) {
@@ -276,7 +281,9 @@ public final class Components {
                 name(service.id, instance),
                 ports(service, instance),
                 () -> launcher.service(service, instance),
-                () -> Probe.responds(InstanceRegistry.address(port) + "/actuator/health/readiness"));
+                () ->
+                        Probe.responds(
+                                InstanceRegistry.address(port) + "/actuator/health/readiness"));
     }
 
     /// The gateway also stands for the port on which the one process reports its services.
@@ -297,7 +304,8 @@ public final class Components {
             List<Integer> ports,
             Supplier<List<String>> command,
             BooleanSupplier ready) {
-        return new ProcessComponent(home, name, ports, () -> launcher.start(name, command.get()), ready);
+        return new ProcessComponent(
+                home, name, ports, () -> launcher.start(name, command.get()), ready);
     }
 
     /// Whether a process of this module runs, perhaps from an older build.

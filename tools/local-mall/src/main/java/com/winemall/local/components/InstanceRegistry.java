@@ -33,7 +33,8 @@ final class InstanceRegistry {
                     lines.load(old);
                 }
             }
-            lines.setProperty(service, ports.stream().map(InstanceRegistry::address).collect(joining(",")));
+            lines.setProperty(
+                    service, ports.stream().map(InstanceRegistry::address).collect(joining(",")));
             // Atomic: the gateway reads either the old or the new file.
             var temporary = file.resolveSibling(file.getFileName() + ".new");
             try (var out = Files.newBufferedWriter(temporary)) {

@@ -208,7 +208,10 @@ final class JvmLauncher {
         for (var service : MallService.values()) {
             if (service != MallService.GATEWAY) {
                 settings.add(
-                        "--winemall.services." + service.id + ".address=" + service.allAddresses(""));
+                        "--winemall.services."
+                                + service.id
+                                + ".address="
+                                + service.allAddresses(""));
             }
         }
         return settings;

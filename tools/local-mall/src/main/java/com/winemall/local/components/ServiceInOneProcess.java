@@ -8,7 +8,8 @@ import java.util.Optional;
 /// starting it starts all.
 ///
 /// @param all the process
-record ServiceInOneProcess(String name, List<Integer> ports, AllInOneProcess all) implements Component {
+record ServiceInOneProcess(String name, List<Integer> ports, AllInOneProcess all)
+        implements Component {
 
     @Override
     public Optional<ProcessHandle> process() {

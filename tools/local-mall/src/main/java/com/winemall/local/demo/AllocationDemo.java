@@ -22,9 +22,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// 500 customers, an allocation of 300 bottles. Some take all, some a component, some decline, sleep or
-/// close their accounts, and order-service is killed while they order. The rest goes to the
-/// requests.
+/// 500 customers, an allocation of 300 bottles. Some take all, some a component, some decline,
+/// sleep or close their accounts, and order-service is killed while they order. The rest goes to
+/// the requests.
 public final class AllocationDemo extends Demo {
 
     private static final int CUSTOMERS = 500;
@@ -202,7 +202,8 @@ public final class AllocationDemo extends Demo {
 
     private void respondAfterReminder() throws InterruptedException {
         step("50 have not responded. After a reminder, 20 of them do.");
-        var unresponsive = Stream.concat(slice(80, 100).stream(), slice(160, 190).stream()).toList();
+        var unresponsive =
+                Stream.concat(slice(80, 100).stream(), slice(160, 190).stream()).toList();
         await(
                 "the reminders are sent",
                 TIME_TO_DECIDE,

@@ -444,7 +444,8 @@ public final class BallotDemo extends Demo {
         return object.path(field).asString("").equals(value);
     }
 
-    private static <T> List<T> concurrently(List<Customer> customers, Function<Customer, T> action) {
+    private static <T> List<T> concurrently(
+            List<Customer> customers, Function<Customer, T> action) {
         return customers.stream().gather(Gatherers.mapConcurrent(CONCURRENCY, action)).toList();
     }
 }

@@ -103,7 +103,9 @@ public final class BotsDemo extends Demo {
         check(
                 "script entries rejected",
                 EACH,
-                limited.matching(bots, response -> response.path("code").asString("").equals("INELIGIBLE"))
+                limited.matching(
+                                bots,
+                                response -> response.path("code").asString("").equals("INELIGIBLE"))
                         .count());
         closeAndVerify(limited);
 
@@ -135,7 +137,8 @@ public final class BotsDemo extends Demo {
         rejections.replaceAll((limit, count) -> count - before.getOrDefault(limit, 0L));
         rejections.values().removeIf(count -> count == 0);
         out.println("  gateway quota rejections: " + rejections);
-        for (var quota : List.of("connections", "websockets", "watches", "requests", "long-bodies")) {
+        for (var quota :
+                List.of("connections", "websockets", "watches", "requests", "long-bodies")) {
             check(
                     "the script has reached its share of " + quota,
                     rejections.containsKey("share of " + quota));
@@ -215,9 +218,11 @@ public final class BotsDemo extends Demo {
 
     /// Reads from the gateway's metrics how often each share and each total has rejected a client.
     private static Map<String, Long> quotaRejections() {
-        var metrics = new MallClient(URI.create("http://127.0.0.1:" + Components.GATEWAY_METRICS_PORT));
+        var metrics =
+                new MallClient(URI.create("http://127.0.0.1:" + Components.GATEWAY_METRICS_PORT));
         Map<String, Long> counts = new TreeMap<>();
-        REJECTIONS.matcher(metrics.get("/actuator/prometheus", null).expect(200).body().asString())
+        REJECTIONS
+                .matcher(metrics.get("/actuator/prometheus", null).expect(200).body().asString())
                 .results()
                 .forEach(it ->
                         counts.put(

@@ -142,7 +142,8 @@ final class Cohort {
         return count(status) == 0;
     }
 
-    private int concurrently(String action, Function<Customer, JsonNode> call) throws InterruptedException {
+    private int concurrently(String action, Function<Customer, JsonNode> call)
+            throws InterruptedException {
         var completed = new AtomicInteger();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var customer : customers) {

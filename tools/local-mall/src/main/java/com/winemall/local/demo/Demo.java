@@ -64,7 +64,8 @@ abstract class Demo {
     }
 
     /// @param expectedDuration the expected duration
-    void await(String description, Duration expectedDuration, BooleanSupplier condition) throws InterruptedException {
+    void await(String description, Duration expectedDuration, BooleanSupplier condition)
+            throws InterruptedException {
         long startedAt = System.nanoTime();
         long timeout = expectedDuration.plus(EXTRA_TIMEOUT).toNanos();
         while (!condition.getAsBoolean()) {

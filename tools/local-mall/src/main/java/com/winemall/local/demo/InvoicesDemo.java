@@ -128,11 +128,7 @@ public final class InvoicesDemo extends Demo {
         var path = "/api/orders/" + id;
         retry(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
         var order =
-                retry(() ->
-                                mall.put(
-                                        path + "/payment-method",
-                                        token,
-                                        Map.of("method", "TRANSFER")))
+                retry(() -> mall.put(path + "/payment-method", token, Map.of("method", "TRANSFER")))
                         .expect(200)
                         .body();
         var reference = get(path + "/payment-methods", token).get("reference").asString();
@@ -220,9 +216,7 @@ public final class InvoicesDemo extends Demo {
             var key = Map.of("Idempotency-Key", "refund-" + orders.get(i));
             retry(() -> mall.get(path, admin), it -> statusOf(it).equals("PREPARING"));
             var refund =
-                    retry(() -> mall.post(path + "/refunds", admin, body, key))
-                            .expect(201)
-                            .body();
+                    retry(() -> mall.post(path + "/refunds", admin, body, key)).expect(201).body();
             var settlement = "/api/payments/refunds/" + refund.get("id").asString() + "/settlement";
             retry(() -> mall.post(settlement, admin, Map.of("settlement", "By transfer")))
                     .expect(200);

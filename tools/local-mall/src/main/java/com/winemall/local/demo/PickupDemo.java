@@ -80,7 +80,8 @@ public final class PickupDemo extends Demo {
         mall.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
         var customer = mall.login(address, PASSWORD);
         var profile = get("/api/users/me", customer);
-        printAndCheck("logged in, address confirmed", "true", profile.get("emailConfirmed").asString());
+        printAndCheck(
+                "logged in, address confirmed", "true", profile.get("emailConfirmed").asString());
         return customer;
     }
 
@@ -131,7 +132,8 @@ public final class PickupDemo extends Demo {
 
         var collection = Map.of("code", code, "identityChecked", true);
         var collected = mall.post(path + "/collection", admin, collection).expect(200).body();
-        printAndCheck("identity checked, handed over", "COLLECTED", collected.get("status").asString());
+        printAndCheck(
+                "identity checked, handed over", "COLLECTED", collected.get("status").asString());
         printAndCheck(
                 "handed over again with this code",
                 "WRONG_STATUS",
@@ -190,7 +192,8 @@ public final class PickupDemo extends Demo {
     /// Waits for an email with this text.
     ///
     /// @return the text's first group
-    private String inEmail(String description, String address, Pattern text) throws InterruptedException {
+    private String inEmail(String description, String address, Pattern text)
+            throws InterruptedException {
         await(description, () -> find(address, text).isPresent());
         return find(address, text).orElseThrow();
     }

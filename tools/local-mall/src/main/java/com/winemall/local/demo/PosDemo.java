@@ -216,8 +216,7 @@ public final class PosDemo extends Demo {
 
     private MallResponse handOver(Customer customer, Map<String, Object> collection) {
         var response =
-                retry(() ->
-                        mall.post(orderPaths.get(customer) + "/collection", admin, collection));
+                retry(() -> mall.post(orderPaths.get(customer) + "/collection", admin, collection));
         if (response.status() == 200) {
             shelf.decrementAndGet();
         }
@@ -257,7 +256,8 @@ public final class PosDemo extends Demo {
     }
 
     private void checkTotals() {
-        var collected = customersWithOrder("status", "COLLECTED").stream().map(this::orderOf).toList();
+        var collected =
+                customersWithOrder("status", "COLLECTED").stream().map(this::orderOf).toList();
         step(
                 "%d orders were picked up, %d of them paid in the store.",
                 collected.size(), cash.get() / OfferClient.PRICE);

@@ -48,7 +48,10 @@ public final class ReleaseDemo extends Demo {
         var wine = offers.wine("Flash Cuvée", UNITS);
         var sale =
                 offers.release(
-                        "Flash sale", wine, UNITS, Map.of("price", SALE_PRICE, "hasWaitlist", true));
+                        "Flash sale",
+                        wine,
+                        UNITS,
+                        Map.of("price", SALE_PRICE, "hasWaitlist", true));
 
         var burst = enterConcurrently(customers, sale);
         var admitted = burst.withOutcome("ADMITTED");
@@ -65,7 +68,8 @@ public final class ReleaseDemo extends Demo {
         return finish();
     }
 
-    private RequestBurst enterConcurrently(List<Customer> customers, String sale) throws InterruptedException {
+    private RequestBurst enterConcurrently(List<Customer> customers, String sale)
+            throws InterruptedException {
         step("The release is open. All customers enter at the same time, each twice.");
         var burst = new RequestBurst(mall, "/api/sales/" + sale + "/entries", out);
         burst.run(customers);
@@ -90,8 +94,7 @@ public final class ReleaseDemo extends Demo {
         check("orders paid (PREPARING)", PAYERS, count(payers, "PREPARING"));
     }
 
-    private void awaitExpiry(
-            List<ClickResult> admitted, List<ClickResult> waiting, String sale)
+    private void awaitExpiry(List<ClickResult> admitted, List<ClickResult> waiting, String sale)
             throws InterruptedException {
         step("The other %d do not pay within %d s.", FREED, window.toSeconds());
         var unpaid = admitted.subList(PAYERS, UNITS);
@@ -102,8 +105,8 @@ public final class ReleaseDemo extends Demo {
                 "the first on the waitlist are admitted",
                 () ->
                         next.stream()
-                                .allMatch(
-                                        result -> currentEntry(sale, result).outcome().equals("ADMITTED")));
+                                .allMatch(result ->
+                                        currentEntry(sale, result).outcome().equals("ADMITTED")));
         check(
                 "admitted from the waitlist",
                 FREED,
@@ -121,7 +124,10 @@ public final class ReleaseDemo extends Demo {
     /// The n-th returned bottle went to the n-th customer on the waitlist.
     private Duration slowestOffer(List<ClickResult> unpaid, List<ClickResult> next, String sale) {
         var ended = unpaid.stream().map(result -> at(order(result), "updatedAt")).sorted().toList();
-        var served = next.stream().map(result -> at(order(currentEntry(sale, result)), "placedAt")).toList();
+        var served =
+                next.stream()
+                        .map(result -> at(order(currentEntry(sale, result)), "placedAt"))
+                        .toList();
         return IntStream.range(0, FREED)
                 .mapToObj(i -> Duration.between(ended.get(i), served.get(i)))
                 .max(Comparator.naturalOrder())
@@ -131,7 +137,10 @@ public final class ReleaseDemo extends Demo {
     private void payFromWaitlist(List<ClickResult> waiting, String sale)
             throws InterruptedException {
         step("The first %d on the waitlist pay.", FREED);
-        var buyers = waiting.subList(0, FREED).stream().map(result -> currentEntry(sale, result)).toList();
+        var buyers =
+                waiting.subList(0, FREED).stream()
+                        .map(result -> currentEntry(sale, result))
+                        .toList();
         await("their orders are decided", () -> hasNone(buyers, "PENDING"));
         payConcurrently(buyers);
         await("their payments are settled", () -> hasNone(buyers, "PAYING"));
@@ -172,7 +181,9 @@ public final class ReleaseDemo extends Demo {
         var path = "/api/orders/" + result.received();
         var token = result.customer().accessToken();
         var response = mall.pay(path, token, "tok_ok");
-        for (int attempt = 1; attempt < PAYMENT_ATTEMPTS_MAX && response.status() == UNAVAILABLE; attempt++) {
+        for (int attempt = 1;
+                attempt < PAYMENT_ATTEMPTS_MAX && response.status() == UNAVAILABLE;
+                attempt++) {
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
             response = mall.pay(path, token, "tok_ok");
         }

@@ -48,10 +48,12 @@ public final class ReplenishmentDemo extends Demo {
     }
 
     private boolean runWith(List<Customer> customers) throws InterruptedException {
-        configureSupplier("/behaviour", Map.of("delay", "PT0.2S", "failureRate", 0, "failNext", FAILURES));
+        configureSupplier(
+                "/behaviour", Map.of("delay", "PT0.2S", "failureRate", 0, "failNext", FAILURES));
         configureSupplier("/production", Map.of("time", NOT_YET, "parts", 2, "twice", false));
         var cohort = new Cohort(mall, customers.subList(0, CUSTOMERS), out);
-        var backorders = new Cohort(mall, customers.subList(CUSTOMERS, CUSTOMERS + BACKORDERS), out);
+        var backorders =
+                new Cohort(mall, customers.subList(CUSTOMERS, CUSTOMERS + BACKORDERS), out);
         var adManager = "ads." + customers.getFirst().id() + "@winemall.local";
         var wine =
                 new OfferClient(mall, admin)
@@ -81,8 +83,7 @@ public final class ReplenishmentDemo extends Demo {
         return finish();
     }
 
-    private void sellOut(Cohort cohort, String wine, String adManager)
-            throws InterruptedException {
+    private void sellOut(Cohort cohort, String wine, String adManager) throws InterruptedException {
         step("%d customers order one of %d bottles of an advertised wine.", CUSTOMERS, UNITS);
         cohort.orderConcurrently(wine);
         await("all orders are decided", cohort::isSettled);
@@ -126,8 +127,7 @@ public final class ReplenishmentDemo extends Demo {
         check("request status after partial delivery", "ORDERED", status(wine));
     }
 
-    private void deliverRemainderTwice(Cohort backorders, String wine)
-            throws InterruptedException {
+    private void deliverRemainderTwice(Cohort backorders, String wine) throws InterruptedException {
         step("The supplier delivers the rest, and reports the same delivery twice.");
         configureSupplier("/production", Map.of("time", IMMEDIATELY));
         await("the request is fulfilled", () -> status(wine).equals("FULFILLED"));

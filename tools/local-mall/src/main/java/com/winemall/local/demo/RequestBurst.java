@@ -155,7 +155,9 @@ final class RequestBurst {
             var outcome = body.path("outcome").asString("");
             return new ClickResult(
                     customer,
-                    outcome.isEmpty() ? body.path("code").asString("" + response.status()) : outcome,
+                    outcome.isEmpty()
+                            ? body.path("code").asString("" + response.status())
+                            : outcome,
                     body.path("number").asLong(body.path("position").asLong(0)),
                     body.path("orderId").asString(body.path("couponCode").asString("")));
         }

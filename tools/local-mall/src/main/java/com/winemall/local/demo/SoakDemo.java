@@ -5,8 +5,8 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.components.JvmUsage;
 import com.winemall.local.components.Component;
+import com.winemall.local.components.JvmUsage;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,9 +101,12 @@ public final class SoakDemo extends Demo {
                     "audit violations after round " + round,
                     0,
                     this::brokenRules);
-            usages.forEach((component, all) -> all.add(JvmUsage.of(component.process().orElseThrow())));
+            usages.forEach(
+                    (component, all) -> all.add(JvmUsage.of(component.process().orElseThrow())));
         }
-        step("After %d minutes: %s", Duration.between(startedAt, Instant.now()).toMinutes(), visits);
+        step(
+                "After %d minutes: %s",
+                Duration.between(startedAt, Instant.now()).toMinutes(), visits);
         check("failed visits", 0, failures.values().stream().mapToInt(it -> it).sum());
         checkGrowth("live heap in MB", it -> it.liveHeap() >> 20);
         checkGrowth("threads", JvmUsage::threads);
@@ -179,8 +182,8 @@ public final class SoakDemo extends Demo {
         return retry(() -> mall.post(path, visit.token(), body, key));
     }
 
-    /// A retried request is rejected if its first response was lost, so only the status of the order
-    /// tells whether the steps have worked.
+    /// A retried request is rejected if its first response was lost, so only the status of the
+    /// order tells whether the steps have worked.
     private void act(Behaviour behaviour, Customer customer, String order) {
         var path = "/api/orders/" + order;
         var token = customer.accessToken();
@@ -226,7 +229,8 @@ public final class SoakDemo extends Demo {
             long early = lowest(values.subList(1, values.size()));
             long late = lowest(values.reversed());
             check(
-                    "%s of %s within %d %%".formatted(description, component.name(), GROWTH_PERCENT_MAX),
+                    "%s of %s within %d %%"
+                            .formatted(description, component.name(), GROWTH_PERCENT_MAX),
                     100 * late <= (100 + GROWTH_PERCENT_MAX) * early);
         });
     }

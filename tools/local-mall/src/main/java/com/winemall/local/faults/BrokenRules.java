@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the rules of the shop's audit that are broken. Orders wait while a component is down, and some
-/// rules hold again only after the orders went on: a rule is broken if it has not held for two
+/// Counts the rules of the shop's audit that are broken. Orders wait while a component is down, and
+/// some rules hold again only after the orders went on: a rule is broken if it has not held for two
 /// minutes in which all components were ready.
 final class BrokenRules {
 

@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.toList;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
 import com.winemall.local.components.Components;
+import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,7 +70,8 @@ final class FaultInjector {
         switch (fault) {
             case KILL -> components.forEach(Component::kill);
             case START -> components.forEach(Component::start);
-            case CUT_OFF -> components.forEach(component -> component.process().ifPresent(this::cutOff));
+            case CUT_OFF ->
+                    components.forEach(component -> component.process().ifPresent(this::cutOff));
             case SLOW_SUPPLIER -> produceIn(SLOW);
             case FAST_SUPPLIER -> produceIn(NORMAL);
             case DECLINE_CARDS -> areCardsDeclined = true;

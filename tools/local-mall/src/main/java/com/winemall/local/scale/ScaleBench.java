@@ -28,7 +28,11 @@ public final class ScaleBench {
     /// @param postgres the proxy through which the services connect
     /// @param latency the time added to each round trip
     public ScaleBench(
-            Components components, TcpProxy postgres, Duration latency, int orders, PrintWriter out) {
+            Components components,
+            TcpProxy postgres,
+            Duration latency,
+            int orders,
+            PrintWriter out) {
         this.components = components;
         this.postgres = postgres;
         this.latency = latency;
@@ -37,7 +41,9 @@ public final class ScaleBench {
     }
 
     public List<Component> servers(Scenario scenario) {
-        return scenario.servers().stream().map(name -> components.find(name).orElseThrow()).toList();
+        return scenario.servers().stream()
+                .map(name -> components.find(name).orElseThrow())
+                .toList();
     }
 
     public List<Component> instances(Scenario scenario) {

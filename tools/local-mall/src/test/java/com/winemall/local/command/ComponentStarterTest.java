@@ -3,8 +3,8 @@ package com.winemall.local.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.local.components.MallHome;
 import com.winemall.local.components.Component;
+import com.winemall.local.components.MallHome;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -40,7 +40,10 @@ class ComponentStarterTest {
         var good = new FakeComponent("good", false);
         var started =
                 starter.begin(
-                        List.of(new FakeComponent("one", true), good, new FakeComponent("other", true)));
+                        List.of(
+                                new FakeComponent("one", true),
+                                good,
+                                new FakeComponent("other", true)));
 
         assertThatThrownBy(started::await)
                 .isInstanceOf(CommandFailedException.class)
@@ -95,7 +98,8 @@ class ComponentStarterTest {
             var gateway = new FakeComponent("gateway", false);
             gateway.ports = List.of(other.getLocalPort());
 
-            assertThatThrownBy(() -> starter.start(List.of(new FakeComponent("good", false), gateway)))
+            assertThatThrownBy(
+                            () -> starter.start(List.of(new FakeComponent("good", false), gateway)))
                     .isInstanceOf(CommandFailedException.class)
                     .hasMessageContainingAll("port " + other.getLocalPort(), "gateway", "--port");
             assertThat(launched).isEmpty();

@@ -12,7 +12,8 @@ class ProgressTest {
 
     @ParameterizedTest
     @CsvSource({"0, 210", "5, 210", "15, 0"})
-    void a_component_counts_as_stalled_only_if_it_uses_next_to_no_cpu(int percentOfACore, int stalledAfter) {
+    void a_component_counts_as_stalled_only_if_it_uses_next_to_no_cpu(
+            int percentOfACore, int stalledAfter) {
         var before = ofSeconds(100);
         var progress = new Progress(before);
 

@@ -55,10 +55,12 @@ class ComponentsTest {
                         .reduce(
                                 Settings.DEFAULT,
                                 (settings, service) ->
-                                        settings.withInstances(service, Components.INSTANCES_MAX + 1),
+                                        settings.withInstances(
+                                                service, Components.INSTANCES_MAX + 1),
                                 (one, _) -> one);
 
-        var ports = components(everything).all().stream().flatMap(it -> it.ports().stream()).toList();
+        var ports =
+                components(everything).all().stream().flatMap(it -> it.ports().stream()).toList();
 
         assertThat(ports).doesNotHaveDuplicates().hasSize(9 + 2 + 6 * 4);
     }

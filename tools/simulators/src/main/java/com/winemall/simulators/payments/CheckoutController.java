@@ -45,7 +45,8 @@ class CheckoutController {
     @ResponseStatus(HttpStatus.CREATED)
     SessionCreated create(@RequestBody CheckoutSession.Request requested) {
         faultInjector.apply();
-        return new SessionCreated(settings.pagesAt().resolve("/pay/" + sessions.open(requested).key()));
+        return new SessionCreated(
+                settings.pagesAt().resolve("/pay/" + sessions.open(requested).key()));
     }
 
     @GetMapping(path = "/pay/{key}", produces = MediaType.TEXT_HTML_VALUE + ";charset=UTF-8")

@@ -131,13 +131,17 @@ record PaymentIntent(
                             ? Decision.accepted(attempted(requested, amount, null, at))
                             : Decision.rejected(Rejection.AMOUNT_MISMATCH);
                 }
-                yield new Decision(attempted(requested, requested.amount(), cardRejection, at), cardRejection);
+                yield new Decision(
+                        attempted(requested, requested.amount(), cardRejection, at), cardRejection);
             }
         };
     }
 
     private PaymentIntent attempted(
-            MoneyMovement.Authorize requested, long newAmount, @Nullable Rejection rejection, Instant at) {
+            MoneyMovement.Authorize requested,
+            long newAmount,
+            @Nullable Rejection rejection,
+            Instant at) {
         boolean declined = rejection != null;
         return new PaymentIntent(
                 id,
@@ -204,7 +208,9 @@ record PaymentIntent(
         }
         var card = terms == null ? Card.GOOD : terms.card();
         if (card == Card.REFUND_REFUSED) {
-            return new Decision(after(postCapture.withRejectedRefund(), refunded, at), Rejection.REFUND_REFUSED);
+            return new Decision(
+                    after(postCapture.withRejectedRefund(), refunded, at),
+                    Rejection.REFUND_REFUSED);
         }
         var refund =
                 new PostCapture.Refund(
@@ -214,7 +220,8 @@ record PaymentIntent(
                         card == Card.REFUND_PENDING
                                 ? PostCapture.RefundStatus.PENDING
                                 : PostCapture.RefundStatus.SUCCEEDED);
-        return Decision.accepted(after(postCapture.with(refund), refunded + requested.amount(), at));
+        return Decision.accepted(
+                after(postCapture.with(refund), refunded + requested.amount(), at));
     }
 
     /// The bank decides about the last refund. Also one that had succeeded can fail.

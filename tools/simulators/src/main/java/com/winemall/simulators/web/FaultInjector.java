@@ -30,7 +30,8 @@ public class FaultInjector {
             throw new SimulatedFailureException(HttpStatus.TOO_MANY_REQUESTS);
         }
         sleeper.await(current.delay());
-        if (current.failNext() > 0 || ThreadLocalRandom.current().nextDouble() < current.failureRate()) {
+        if (current.failNext() > 0
+                || ThreadLocalRandom.current().nextDouble() < current.failureRate()) {
             throw new SimulatedFailureException(HttpStatus.INTERNAL_SERVER_ERROR);
         }
     }

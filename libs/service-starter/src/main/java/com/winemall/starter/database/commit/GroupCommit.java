@@ -112,7 +112,8 @@ public final class GroupCommit<T, R> extends Worker {
                 long beganNanos = System.nanoTime();
                 commitTogether(batch);
                 var elapsed = Duration.ofNanos(System.nanoTime() - beganNanos);
-                pauseEndNanos = System.nanoTime() + linger.pauseAfter(batch.size(), elapsed).toNanos();
+                pauseEndNanos =
+                        System.nanoTime() + linger.pauseAfter(batch.size(), elapsed).toNanos();
             } finally {
                 batch.clear();
             }

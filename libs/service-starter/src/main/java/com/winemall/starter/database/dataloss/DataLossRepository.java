@@ -87,7 +87,8 @@ class DataLossRepository {
                 .optional();
     }
 
-    /// Removes the heartbeats of instances that stopped so long ago that they have expired in Kafka, too.
+    /// Removes the heartbeats of instances that stopped so long ago that they have expired in
+    /// Kafka, too.
     void removeOldHeartbeats() {
         jdbc.sql(
                         """

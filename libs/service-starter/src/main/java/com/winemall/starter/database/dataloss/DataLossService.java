@@ -77,7 +77,10 @@ public class DataLossService {
     /// Reads the database epoch, which changes with each data loss and differs between databases. A
     /// client's cursor is valid only within its epoch.
     public String readEpoch() {
-        var history = dataLossRepository.identity() + "/" + dataLossRepository.lastNoticedAt().orElse(Instant.EPOCH);
+        var history =
+                dataLossRepository.identity()
+                        + "/"
+                        + dataLossRepository.lastNoticedAt().orElse(Instant.EPOCH);
         return HexFormat.of().formatHex(Sha256.of(history), 0, Long.BYTES);
     }
 
@@ -148,10 +151,13 @@ public class DataLossService {
     private Written beat(Writer writer, @Nullable Heartbeat expected) {
         long number = numbers.incrementAndGet();
         var written =
-                dataLossRepository.beat(instance, writer, number, expected)
+                dataLossRepository
+                        .beat(instance, writer, number, expected)
                         .orElseGet(() -> {
                             dataLossRepository.recordLossOf(Objects.requireNonNull(expected));
-                            return dataLossRepository.beat(instance, writer, number, null).orElseThrow();
+                            return dataLossRepository
+                                    .beat(instance, writer, number, null)
+                                    .orElseThrow();
                         });
         // An unacknowledged commit may legitimately be lost, even with a synchronous replica.
         TransactionSynchronizationManager.registerSynchronization(

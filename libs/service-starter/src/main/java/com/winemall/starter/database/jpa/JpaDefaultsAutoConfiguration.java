@@ -20,7 +20,8 @@ public class JpaDefaultsAutoConfiguration {
         return new SqlFailureTranslator();
     }
 
-    /// If JPA is on the class path, the validator checks with Hibernate whether each field of each request is loaded. Requests are never entities, so that time is saved.
+    /// If JPA is on the class path, the validator checks with Hibernate whether each field of each
+    /// request is loaded. Requests are never entities, so that time is saved.
     @Bean
     ValidationConfigurationCustomizer validationWithoutJpa() {
         return configuration -> {

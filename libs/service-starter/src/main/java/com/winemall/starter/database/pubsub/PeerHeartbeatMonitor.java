@@ -47,7 +47,8 @@ final class PeerHeartbeatMonitor implements ChannelListener {
     /// delays the heartbeats of a busy instance, so one alarm could otherwise cause the next.
     boolean takeLoss() {
         long now = nanoTime.getAsLong();
-        hasLoss |= lastSeenNanos.values().removeIf(lastSeen -> now - lastSeen > SILENCE_MAX.toNanos());
+        hasLoss |=
+                lastSeenNanos.values().removeIf(lastSeen -> now - lastSeen > SILENCE_MAX.toNanos());
         if (!hasLoss || now - reportedNanos < SILENCE_MAX.toNanos()) {
             return false;
         }

@@ -27,7 +27,9 @@ class DeadLetterController implements DeadLetterApi {
     private final String service;
 
     DeadLetterController(
-            DeadLetterRepository deadLetterRepository, DeadLetterHandler handler, Environment environment) {
+            DeadLetterRepository deadLetterRepository,
+            DeadLetterHandler handler,
+            Environment environment) {
         this.deadLetterRepository = deadLetterRepository;
         this.handler = handler;
         this.service = environment.getRequiredProperty("spring.application.name");

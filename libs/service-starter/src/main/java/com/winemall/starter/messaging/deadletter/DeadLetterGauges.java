@@ -40,7 +40,8 @@ class DeadLetterGauges {
     private void count() {
         Map<Tags, Long> waiting = new HashMap<>();
         consumers.forEach(consumer -> waiting.put(consumer, 0L));
-        deadLetterRepository.waiting()
+        deadLetterRepository
+                .waiting()
                 .forEach(found ->
                         waiting.put(tags(found.topic(), found.consumer()), found.waiting()));
         List<Row<?>> rows =

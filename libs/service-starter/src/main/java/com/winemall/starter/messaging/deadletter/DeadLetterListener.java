@@ -19,7 +19,8 @@ final class DeadLetterListener implements RecordListener {
     private final List<String> topics;
     private final DeadLetterRepository deadLetterRepository;
 
-    DeadLetterListener(ObjectProvider<PollListener<?>> listeners, DeadLetterRepository deadLetterRepository) {
+    DeadLetterListener(
+            ObjectProvider<PollListener<?>> listeners, DeadLetterRepository deadLetterRepository) {
         this.topics = listeners.orderedStream().map(DeadRecord::topicFor).toList();
         this.deadLetterRepository = deadLetterRepository;
     }

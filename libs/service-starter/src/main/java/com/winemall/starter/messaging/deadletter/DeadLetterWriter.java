@@ -22,7 +22,11 @@ public class DeadLetterWriter {
     private final IdGenerator ids;
     private final Clock clock;
 
-    DeadLetterWriter(DeadLetterRepository deadLetterRepository, MessageCodec codec, IdGenerator ids, Clock clock) {
+    DeadLetterWriter(
+            DeadLetterRepository deadLetterRepository,
+            MessageCodec codec,
+            IdGenerator ids,
+            Clock clock) {
         this.deadLetterRepository = deadLetterRepository;
         this.codec = codec;
         this.ids = ids;

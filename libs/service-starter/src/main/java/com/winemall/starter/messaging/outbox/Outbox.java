@@ -18,7 +18,10 @@ public class Outbox {
     private final OutboxSender sender;
     private final TrafficSpikeDetector spikeDetector;
 
-    Outbox(OutboxRepository outboxRepository, OutboxSender sender, TrafficSpikeDetector spikeDetector) {
+    Outbox(
+            OutboxRepository outboxRepository,
+            OutboxSender sender,
+            TrafficSpikeDetector spikeDetector) {
         this.outboxRepository = outboxRepository;
         this.sender = sender;
         this.spikeDetector = spikeDetector;
@@ -41,9 +44,9 @@ public class Outbox {
         add(List.of(message));
     }
 
-    /// Like [#add(List)], but during a [traffic spike][TrafficSpikeDetector] the messages stay in the table until it
-    /// is over, for [TrafficSpikeDetector#DELAY_MAX] at most. Later messages about the same things may
-    /// overtake them.
+    /// Like [#add(List)], but during a [traffic spike][TrafficSpikeDetector] the messages stay in
+    /// the table until it is over, for [TrafficSpikeDetector#DELAY_MAX] at most. Later messages
+    /// about the same things may overtake them.
     @Transactional(propagation = Propagation.MANDATORY)
     public void addAfterSpike(List<Outgoing> messages) {
         if (spikeDetector.isActive() && !messages.isEmpty()) {

@@ -69,14 +69,15 @@ final class OutboxSender extends Worker {
         }
     }
 
-    /// Enqueues committed rows that wait for the end of a [traffic spike][TrafficSpikeDetector]. If the queue is
-    /// full, a row waits until its lease expires.
+    /// Enqueues committed rows that wait for the end of a [traffic spike][TrafficSpikeDetector]. If
+    /// the queue is full, a row waits until its lease expires.
     void hold(List<Long> rowIds) {
         rowIds.forEach(held::offer);
     }
 
-    /// Sends rows whose lease has expired, after a crash, an outage or a [traffic spike][TrafficSpikeDetector]. Rows
-    /// in flight keep their lease, so a slow sender causes no duplicates.
+    /// Sends rows whose lease has expired, after a crash, an outage or a [traffic
+    /// spike][TrafficSpikeDetector]. Rows in flight keep their lease, so a slow sender causes no
+    /// duplicates.
     ///
     /// @return how many rows were sent
     int sweep() {

@@ -2,9 +2,9 @@ package com.winemall.starter.messaging.outbox;
 
 import java.time.Duration;
 
-/// Detects a traffic spike on this instance. During a spike, messages that only trigger
-/// emails are deferred ([Outbox#addAfterSpike]), which leaves the CPU to customers who are waiting
-/// for a response or to pay. Saga messages are never deferred. This class is thread-safe.
+/// Detects a traffic spike on this instance. During a spike, messages that only trigger emails are
+/// deferred ([Outbox#addAfterSpike]), which leaves the CPU to customers who are waiting for a
+/// response or to pay. Saga messages are never deferred. This class is thread-safe.
 public final class TrafficSpikeDetector {
 
     /// The number of concurrent entries or admissions that counts as a spike.

@@ -26,7 +26,9 @@ public class IdempotencyService {
     private final JsonMapper json;
 
     IdempotencyService(
-            IdempotencyKeyRepository idempotencyKeyRepository, TransactionOperations transaction, JsonMapper json) {
+            IdempotencyKeyRepository idempotencyKeyRepository,
+            TransactionOperations transaction,
+            JsonMapper json) {
         this.idempotencyKeyRepository = idempotencyKeyRepository;
         this.transaction = transaction;
         this.json = json;
@@ -87,14 +89,16 @@ public class IdempotencyService {
             throw new ProblemException(
                     CommonProblem.IDEMPOTENCY_KEY_REUSED, "Use a new key for each new request");
         }
-        var response = ResponseEntity.status(stored.status()).contentType(MediaType.APPLICATION_JSON);
+        var response =
+                ResponseEntity.status(stored.status()).contentType(MediaType.APPLICATION_JSON);
         if (stored.location() != null) {
             response.location(URI.create(stored.location()));
         }
         return response.body(stored.body());
     }
 
-    public StoredResponse stored(IdempotencyKey key, byte[] fingerprint, ResponseEntity<?> response) {
+    public StoredResponse stored(
+            IdempotencyKey key, byte[] fingerprint, ResponseEntity<?> response) {
         return new StoredResponse(
                 key,
                 fingerprint,

@@ -108,7 +108,8 @@ final class PhotoDecoder {
         return orientationOf(jpeg)
                 .filter(orientation -> orientation != Orientation.TOP_LEFT)
                 .map(ExifFilterUtils::getFilterForOrientation)
-                .map(rotation -> BufferedImages.copy(rotation.apply(picture), BufferedImage.TYPE_INT_RGB))
+                .map(rotation ->
+                        BufferedImages.copy(rotation.apply(picture), BufferedImage.TYPE_INT_RGB))
                 .orElse(picture);
     }
 

@@ -30,8 +30,8 @@ public final class QrCode {
         this.modules = modules;
     }
 
-    /// Encodes the text as plain bytes of UTF-8. If ZXing were given the character set, it would put
-    /// an ECI marker before the text, for which the format of payment codes does not provide.
+    /// Encodes the text as plain bytes of UTF-8. If ZXing were given the character set, it would
+    /// put an ECI marker before the text, for which the format of payment codes does not provide.
     public static QrCode of(String text) {
         var bytes = new String(text.getBytes(UTF_8), ISO_8859_1);
         try {

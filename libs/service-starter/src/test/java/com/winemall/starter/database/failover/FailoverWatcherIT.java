@@ -71,7 +71,8 @@ class FailoverWatcherIT {
         assertThat(sale.get()).isOne();
     }
 
-    /// A client cannot vanish on the loopback interface, so this queries the server for the options of its socket.
+    /// A client cannot vanish on the loopback interface, so this queries the server for the options
+    /// of its socket.
     @Test
     void the_server_drops_a_client_that_is_silent_for_30_seconds() {
         var settings =

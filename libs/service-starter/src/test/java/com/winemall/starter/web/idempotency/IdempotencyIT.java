@@ -130,7 +130,10 @@ class IdempotencyIT {
         assertThat(responses)
                 .allMatch(response -> response.status() == 201 || isInProgress(response))
                 .anyMatch(response -> response.status() == 201);
-        assertThat(responses.stream().filter(response -> response.status() == 201).map(Response::body))
+        assertThat(
+                        responses.stream()
+                                .filter(response -> response.status() == 201)
+                                .map(Response::body))
                 .containsOnly(with(anna, key).post("/effects", effect(1)).body());
         assertThat(created()).isEqualTo(1);
     }

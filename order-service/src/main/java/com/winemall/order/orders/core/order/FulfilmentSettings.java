@@ -53,8 +53,8 @@ public record FulfilmentSettings(
 
     /// Returns whether an order with this choice pays for delivery.
     ///
-    /// @param requested the customer's choice, or null. An order without one counts as a delivery if
-    ///   the shop offers no pick-up. Otherwise staff decide later, and delivery is not charged.
+    /// @param requested the customer's choice, or null. An order without one counts as a delivery
+    ///   if the shop offers no pick-up. Otherwise staff decide later, and delivery is not charged.
     public boolean chargesDelivery(@Nullable Fulfilment requested) {
         return requested == null ? !pickup : requested.type() == Fulfilment.Type.DELIVERY;
     }

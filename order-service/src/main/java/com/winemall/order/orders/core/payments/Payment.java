@@ -192,7 +192,8 @@ public record Payment(
     }
 
     public Payment returning(@Nullable String reason, Instant now) {
-        return withStatus(PaymentStatus.RETURNING, capturedAt, now.plus(LEASE), reason, reference, now);
+        return withStatus(
+                PaymentStatus.RETURNING, capturedAt, now.plus(LEASE), reason, reference, now);
     }
 
     /// Adds the provider's id of the payment, if it is missing.
@@ -271,8 +272,8 @@ public record Payment(
         return withNextRequest(attempt, null, 0, null, now);
     }
 
-    /// Records that the provider rejected the refund of the earlier online attempt. The retry uses a
-    /// new name and backs off.
+    /// Records that the provider rejected the refund of the earlier online attempt. The retry uses
+    /// a new name and backs off.
     public Payment refundRejected(Duration delay, String reason, Instant now) {
         var due = now.plus(delay.multipliedBy(attempt - 1L));
         return withNextRequest(attempt + 1, due, failures + 1, reason, now);

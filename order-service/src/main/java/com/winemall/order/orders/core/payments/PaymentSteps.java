@@ -5,21 +5,21 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
-import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaidTwice;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Released;
 import com.winemall.order.orders.core.provider.PaymentProvider.StockPending;
@@ -122,7 +122,10 @@ public record PaymentSteps(
     /// Recovers the result of an authorisation whose response was lost.
     private Authorization recover(Payment submitted) {
         // Reload the payment, because the earlier request may have stored the provider's reference.
-        var payment = payments.find(submitted.orderId()).filter(submitted::isSameAttemptAs).orElse(submitted);
+        var payment =
+                payments.find(submitted.orderId())
+                        .filter(submitted::isSameAttemptAs)
+                        .orElse(submitted);
         return switch (provider.find(payment.charge())) {
             case Intent intent ->
                     intent.authorizationFor(payment.charge(), mode)
@@ -139,8 +142,8 @@ public record PaymentSteps(
     }
 
     /// Retries the authorisation with the same idempotency key, so the provider deduplicates a
-    /// delayed original. The original may still succeed after the retry returns [NotProcessed]. The next
-    /// attempt then finds that authorisation, or it is voided when the order ends.
+    /// delayed original. The original may still succeed after the retry returns [NotProcessed]. The
+    /// next attempt then finds that authorisation, or it is voided when the order ends.
     private Authorization authorizeAgain(Payment payment) {
         return !payment.isLookup() && clock.instant().isBefore(payment.authorizeUntil())
                 ? authorize(payment)
@@ -164,7 +167,8 @@ public record PaymentSteps(
         return release(payment, intent -> new RefundDue(intent.amount()));
     }
 
-    private ProviderResponse release(Payment payment, Function<Intent, ProviderResponse> ifCaptured) {
+    private ProviderResponse release(
+            Payment payment, Function<Intent, ProviderResponse> ifCaptured) {
         return switch (provider.release(payment.charge())) {
             case Released released -> released;
             // This service did not know of the capture, so it looks up the amount, which may differ

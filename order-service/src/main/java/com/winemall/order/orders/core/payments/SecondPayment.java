@@ -7,6 +7,6 @@ import java.time.Instant;
 /// was never revenue, so it is in no booking.
 ///
 /// @param amount the amount, in minor units
-/// @param isUnrefunded whether the provider has not accepted its refund. Staff have to refund it if no
-///   call to the provider is due.
+/// @param isUnrefunded whether the provider has not accepted its refund. Staff have to refund it if
+///   no call to the provider is due.
 public record SecondPayment(OrderId orderId, long amount, boolean isUnrefunded, Instant foundAt) {}

@@ -101,8 +101,8 @@ public interface PaymentProvider {
     }
 
     /// @param name the refund's name, which the provider stores and a retry reuses
-    /// @param refundableAmount the refundable balance before this refund, in minor units; some providers reject
-    ///   the refund if it has changed
+    /// @param refundableAmount the refundable balance before this refund, in minor units; some
+    ///   providers reject the refund if it has changed
     record RefundRequest(String name, long amount, long refundableAmount) {}
 
     sealed interface BeginResponse {}
@@ -180,7 +180,8 @@ public interface PaymentProvider {
 
     /// The provider has charged an order that was paid at pick-up or by transfer.
     ///
-    /// @param isUnrefunded whether it cannot refund that money; otherwise it has accepted the refund
+    /// @param isUnrefunded whether it cannot refund that money; otherwise it has accepted the
+    ///   refund
     record PaidTwice(long amount, boolean isUnrefunded) implements ProviderResponse {}
 
     record Refunded() implements RefundResponse {}
@@ -243,7 +244,9 @@ public interface PaymentProvider {
                 return matchesCharge ? Optional.of(new Authorized(reference)) : Optional.empty();
             }
             return Optional.of(
-                    matchesCharge ? new Charged(reference) : new Rejected("another amount was paid"));
+                    matchesCharge
+                            ? new Charged(reference)
+                            : new Rejected("another amount was paid"));
         }
 
         /// Returns the amount that is authorised, or captured and not refunded, in minor units.
@@ -309,7 +312,8 @@ public interface PaymentProvider {
     /// @param approved the token of a payment that the customer has approved at the provider's
     ///   page, and that this service still has to confirm; null if the webhook is about something
     ///   else
-    record PaymentUpdated(OrderId orderId, @Nullable PaymentToken approved) implements ProviderNotification {}
+    record PaymentUpdated(OrderId orderId, @Nullable PaymentToken approved)
+            implements ProviderNotification {}
 
     /// A payment is disputed. The provider's record of the payment may not list the dispute.
     record DisputeOpened(OrderId orderId) implements ProviderNotification {}

@@ -9,11 +9,11 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Disputed;
 import com.winemall.order.orders.core.provider.PaymentProvider.InDoubt;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import java.time.Duration;
@@ -187,12 +187,14 @@ public record Refund(
             case Unknown(var reason) ->
                     state == RefundState.REFUNDED
                             ? refunded(now)
-                            : withNextPoll(state, state == RefundState.FAILED ? error : reason, now);
+                            : withNextPoll(
+                                    state, state == RefundState.FAILED ? error : reason, now);
         };
     }
 
     private Refund refunded(Instant now) {
-        boolean mayFail = state != RefundState.REFUNDED || now.isBefore(since.plus(LATE_FAILURE_WINDOW));
+        boolean mayFail =
+                state != RefundState.REFUNDED || now.isBefore(since.plus(LATE_FAILURE_WINDOW));
         return withState(
                 RefundState.REFUNDED, null, now, mayFail ? now.plus(Duration.ofDays(1)) : null);
     }

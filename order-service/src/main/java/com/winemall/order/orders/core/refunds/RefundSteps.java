@@ -8,8 +8,8 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.InDoubt;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import java.util.Collection;
@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/// Sends the provider requests for a refund; `RefundRules.applyResponse` applies the response. It looks
-/// up the payment first and skips a refund that already exists, so a retry never pays twice, even
-/// after the idempotency key has expired.
+/// Sends the provider requests for a refund; `RefundRules.applyResponse` applies the response. It
+/// looks up the payment first and skips a refund that already exists, so a retry never pays twice,
+/// even after the idempotency key has expired.
 ///
 /// @param disputes a function that stores an order's reported disputes and returns all known ones
 public record RefundSteps(

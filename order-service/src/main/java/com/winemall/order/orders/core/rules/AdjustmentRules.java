@@ -178,7 +178,9 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         var requestedUnits = withdrawals().requestedUnits();
         // Bottles that are still in the shop can only be cancelled, which is the customer's choice.
         var byCustomer =
-                reason.isShopsFault() && order.status().isDispatched() ? List.<OrderLine>of() : lines;
+                reason.isShopsFault() && order.status().isDispatched()
+                        ? List.<OrderLine>of()
+                        : lines;
         return LineSplit.of(order.lines(), lines)
                 .filter(it -> it.keeps(requestedUnits))
                 .map(_ ->
@@ -200,7 +202,9 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                 .map(it ->
                         payment != null && endsWith(it)
                                 ? ending(
-                                        it, payment.refundableAmount(), reason == WithdrawalReason.CHANGED_MIND)
+                                        it,
+                                        payment.refundableAmount(),
+                                        reason == WithdrawalReason.CHANGED_MIND)
                                 : without(it, withdrawn(it, besideWithdrawals), reason))
                 .map(BillChange::quote);
     }
@@ -310,8 +314,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     private void requestStockSettlement(Adjustment adjustment) {
         boolean isSettled = adjustment.isStockSettled();
         batch.adjustments.put(
-                adjustment.with(
-                        adjustment.stockSettledAt(), isSettled ? null : batch.resendAt()));
+                adjustment.with(adjustment.stockSettledAt(), isSettled ? null : batch.resendAt()));
         if (!isSettled) {
             batch.publish(OrderEvents.adjusted(order, adjustment));
         }

@@ -111,7 +111,8 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (others.stream().anyMatch(it -> it.handover().packedAt() != null)) {
             return new Outcome.Packed();
         }
-        if (!byStaff && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(requested))) {
+        if (!byStaff
+                && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(requested))) {
             return new Outcome.CountryIsFixed();
         }
         var outcome = rulesOf(order).changeAddress(requested, byStaff);
@@ -228,7 +229,8 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
                 var otherOutcome = step.apply(new ShippingRules(other, batch));
-                if (!(otherOutcome instanceof Outcome.Done || otherOutcome instanceof Outcome.Refunded)) {
+                if (!(otherOutcome instanceof Outcome.Done
+                        || otherOutcome instanceof Outcome.Refunded)) {
                     throw new IllegalStateException(
                             other.id()
                                     + " cannot follow "

@@ -85,13 +85,15 @@ record CorrectionRules(Order order, OrderBatch batch) {
         var extensions = new ExtensionRules(order, batch);
         var promised = Collections.max(List.of(extensions.latestDeadline(), ledger.keptUntil()));
 
-        var remaining = Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
+        var remaining =
+                Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
         var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(remaining);
         order.offline()
                 .setOfflinePayment(
                         ledger.withUsed(0)
                                 .withPendingPickup(pendingPickup)
-                                .withRequestedDeadline(Objects.requireNonNull(order.paymentDueAt())));
+                                .withRequestedDeadline(
+                                        Objects.requireNonNull(order.paymentDueAt())));
         boolean hasMoved = order.handover().addressChangedAt() != null;
         order.offline().reopen();
         if (hasMoved) {

@@ -94,7 +94,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         }
         // Staff save the same address to rebook an order that was wrongly booked as an export (ADR
         // 121).
-        if (requested.equals(order.fulfilment()) && !(byStaff && changesTaxOfPaidOrder(requested))) {
+        if (requested.equals(order.fulfilment())
+                && !(byStaff && changesTaxOfPaidOrder(requested))) {
             return new Outcome.Done(order);
         }
         if (order.handover().packedAt() != null) {

@@ -48,7 +48,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// @return why the method cannot be chosen, in which case the order has not changed
     public Optional<Rejection> choose(Choice choice) {
         var payment = new PaymentRules(order, batch);
-        var rejection = payment.checkoutRejection(choice.fulfilment()).or(() -> choiceRejection(choice));
+        var rejection =
+                payment.checkoutRejection(choice.fulfilment()).or(() -> choiceRejection(choice));
         if (rejection.isPresent()) {
             return rejection;
         }
@@ -75,8 +76,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (isNew) {
             order.offline()
                     .setOfflinePayment(
-                            ledger()
-                                    .withPendingPickup(
+                            ledger().withPendingPickup(
                                             order.offline().paysAtPickup()
                                                     ? new Pickup(
                                                             Objects.requireNonNull(

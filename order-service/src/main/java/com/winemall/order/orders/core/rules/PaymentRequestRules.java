@@ -58,7 +58,9 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
     /// A customer with less than an hour to pay online is looking at the page. An extension of
     /// under an hour was either requested there, or is explained in the ballot winner's email.
     private boolean isSeenOnPage(@Nullable PaymentRequest lastSent, PaymentRequest request) {
-        if (request.method() != PaymentMethod.PROVIDER || lastSent == null || lastSent.deadline() == null) {
+        if (request.method() != PaymentMethod.PROVIDER
+                || lastSent == null
+                || lastSent.deadline() == null) {
             return false;
         }
         var deadline = Objects.requireNonNull(request.deadline());

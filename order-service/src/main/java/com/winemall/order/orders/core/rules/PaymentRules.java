@@ -14,7 +14,6 @@ import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.payments.SecondPayment;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
-import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
@@ -24,6 +23,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaidTwice;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
@@ -101,7 +101,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
         return rejection(order, batch.settings.fulfilment(), batch.now)
                 .filter(it -> requested == null || !(it instanceof Outcome.AddressMissing))
                 .or(() ->
-                        requested != null && new FulfilmentRules(order, batch).isBelowMinimumChargeWith(requested)
+                        requested != null
+                                        && new FulfilmentRules(order, batch)
+                                                .isBelowMinimumChargeWith(requested)
                                 ? Optional.of(new Outcome.BelowMinimumCharge(order))
                                 : Optional.empty());
     }
@@ -120,8 +122,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race
     /// with the deadline, a cancellation or a second payment.
     ///
-    /// @return the payment, leased for `PaymentSteps.pay`; empty if there is a [#rejection], or while
-    ///   another order of its box is being paid
+    /// @return the payment, leased for `PaymentSteps.pay`; empty if there is a [#rejection], or
+    ///   while another order of its box is being paid
     public Optional<Payment> start(PaymentToken token) {
         return rejection(order, batch.settings.fulfilment(), batch.now).isPresent()
                         || new BoxRules(order, batch).awaitsOtherPayment()
@@ -131,12 +133,15 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     /// Like [#start(PaymentToken)], but changes nothing if [#totalIncreaseRejection] rejects it.
     public Optional<Payment> start(PaymentToken token, @Nullable Long shownTotal) {
-        return totalIncreaseRejection(order, shownTotal).isPresent() ? Optional.empty() : start(token);
+        return totalIncreaseRejection(order, shownTotal).isPresent()
+                ? Optional.empty()
+                : start(token);
     }
 
     /// Rejects a charge above what the customer was shown. An added order's total can rise without
     /// any action by the customer (ADR 60).
-    public static Optional<Rejection> totalIncreaseRejection(Order order, @Nullable Long shownTotal) {
+    public static Optional<Rejection> totalIncreaseRejection(
+            Order order, @Nullable Long shownTotal) {
         return shownTotal != null && order.total() > shownTotal
                 ? Optional.of(new Outcome.TotalIncreased(order))
                 : Optional.empty();
@@ -260,7 +265,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         if (offline.dueAt() != null) {
             return false;
         }
-        var leased = offline.withReferenceIfAbsent(intent.reference()).closingEarlierAttempt(batch.now);
+        var leased =
+                offline.withReferenceIfAbsent(intent.reference()).closingEarlierAttempt(batch.now);
         batch.requestedPaymentSteps.put(order.id(), batch.payments.put(leased));
         return true;
     }
@@ -417,12 +423,14 @@ public record PaymentRules(Order order, OrderBatch batch) {
         var payment = batch.payments.find(order);
         if (payment == null) {
             requestStep(
-                    Payment.unsolicited(order.id(), intent.amount(), batch.settings.mode(), batch.now)
+                    Payment.unsolicited(
+                                    order.id(), intent.amount(), batch.settings.mode(), batch.now)
                             .withReferenceIfAbsent(intent.reference()));
         } else if (payment.isOffline()) {
             reverseSecondPayment(payment, intent);
         } else if (payment.capturedAt() == null) {
-            requestStep(payment.withReferenceIfAbsent(intent.reference()).returning(null, batch.now));
+            requestStep(
+                    payment.withReferenceIfAbsent(intent.reference()).returning(null, batch.now));
         }
     }
 

@@ -37,7 +37,9 @@ public record PickupRules(Order order, OrderBatch batch) {
         }
         var fulfilment = order.fulfilment();
         var store =
-                settings().store(at == null && fulfilment != null ? fulfilment.storeId() : at).orElse(null);
+                settings()
+                        .store(at == null && fulfilment != null ? fulfilment.storeId() : at)
+                        .orElse(null);
         if (store == null) {
             return new Outcome.UnknownStore();
         }
@@ -54,7 +56,8 @@ public record PickupRules(Order order, OrderBatch batch) {
     /// store. A PENDING order may have no saga yet, and its contract will name the new address.
     public void storeMoved(PickupStore store) {
         var status = order.status();
-        boolean isWaiting = status != OrderStatus.PENDING && !status.isEnded() && !status.isDispatched();
+        boolean isWaiting =
+                status != OrderStatus.PENDING && !status.isEnded() && !status.isDispatched();
         if (isWaiting && new StoreId(store.id()).equals(order.handover().storeId())) {
             order.revision().touch();
             batch.publish(

@@ -54,7 +54,8 @@ public record RefundRules(Order order, OrderBatch batch) {
     ///   changed
     public Optional<Refund> applyResponse(Refund submitted, RefundResponse response) {
         return find(submitted.id())
-                .filter(it -> it.state() == submitted.state() && it.attempt() == submitted.attempt())
+                .filter(it ->
+                        it.state() == submitted.state() && it.attempt() == submitted.attempt())
                 .map(it -> change(it, it.after(response, batch.settings.payments(), batch.now)));
     }
 
@@ -141,7 +142,8 @@ public record RefundRules(Order order, OrderBatch batch) {
     boolean isFullyRefunded() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         return (payment.status() == PaymentStatus.RETURNED && order.billing().keptForBox() == 0)
-                || (payment.refundableAmount() == 0 && !order.billing().basis().keepsUnitsWithoutGoodwill());
+                || (payment.refundableAmount() == 0
+                        && !order.billing().basis().keepsUnitsWithoutGoodwill());
     }
 
     @Nullable Adjustment adjustmentOf(Refund refund) {

@@ -132,7 +132,8 @@ public record RepairRules(Order order, OrderBatch batch) {
             return false;
         }
         order.revision().skipLostVersions();
-        new RefundRules(order, batch).applyResponse(batch.requestedRefunds.removeLast(), new Refunded());
+        new RefundRules(order, batch)
+                .applyResponse(batch.requestedRefunds.removeLast(), new Refunded());
         return true;
     }
 

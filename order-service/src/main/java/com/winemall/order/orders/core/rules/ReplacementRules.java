@@ -41,8 +41,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
         var claimed =
                 Stream.concat(unsent(), new WithdrawalRules(order, batch).requestedUnits().stream())
                         .toList();
-        var split =
-                LineSplit.of(order.lines(), lines).filter(it -> it.keeps(claimed)).orElse(null);
+        var split = LineSplit.of(order.lines(), lines).filter(it -> it.keeps(claimed)).orElse(null);
         if (split == null) {
             return new Outcome.NotPossible(
                     order,

@@ -26,7 +26,8 @@ record VatRules(Order order, OrderBatch batch) {
         var destination = order.fulfilment();
         boolean isZoneGone =
                 former.comesFromZone()
-                        && (destination == null || !batch.settings.fulfilment().reaches(destination));
+                        && (destination == null
+                                || !batch.settings.fulfilment().reaches(destination));
         var current = batch.settings.vatRateAt(destination, dayOfPayment(batch.now));
         var rate = isZoneGone ? retainedRate(destination, current) : current;
         if (!rate.equals(former)) {
@@ -66,7 +67,8 @@ record VatRules(Order order, OrderBatch batch) {
         var destinationRate =
                 batch.settings.vatRateAt(
                         requested, dayOfPayment(requireNonNullElse(paidAt, batch.now)));
-        boolean stays = Objects.equals(destinationRate.zone(), agreed.zone()) || staysInPlace(requested);
+        boolean stays =
+                Objects.equals(destinationRate.zone(), agreed.zone()) || staysInPlace(requested);
         return stays ? retainedRate(requested, destinationRate) : destinationRate;
     }
 
@@ -127,7 +129,9 @@ record VatRules(Order order, OrderBatch batch) {
         // Abroad, the same rate is another country's VAT if it comes from a zone.
         boolean isTaxedAlike =
                 to.equals(requireNonNullElse(formerCountry, shopCountry))
-                        && (to.equals(shopCountry) ? rate.taxesLike(former) : isBookedAlike(rate, former));
+                        && (to.equals(shopCountry)
+                                ? rate.taxesLike(former)
+                                : isBookedAlike(rate, former));
         batch.destinationChanges.add(
                 new DestinationChange(
                         order.id(),

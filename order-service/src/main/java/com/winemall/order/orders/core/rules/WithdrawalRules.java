@@ -141,7 +141,8 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return endAndNotify(get(id), true, message);
     }
 
-    private Outcome endAndNotify(Withdrawal withdrawal, boolean isRejected, @Nullable String message) {
+    private Outcome endAndNotify(
+            Withdrawal withdrawal, boolean isRejected, @Nullable String message) {
         // Only staff can waive the return of bottles refunded in advance. The refund stands.
         if (isRejected && withdrawal.refundedInAdvance()) {
             return done(withdrawal.ended(batch.now));

@@ -29,7 +29,13 @@ public record Share(
     /// earlier decline no longer counts, so the customer can decide again.
     public Share listed(int at, int units) {
         return new Share(
-                customerId, at, units, requested, declined && units == quantity, false, isFormerCustomer);
+                customerId,
+                at,
+                units,
+                requested,
+                declined && units == quantity,
+                false,
+                isFormerCustomer);
     }
 
     /// @param taken the units in the customer's orders
@@ -43,14 +49,22 @@ public record Share(
 
     public Share without(int units) {
         return new Share(
-                customerId, position, quantity - units, requested, declined, removed, isFormerCustomer);
+                customerId,
+                position,
+                quantity - units,
+                requested,
+                declined,
+                removed,
+                isFormerCustomer);
     }
 
     public Share requesting(int units) {
-        return new Share(customerId, position, quantity, units, declined, removed, isFormerCustomer);
+        return new Share(
+                customerId, position, quantity, units, declined, removed, isFormerCustomer);
     }
 
     public Share declining(boolean declines) {
-        return new Share(customerId, position, quantity, requested, declines, removed, isFormerCustomer);
+        return new Share(
+                customerId, position, quantity, requested, declines, removed, isFormerCustomer);
     }
 }

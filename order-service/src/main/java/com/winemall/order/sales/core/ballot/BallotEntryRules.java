@@ -23,7 +23,8 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
 
     /// @param units the units requested per item
     /// @param packSizes the bottles in one unit of each wine
-    public Optional<SaleRejection> checkEntry(List<Integer> units, ToIntFunction<ProductId> packSizes) {
+    public Optional<SaleRejection> checkEntry(
+            List<Integer> units, ToIntFunction<ProductId> packSizes) {
         return checkOpen().or(() -> checkOffered(units, packSizes));
     }
 

@@ -139,7 +139,8 @@ public final class AllocationRules implements AdmissionRules {
                     new SaleRejection.WrongStatus("The allocation has no units"));
         }
         if (quantity > free()) {
-            return new AllocationOrderResult.Rejected(new SaleRejection.TooFewUnits(quantity, free()));
+            return new AllocationOrderResult.Rejected(
+                    new SaleRejection.TooFewUnits(quantity, free()));
         }
         if (balances().shareOf(customer) == null) {
             list.put(Share.of(customer, balances().shares().size(), 0));

@@ -84,7 +84,9 @@ final class BallotOutcomePublisher {
             free[positionOf(it.lot())] -= it.outcome().held() + it.outcome().writtenOff();
         }
         for (var item : offer.items()) {
-            all.stream().filter(it -> it.lot().itemId().equals(item.id)).forEach(this::publishOrderChanges);
+            all.stream()
+                    .filter(it -> it.lot().itemId().equals(item.id))
+                    .forEach(this::publishOrderChanges);
             publishWineChanges(item);
             shelve(item);
         }

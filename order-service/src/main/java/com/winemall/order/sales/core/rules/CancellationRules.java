@@ -82,7 +82,10 @@ public record CancellationRules(LockedSale sale) {
     private static List<CustomerId> participants(List<LockedSale> items, SaleCancellation running) {
         return items.stream()
                 .flatMap(it ->
-                        it.records.participants(running.notifiedUntil(), CUSTOMERS_PER_STEP).stream())
+                        it
+                                .records
+                                .participants(running.notifiedUntil(), CUSTOMERS_PER_STEP)
+                                .stream())
                 .distinct()
                 .sorted(Comparator.comparing(CustomerId::toString))
                 .limit(CUSTOMERS_PER_STEP)

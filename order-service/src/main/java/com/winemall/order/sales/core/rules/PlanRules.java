@@ -84,7 +84,8 @@ public record PlanRules(LockedSale sale) {
                     "The sale is only planned: lower its quantity, then correct the stock");
         }
         if (sale.hasReturnedUnits()) {
-            return SaleRejection.wrongStatus("The leftover units have left the sale; correct the stock instead");
+            return SaleRejection.wrongStatus(
+                    "The leftover units have left the sale; correct the stock instead");
         }
         var rejection = shrinkTo(sale.shrinkage.writingOff(units, reason, sale.now));
         if (rejection.isEmpty() && sale.status == SaleStatus.OPEN) {

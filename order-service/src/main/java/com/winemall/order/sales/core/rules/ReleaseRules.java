@@ -103,8 +103,7 @@ final class ReleaseRules implements AdmissionRules {
             return Optional.empty();
         }
         if (sale.opensAt.isAfter(sale.now.plus(SaleTimes.ALLOTMENT_LEAD))) {
-            return SaleRejection.wrongStatus(
-                    "The lottery's entry deadline has been announced");
+            return SaleRejection.wrongStatus("The lottery's entry deadline has been announced");
         }
         return pools().isPaused(sale.id)
                 ? SaleRejection.wrongStatus("The release is paused; resume it instead")

@@ -40,7 +40,8 @@ public record Shrinkage(
     }
 
     public Shrinkage writingOff(int more, String writeOffReason, Instant now) {
-        return new Shrinkage(returned, writtenOff + more, writeOffReason, now, false, taken, lacking);
+        return new Shrinkage(
+                returned, writtenOff + more, writeOffReason, now, false, taken, lacking);
     }
 
     public Shrinkage asConfirmed() {

@@ -156,7 +156,9 @@ public final class AllocationBalances {
 
     private boolean canBeGranted(Share share) {
         var lapsed =
-                last(share.customerId(), it -> it.action() == Action.GRANTED && it.hasReleasedUnits());
+                last(
+                        share.customerId(),
+                        it -> it.action() == Action.GRANTED && it.hasReleasedUnits());
         return !share.isFormerCustomer() && lapsed.isEmpty();
     }
 }

@@ -26,7 +26,9 @@ public final class LockedShares {
         this.context = context;
         for (var item : offer.items()) {
             var itemBalances = balances.apply(item.id());
-            lists.put(item.id(), new AllocationChanges(new SaleEffects(), context, () -> itemBalances));
+            lists.put(
+                    item.id(),
+                    new AllocationChanges(new SaleEffects(), context, () -> itemBalances));
         }
     }
 

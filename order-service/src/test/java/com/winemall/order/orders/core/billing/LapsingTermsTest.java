@@ -73,7 +73,9 @@ class LapsingTermsTest {
 
         larger.cancel(BY_CUSTOMER, ALMAVIVA, 1);
 
-        assertThat(larger.order.total()).isEqualTo(21_000).isEqualTo(larger.payment.refundableAmount());
+        assertThat(larger.order.total())
+                .isEqualTo(21_000)
+                .isEqualTo(larger.payment.refundableAmount());
     }
 
     @Test

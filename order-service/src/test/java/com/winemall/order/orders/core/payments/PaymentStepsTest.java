@@ -213,7 +213,12 @@ class PaymentStepsTest {
 
     private Refund refundOfCancelledOrder() {
         provider.chargeLate(ID, TOTAL);
-        return it.paid().cancelled().afterResponse(new RefundDue(TOTAL)).batch.requestedRefunds().getFirst();
+        return it.paid()
+                .cancelled()
+                .afterResponse(new RefundDue(TOTAL))
+                .batch
+                .requestedRefunds()
+                .getFirst();
     }
 
     private Payment start(String token) {

@@ -11,11 +11,11 @@ import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Disputed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.payments.InMemoryPaymentProvider;
@@ -108,7 +108,8 @@ class RefundTest {
 
         assertThat(NEW.responseFrom(paid(0, Map.of()), List.of(lost)))
                 .containsInstanceOf(RefundFailed.class);
-        assertThat(NEW.responseFrom(paid(35_000, Map.of()), List.of(lost))).contains(new ChargedBack());
+        assertThat(NEW.responseFrom(paid(35_000, Map.of()), List.of(lost)))
+                .contains(new ChargedBack());
     }
 
     @Test

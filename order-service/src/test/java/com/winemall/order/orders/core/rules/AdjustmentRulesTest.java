@@ -273,7 +273,8 @@ class AdjustmentRulesTest {
         var refund = it.batch.requestedRefunds().getFirst();
         it.then(locked ->
                         locked.refunds()
-                                .applyResponse(refund, new PaymentProvider.RefundFailed("card closed")))
+                                .applyResponse(
+                                        refund, new PaymentProvider.RefundFailed("card closed")))
                 .then(locked ->
                         locked.refunds().settle(refund.id(), "To Kim's account 1234", "Lee"));
 
@@ -347,7 +348,8 @@ class AdjustmentRulesTest {
     }
 
     private static Outcome refund(StoredOrder it, long amount, AmountFor subject) {
-        var request = new AdjustOrder(List.of(), amount, "label", null, false, subject, false, null);
+        var request =
+                new AdjustOrder(List.of(), amount, "label", null, false, subject, false, null);
         return it.change(locked -> locked.adjustments().refund(request));
     }
 

@@ -149,7 +149,9 @@ class AmountOwedTest {
         buy(1, second);
         buy(1, third);
 
-        assertThat(box).map(it -> it.payment.refundableAmount()).containsExactly(first, second, third);
+        assertThat(box)
+                .map(it -> it.payment.refundableAmount())
+                .containsExactly(first, second, third);
     }
 
     @Test
@@ -285,7 +287,8 @@ class AmountOwedTest {
                 new AdjustOrder(
                         ONE, null, "a call", null, true, new AmountFor.WholeOrder(), false, reason);
 
-        added.then(it -> it.adjustments().refund(request)).afterResponse(new RefundDue(60_000 - refund));
+        added.then(it -> it.adjustments().refund(request))
+                .afterResponse(new RefundDue(60_000 - refund));
 
         assertThat(refundsOf(added)).containsExactly(refund);
         assertThat(added.order.billing().keptForBox()).isEqualTo(60_000 - refund);

@@ -43,7 +43,8 @@ class DisputeRulesTest {
     }
 
     @Test
-    void staff_are_notified_again_of_a_new_deadline_or_a_reopened_dispute_and_not_of_another_amount() {
+    void
+            staff_are_notified_again_of_a_new_deadline_or_a_reopened_dispute_and_not_of_another_amount() {
         it.disputed(dispute(DisputeStatus.CLOSED));
 
         assertThat(it.disputed(dispute(DisputeStatus.OPEN)).batch.events()).hasSize(1);

@@ -125,7 +125,8 @@ class LockedOrderTest {
 
     @ParameterizedTest
     @CsvSource({"29000, true", "30000, false", "31000, false", ", false"})
-    void a_price_that_has_risen_since_the_customer_saw_it_is_reported(Long shownAmount, boolean isNotified) {
+    void a_price_that_has_risen_since_the_customer_saw_it_is_reported(
+            Long shownAmount, boolean isNotified) {
         assertThat(
                         new LineItem(
                                         ALMAVIVA,
@@ -385,7 +386,8 @@ class LockedOrderTest {
 
     @Test
     void the_notes_of_staff_stay_with_the_order_and_in_its_resent_event() {
-        var cancellation = new Order.Cancellation(CancelReason.OPERATOR, "fraud?", "Please call us.");
+        var cancellation =
+                new Order.Cancellation(CancelReason.OPERATOR, "fraud?", "Please call us.");
         var stored = anOrder().paid().then(it -> it.cancel(cancellation));
         var first = stored.event(OrderCancelRequested.class);
 

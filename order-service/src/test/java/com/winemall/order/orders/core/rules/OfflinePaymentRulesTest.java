@@ -679,7 +679,8 @@ class OfflinePaymentRulesTest {
 
         assertThat(
                         stored.<Object>change(it ->
-                                it.reinstatement().place(latePayment, MINA, Duration.ofDays(2), Map.of())))
+                                it.reinstatement()
+                                        .place(latePayment, MINA, Duration.ofDays(2), Map.of())))
                 .isInstanceOf(NotPossible.class);
         stored.at(lastMoment.plusSeconds(1));
         assertThat(whyNotReinstated(latePayment)).contains("more than 30 days ago");
@@ -974,7 +975,8 @@ class OfflinePaymentRulesTest {
         assertThat(stored.batch.events()).isEmpty();
     }
 
-    private Optional<PayOrder.Outcome.Rejection> choose(PaymentMethod method, Fulfilment requested) {
+    private Optional<PayOrder.Outcome.Rejection> choose(
+            PaymentMethod method, Fulfilment requested) {
         return choose(method, requested, null);
     }
 

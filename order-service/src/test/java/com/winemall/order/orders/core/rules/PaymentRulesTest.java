@@ -31,7 +31,6 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
@@ -40,6 +39,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Released;
@@ -148,7 +148,11 @@ class PaymentRulesTest {
 
     @Test
     void a_paid_delivery_publishes_its_address_without_name_and_phone() {
-        var it = anOrder(StoredOrder.TO_ADDRESS).authorized().committed().afterResponse(new Captured());
+        var it =
+                anOrder(StoredOrder.TO_ADDRESS)
+                        .authorized()
+                        .committed()
+                        .afterResponse(new Captured());
 
         assertThat(it.batch.events())
                 .singleElement()
@@ -225,7 +229,8 @@ class PaymentRulesTest {
     @Test
     void a_failed_payment_may_be_tried_again_until_the_deadline() {
         for (var failure :
-                List.<ProviderResponse>of(new Declined("no"), new Rejected("no"), new NotProcessed("no"))) {
+                List.<ProviderResponse>of(
+                        new Declined("no"), new Rejected("no"), new NotProcessed("no"))) {
             var it = anOrder().paying().at(DUE.minusMillis(1)).afterResponse(failure);
             assertThat(it.order)
                     .extracting(Order::status, Order::dueAt)

@@ -15,10 +15,10 @@ import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
@@ -42,7 +42,8 @@ class RefundRulesTest {
         assertThat(it.event(OrderRefunded.class).inFull()).isTrue();
         assertThat(it.batch.visiblyChangedOrders()).hasSize(1);
         assertThat(respond(new Refunded()).batch.events()).isEmpty();
-        it.then(locked -> locked.refunds().applyResponse(submitted, new RefundPending())).assertUnchanged();
+        it.then(locked -> locked.refunds().applyResponse(submitted, new RefundPending()))
+                .assertUnchanged();
 
         respond(new RefundFailed("card closed"));
 
@@ -140,7 +141,12 @@ class RefundRulesTest {
     }
 
     private Refund requested() {
-        return it.paid().cancelled().afterResponse(new RefundDue(TOTAL)).batch.requestedRefunds().getFirst();
+        return it.paid()
+                .cancelled()
+                .afterResponse(new RefundDue(TOTAL))
+                .batch
+                .requestedRefunds()
+                .getFirst();
     }
 
     private OrderRefunded refunded(long amount) {
@@ -155,7 +161,8 @@ class RefundRulesTest {
     }
 
     private StoredOrder respond(RefundResponse response) {
-        return it.then(locked -> locked.refunds().applyResponse(it.refunds.get(ID.value()), response));
+        return it.then(
+                locked -> locked.refunds().applyResponse(it.refunds.get(ID.value()), response));
     }
 
     private Optional<Refund> retry() {

@@ -58,7 +58,8 @@ class ReplacementRulesTest {
     void a_replacement_is_rejected_at_once_while_a_sale_has_all_bottles() {
         var one = List.of(new OrderLine(ALMAVIVA, 1));
 
-        var rejected = it.change(order -> order.replacements().place(one, LEE, Map.of(ALMAVIVA, 0)));
+        var rejected =
+                it.change(order -> order.replacements().place(one, LEE, Map.of(ALMAVIVA, 0)));
 
         assertThat(rejected).isEqualTo(new Outcome.OutOfStock(ALMAVIVA, 0));
         it.assertUnchanged();

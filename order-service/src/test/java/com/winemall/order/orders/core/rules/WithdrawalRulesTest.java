@@ -110,7 +110,8 @@ class WithdrawalRulesTest {
         assertThat(
                         it.then(locked ->
                                         locked.refunds()
-                                                .applyResponse(refund, new PaymentProvider.Refunded()))
+                                                .applyResponse(
+                                                        refund, new PaymentProvider.Refunded()))
                                 .event(OrderRefunded.class)
                                 .deduction())
                 .isEqualTo(53_000);

@@ -245,7 +245,9 @@ class AllocationRulesTest {
         assertThat(stored.list(Map.of(KIM, 5))).contains(new SaleRejection.TooFewUnits(5, 4));
         assertThat(stored.list(Map.of(KIM, 1))).contains(new SaleRejection.LessThanTaken(0, 2));
         assertThat(stored.list(Map.of(KIM, 4))).isEmpty();
-        assertThat(stored.<AllocationOrderResult>change(it -> it.list().grantManually(LEE, 1, STAFF)))
+        assertThat(
+                        stored.<AllocationOrderResult>change(
+                                it -> it.list().grantManually(LEE, 1, STAFF)))
                 .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.TooFewUnits(1, 0)));
         assertThat(stored.at(END).list(Map.of(KIM, 2)))
                 .containsInstanceOf(SaleRejection.WrongStatus.class);
@@ -275,10 +277,12 @@ class AllocationRulesTest {
         assertThat(first.origin()).isEqualTo(OrderOrigin.SHARE);
         assertThat(take(KIM, 1))
                 .isEqualTo(
-                        new AllocationOrderResult.Rejected(new SaleRejection.AlreadyOrdered(first.id())));
+                        new AllocationOrderResult.Rejected(
+                                new SaleRejection.AlreadyOrdered(first.id())));
         stored.states.put(first.id(), AllocationOrder.State.ENDING);
         assertThat(take(KIM, 2))
-                .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.UnitsNotReleased()));
+                .isEqualTo(
+                        new AllocationOrderResult.Rejected(new SaleRejection.UnitsNotReleased()));
         stored.states.put(first.id(), AllocationOrder.State.ENDED);
         assertThat(take(KIM, 3)).isInstanceOf(AllocationOrderResult.Placed.class);
         stored.states.put(stored.orders.getLast().id(), AllocationOrder.State.PAID);
@@ -385,7 +389,9 @@ class AllocationRulesTest {
                 .ended()
                 .then(it -> it.planning().writeOff(4, "Dropped"));
 
-        assertThat(stored.<AllocationOrderResult>change(it -> it.list().grantManually(KIM, 2, STAFF)))
+        assertThat(
+                        stored.<AllocationOrderResult>change(
+                                it -> it.list().grantManually(KIM, 2, STAFF)))
                 .isEqualTo(new AllocationOrderResult.Rejected(new SaleRejection.TooFewUnits(2, 1)));
         assertThat(stored.then(it -> it.planning().writeOff(1, "Dropped")).sale.status())
                 .isEqualTo(SaleStatus.RETURNING);
@@ -429,7 +435,9 @@ class AllocationRulesTest {
         stored.then(it -> it.cancelling().cancel("Corked."));
 
         assertThat(take(KIM, 1)).isInstanceOf(AllocationOrderResult.Rejected.class);
-        assertThat(stored.<AllocationOrderResult>change(it -> it.list().grantManually(LEE, 1, STAFF)))
+        assertThat(
+                        stored.<AllocationOrderResult>change(
+                                it -> it.list().grantManually(LEE, 1, STAFF)))
                 .isInstanceOf(AllocationOrderResult.Rejected.class);
         assertThat(stored.<Optional<SaleRejection>>change(it -> it.closing().choose(FOR_STAFF)))
                 .isPresent();
@@ -506,7 +514,10 @@ class AllocationRulesTest {
 
         assertThat(stored.<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
                 .contains(new SaleRejection.StillOpen());
-        assertThat(stored.tick().<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
+        assertThat(
+                        stored.tick()
+                                .<Optional<SaleRejection>>change(
+                                        it -> it.cancelling().delete(STAFF)))
                 .isEmpty();
     }
 
@@ -553,7 +564,8 @@ class AllocationRulesTest {
         open.list(Map.of(KIM, 2, LEE, 2));
         open.changeShare(LEE, it -> it.take(Map.of(ID, 2), null));
 
-        assertThat(open.list(Map.of(KIM, 2, LEE, 1))).contains(new SaleRejection.LessThanTaken(1, 2));
+        assertThat(open.list(Map.of(KIM, 2, LEE, 1)))
+                .contains(new SaleRejection.LessThanTaken(1, 2));
     }
 
     @Test

@@ -168,7 +168,9 @@ class LockedSaleTest {
 
         assertThat(stored.<Optional<SaleRejection>>change(it -> it.planning().replan(plan(2))))
                 .contains(new SaleRejection.LessThanPromised(3));
-        assertThat(stored.<Optional<SaleRejection>>change(it -> it.planning().writeOff(3, "Dropped")))
+        assertThat(
+                        stored.<Optional<SaleRejection>>change(
+                                it -> it.planning().writeOff(3, "Dropped")))
                 .contains(new SaleRejection.LessThanPromised(3));
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
         stored.then(it -> it.planning().replan(plan(4)))
@@ -312,7 +314,8 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void only_a_sale_without_customers_is_deleted_and_not_while_it_is_to_get_a_leftover(SaleKind kind) {
+    void only_a_sale_without_customers_is_deleted_and_not_while_it_is_to_get_a_leftover(
+            SaleKind kind) {
         var stored = planned(kind);
 
         stored.participants.add(KIM);

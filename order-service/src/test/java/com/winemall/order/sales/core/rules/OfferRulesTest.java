@@ -171,7 +171,8 @@ class OfferRulesTest {
         plan(SaleKind.ALLOCATION, RED, WHITE);
         assertThat(offer.current().rejectionWithoutShare(NOON))
                 .isEqualTo(new SaleRejection.NotOpen(NOON));
-        assertThat(offer.current().rejectionWithoutShare(END)).isEqualTo(new SaleRejection.NoShare());
+        assertThat(offer.current().rejectionWithoutShare(END))
+                .isEqualTo(new SaleRejection.NoShare());
 
         var open = new Offer(List.of(StoredSale.open(SaleKind.ALLOCATION).sale));
         assertThat(open.rejectionWithoutShare(NOON)).isEqualTo(new SaleRejection.NoShare());
@@ -231,7 +232,8 @@ class OfferRulesTest {
 
     private static void allot(LockedSale item) {
         var requested = item.allotment().allotStock().commandId();
-        item.allotment().apply(new StockAllotted(requested, item.id, 5, PRICE, StoredSale.TITLE, null));
+        item.allotment()
+                .apply(new StockAllotted(requested, item.id, 5, PRICE, StoredSale.TITLE, null));
     }
 
     private Optional<SaleRejection> replan(SalePlan... wines) {

@@ -68,7 +68,8 @@ class ReleaseRulesTest {
         stored.hasWaitingCustomers = false;
         assertThat(stored.<Optional<SaleRejection>>change(it -> it.planning().replan(smaller)))
                 .isEmpty();
-        assertThat(stored.<Optional<SaleRejection>>change(it -> it.offer.rules().close())).isEmpty();
+        assertThat(stored.<Optional<SaleRejection>>change(it -> it.offer.rules().close()))
+                .isEmpty();
     }
 
     @Test
@@ -91,7 +92,8 @@ class ReleaseRulesTest {
                 .contains(new SaleRejection.StillOpen());
         assertThat(
                         stored.then(LockedSale::close)
-                                .<Optional<SaleRejection>>change(it -> it.cancelling().delete(STAFF)))
+                                .<Optional<SaleRejection>>change(
+                                        it -> it.cancelling().delete(STAFF)))
                 .contains(new SaleRejection.StillOpen());
     }
 

@@ -124,14 +124,16 @@ class SeveralSharesTest {
         open();
         assertThat(take(KIM, Map.of(WHITE, 2)))
                 .isEqualTo(
-                        new AllocationOrderResult.Rejected(new SaleRejection.FewerThanTheMinimum(3)));
+                        new AllocationOrderResult.Rejected(
+                                new SaleRejection.FewerThanTheMinimum(3)));
         assertThat(take(LEE, Map.of(WHITE, 1))).isInstanceOf(AllocationOrderResult.Placed.class);
 
         change(offer -> offer.rules().cancel(RED, "Corked."));
 
         assertThat(take(KIM, Map.of(WHITE, 1)))
                 .isEqualTo(
-                        new AllocationOrderResult.Rejected(new SaleRejection.FewerThanTheMinimum(2)));
+                        new AllocationOrderResult.Rejected(
+                                new SaleRejection.FewerThanTheMinimum(2)));
         assertThat(take(KIM, Map.of(WHITE, 2))).isInstanceOf(AllocationOrderResult.Placed.class);
     }
 
@@ -147,7 +149,8 @@ class SeveralSharesTest {
 
         assertThat(second)
                 .isEqualTo(
-                        new AllocationOrderResult.Rejected(new SaleRejection.FewerThanTheMinimum(3)));
+                        new AllocationOrderResult.Rejected(
+                                new SaleRejection.FewerThanTheMinimum(3)));
     }
 
     @Test

@@ -191,12 +191,18 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
         var requested = last(AllotStock.class);
         return reply(
                 new StockAllotted(
-                        requested.commandId(), ID, requested.quantity(), PRICE, TITLE, 750 * packSize));
+                        requested.commandId(),
+                        ID,
+                        requested.quantity(),
+                        PRICE,
+                        TITLE,
+                        750 * packSize));
     }
 
     StoredSale rejected(int available) {
         var requested = last(AllotStock.class);
-        return reply(new AllotmentRejected(requested.commandId(), ID, requested.quantity(), available));
+        return reply(
+                new AllotmentRejected(requested.commandId(), ID, requested.quantity(), available));
     }
 
     StoredSale reduced() {
@@ -330,7 +336,8 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
             }
         }
         return new AllocationBalances(
-                shares.values().stream().filter(it -> filter.test(it.customerId())).toList(), draws);
+                shares.values().stream().filter(it -> filter.test(it.customerId())).toList(),
+                draws);
     }
 
     @Override
