@@ -975,7 +975,7 @@ components:
             paymentDueAt: "2026-01-02T03:30:00Z"
     PaymentMethodChosen:
       name: PaymentMethodChosen
-      description: "The customer will pay at pick-up or by transfer, and the stock is held until the deadline. It is sent again if the customer changes the payment method."
+      description: "The customer will pay at pick-up or by transfer, and the stock is held until the deadline. Resent if the customer changes the payment method."
       headers:
         type: object
         properties:
@@ -2313,7 +2313,7 @@ components:
           - version
           - customerId
           - line
-          - refused
+          - rejected
           - endedAt
         properties:
           orderId:
@@ -2325,9 +2325,9 @@ components:
             $ref: "#/components/schemas/CustomerId"
           line:
             $ref: "#/components/schemas/PricedLine"
-          refused:
+          rejected:
             type: boolean
-            description: "true if staff have refused it, and false if the customer keeps the wine"
+            description: "true if staff have rejected it, and false if the customer keeps the wine"
           message:
             type: string
             description: the reason that staff wrote for the customer
@@ -2353,7 +2353,7 @@ components:
                 en: Margaux
               unitPrice: 600000
               quantity: 1
-            refused: true
+            rejected: true
             message: It was opened.
             endedAt: "2026-01-02T03:04:05.006007Z"
         - name: bare
@@ -2367,7 +2367,7 @@ components:
                 en: Margaux
               unitPrice: 600000
               quantity: 1
-            refused: false
+            rejected: false
             endedAt: "2026-01-02T03:04:05.006007Z"
     OrderReady:
       name: OrderReady
@@ -3351,7 +3351,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/EnteredItem"
-            description: the wines that the entry asks for
+            description: the wines that the entry requests
           listClosesAt:
             type: string
             format: date-time
@@ -4381,7 +4381,7 @@ components:
             quantity: 120
     StockAllotted:
       name: StockAllotted
-      description: "The units are reserved for the sale. Also sent without a command, when the point of sale gives units back."
+      description: "The units are reserved for the sale. Also sent without a command, when the point of sale returns units."
       headers:
         type: object
         properties:
@@ -4468,7 +4468,7 @@ components:
           quantity:
             type: integer
             format: int32
-            description: all units that it has given back or written off so far
+            description: all units that it has returned or written off so far
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4498,14 +4498,14 @@ components:
         required:
           - commandId
           - saleId
-          - wanted
+          - requested
           - quantity
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
           saleId:
             $ref: "#/components/schemas/SaleId"
-          wanted:
+          requested:
             type: integer
             format: int32
             description: the quantity that the plan is to have from now on
@@ -4525,7 +4525,7 @@ components:
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
-            wanted: 23
+            requested: 23
             quantity: 23
     AllotmentTaken:
       name: AllotmentTaken
@@ -4945,7 +4945,7 @@ components:
                 quantity: 1
     AdjustHold:
       name: AdjustHold
-      description: "The order was adjusted: take back the removed units. Has no effect on an order that has ended."
+      description: "The order was adjusted: release the removed units. Has no effect on an order that has ended."
       headers:
         type: object
         properties:
@@ -5048,7 +5048,7 @@ components:
                 itemId: "01950000-0000-7000-8000-0000000000e2"
     ReturnStock:
       name: ReturnStock
-      description: "Compensating command. The order was cancelled after its payment: take its units back. Also valid if `CommitStock` has not arrived."
+      description: "Compensating command. The order was cancelled after its payment: return its units to the stock. Also valid if `CommitStock` has not arrived."
       headers:
         type: object
         properties:
@@ -5250,17 +5250,17 @@ components:
         required:
           - commandId
           - saleId
-          - givenBack
+          - returned
           - writtenOff
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
           saleId:
             $ref: "#/components/schemas/SaleId"
-          givenBack:
+          returned:
             type: integer
             format: int32
-            description: the units that go back to the stock
+            description: the units to return to the stock
           writtenOff:
             type: integer
             format: int32
@@ -5280,14 +5280,14 @@ components:
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
-            givenBack: 12
+            returned: 12
             writtenOff: 2
             reason: Dropped
         - name: bare
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
-            givenBack: 12
+            returned: 12
             writtenOff: 0
     PromiseAllotment:
       name: PromiseAllotment
@@ -6366,7 +6366,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
     HoldAdjusted:
       name: HoldAdjusted
-      description: The removed units of an adjusted order were taken back.
+      description: The removed units of an adjusted order were released.
       headers:
         type: object
         properties:
@@ -7304,7 +7304,7 @@ components:
             title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
-            description: "the administrator who has made the change, or whose account has caused it"
+            description: "the administrator who made the change, or whose account has caused it"
           version:
             type: integer
             format: int64

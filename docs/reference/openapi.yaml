@@ -470,7 +470,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Creates a draft for either an `saleId` or up to 6 `productIds`. The subject (up to 100 characters) and message (up to 2,000) are required in at least one language. Without `groupId`, it targets all customers. Only customers with marketing consent at send time receive it.
+        Creates a draft for either a `saleId` or up to 6 `productIds`. The subject (up to 100 characters) and message (up to 2,000) are required in at least one language. Without `groupId`, it targets all customers. Only customers with marketing consent at send time receive it.
 
         On all announcement endpoints, `NOTHING_TO_ANNOUNCE` means that the sale is unknown, ended or sold out, or that none of the products can be ordered from the catalogue. Returns 503 if the service that owns the sale or products is unavailable.
 
@@ -16708,6 +16708,18 @@ components:
       - name
       - password
       - token
+    AccountDeletionRequest:
+      type: object
+      description: A request to delete the current user's account.
+      properties:
+        password:
+          type: string
+          format: password
+          description: The current password.
+          maxLength: 128
+          minLength: 1
+      required:
+      - password
     AccountToClaim:
       type: object
       description: An imported account that can be claimed.
@@ -19719,6 +19731,20 @@ components:
       - id
       - name
       - unclaimed
+    DirectoryLookup:
+      type: object
+      description: A request for customer directory entries.
+      properties:
+        ids:
+          type: array
+          description: The user IDs.
+          items:
+            type: string
+            format: uuid
+          maxItems: 100
+          minItems: 0
+      required:
+      - ids
     Discard:
       type: object
       description: A request to discard a dead letter.
@@ -19916,23 +19942,6 @@ components:
           minItems: 1
       required:
       - ids
-    RecentAddress:
-      type: object
-      description: A delivery address from a previous order.
-      properties:
-        address:
-          $ref: "#/components/schemas/Address"
-          description: The delivery address.
-        id:
-          type: string
-          format: uuid
-          description: The ID of the most recent order with this address.
-        note:
-          type: string
-          description: The delivery instructions on that order.
-      required:
-      - address
-      - id
     EditAgeForm:
       type: object
       description: "An update to one settings section, with optimistic locking."
@@ -20646,17 +20655,6 @@ components:
           description: When the audit ran; absent if none has run.
       required:
       - checks
-    PasswordResetLinkRequest:
-      type: object
-      description: A request for a password reset link.
-      properties:
-        email:
-          type: string
-          format: email
-          description: The email address.
-          maxLength: 254
-      required:
-      - email
     FoundAddress:
       type: object
       description: An address search result.
@@ -21902,18 +21900,6 @@ components:
         address:
           $ref: "#/components/schemas/BillingAddress"
           description: The billing address; absent if the caller has never set one.
-    AccountDeletionRequest:
-      type: object
-      description: A request to delete the current user's account.
-      properties:
-        password:
-          type: string
-          format: password
-          description: The current password.
-          maxLength: 128
-          minLength: 1
-      required:
-      - password
     Leftover:
       type: object
       description: The destination of an allocation's unclaimed units.
@@ -23207,6 +23193,21 @@ components:
           format: int32
           description: The units of the sale's first wine; defaults to 1.
           minimum: 1
+    NewEntryItem:
+      type: object
+      description: A wine requested in a sale entry.
+      properties:
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units; 0 is equivalent to omitting the wine.
+      required:
+      - productId
+      - quantity
     NewExclusion:
       type: object
       description: A request to exclude a ballot entry.
@@ -23389,6 +23390,29 @@ components:
       - challenge
       - clientDataJSON
       - name
+    NewPayment:
+      type: object
+      description: A request to pay an order online.
+      properties:
+        method:
+          type: string
+          description: The payment type.
+          enum:
+          - CARD
+        shownTotal:
+          type: integer
+          format: int64
+          description: "The total that the customer agreed to, in minor units of the\
+            \ shop's currency."
+        token:
+          type: string
+          description: The payment token issued by the provider.
+          maxLength: 2000
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - method
+      - token
     NewPriceChange:
       type: object
       description: A request to preview a bulk price change.
@@ -25846,6 +25870,17 @@ components:
       required:
       - code
       - password
+    PasswordResetLinkRequest:
+      type: object
+      description: A request for a password reset link.
+      properties:
+        email:
+          type: string
+          format: email
+          description: The email address.
+          maxLength: 254
+      required:
+      - email
     PastEntry:
       type: object
       description: A recorded entry attempt in a release.
@@ -26026,29 +26061,6 @@ components:
       required:
       - amount
       - image
-    NewPayment:
-      type: object
-      description: A request to pay an order online.
-      properties:
-        method:
-          type: string
-          description: The payment type.
-          enum:
-          - CARD
-        shownTotal:
-          type: integer
-          format: int64
-          description: "The total that the customer agreed to, in minor units of the\
-            \ shop's currency."
-        token:
-          type: string
-          description: The payment token issued by the provider.
-          maxLength: 2000
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - method
-      - token
     PaymentSession:
       type: object
       description: A checkout session with the payment provider.
@@ -26428,6 +26440,11 @@ components:
           - CANCEL
           - PAUSE
           - RESUME
+        laterCompensations:
+          type: array
+          description: The steps that would be compensated after that.
+          items:
+            type: string
         orderId:
           type: string
           format: uuid
@@ -26474,22 +26491,17 @@ components:
           - ROLLBACK_COUPON
           - ROLLBACK_STOCK
           - ORDER_CANCELED
-        laterCompensations:
-          type: array
-          description: The steps that would be compensated after that.
-          items:
-            type: string
         version:
           type: integer
           format: int64
           description: The saga's version.
       required:
       - action
+      - laterCompensations
       - orderId
       - paused
       - sends
       - state
-      - laterCompensations
       - version
     PriceChange:
       type: object
@@ -27594,6 +27606,23 @@ components:
           description: The receipt as a compact JWS.
       required:
       - receipt
+    RecentAddress:
+      type: object
+      description: A delivery address from a previous order.
+      properties:
+        address:
+          $ref: "#/components/schemas/Address"
+          description: The delivery address.
+        id:
+          type: string
+          format: uuid
+          description: The ID of the most recent order with this address.
+        note:
+          type: string
+          description: The delivery instructions on that order.
+      required:
+      - address
+      - id
     Recipients:
       type: object
       description: The recipients of new order notifications.
@@ -28493,6 +28522,10 @@ components:
         message:
           type: string
           description: The cancellation message sent to customers.
+        notified:
+          type: integer
+          format: int32
+          description: The number of customers notified.
         open:
           type: integer
           format: int32
@@ -28508,18 +28541,14 @@ components:
           items:
             type: string
             format: uuid
-        notified:
-          type: integer
-          format: int32
-          description: The number of customers notified.
       required:
       - cancelled
       - finished
       - message
+      - notified
       - open
       - requestedAt
       - sent
-      - notified
     SaleEarnings:
       type: object
       description: "The revenue of one release, ballot or allocation."
@@ -29662,15 +29691,15 @@ components:
           type: integer
           format: int64
           description: The number of reserved units.
-        sold:
-          type: integer
-          format: int64
-          description: The number of units sold.
         inFlight:
           type: integer
           format: int64
           description: The number of units in changes that have not yet reached the
             other store.
+        sold:
+          type: integer
+          format: int64
+          description: The number of units sold.
         waiting:
           type: integer
           format: int64
@@ -29683,8 +29712,8 @@ components:
       - epoch
       - free
       - held
-      - sold
       - inFlight
+      - sold
       - waiting
       - withdrawn
     SignUp:
@@ -31020,15 +31049,15 @@ components:
           type: integer
           format: int32
           description: The number of debits skipped.
-        heldOrders:
-          type: integer
-          format: int32
-          description: The number of orders put on hold because of a reversal.
         duplicates:
           type: integer
           format: int32
           description: The number of transfers already imported from this or another
             file.
+        heldOrders:
+          type: integer
+          format: int32
+          description: The number of orders put on hold because of a reversal.
         matched:
           type: integer
           format: int32
@@ -31060,8 +31089,8 @@ components:
         secondTexts:
           type: integer
           format: int32
-          description: "The number of known transfers for which this file has a different\
-            \ text, which staff must review."
+          description: "The number of already imported transfers for which this file\
+            \ has a different text, which staff must review."
         tooOld:
           type: integer
           format: int32
@@ -31073,8 +31102,8 @@ components:
           description: The number of new transfers without a matching order.
       required:
       - debits
-      - heldOrders
       - duplicates
+      - heldOrders
       - matched
       - notCounted
       - onOtherAccounts
@@ -31243,35 +31272,6 @@ components:
       required:
       - detail
       - subject
-    DirectoryLookup:
-      type: object
-      description: A request for customer directory entries.
-      properties:
-        ids:
-          type: array
-          description: The user IDs.
-          items:
-            type: string
-            format: uuid
-          maxItems: 100
-          minItems: 0
-      required:
-      - ids
-    NewEntryItem:
-      type: object
-      description: A wine requested in a sale entry.
-      properties:
-        productId:
-          type: string
-          format: uuid
-          description: The product ID.
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units; 0 is equivalent to omitting the wine.
-      required:
-      - productId
-      - quantity
     WebhookDelivery:
       type: object
       description: The delivery of one event to one webhook endpoint.

@@ -1110,6 +1110,9 @@ export interface components {
             password: string;
             token: string;
         };
+        AccountDeletionRequest: {
+            password: string;
+        };
         AccountToClaim: {
             email: string;
             marketing: boolean;
@@ -1784,6 +1787,9 @@ export interface components {
             note?: string;
             unclaimed: boolean;
         };
+        DirectoryLookup: {
+            ids: string[];
+        };
         Discard: {
             reason: string;
         };
@@ -1826,11 +1832,6 @@ export interface components {
         };
         DraftSelection: {
             ids: string[];
-        };
-        RecentAddress: {
-            address: components["schemas"]["Address"];
-            id: string;
-            note?: string;
         };
         EditAgeForm: {
             basedOn: number;
@@ -2009,9 +2010,6 @@ export interface components {
             checks: components["schemas"]["Check"][];
             percentDone?: number;
             ranAt?: string;
-        };
-        PasswordResetLinkRequest: {
-            email: string;
         };
         FoundAddress: {
             landLot?: string;
@@ -2292,9 +2290,6 @@ export interface components {
         };
         LatestBillingAddress: {
             address?: components["schemas"]["BillingAddress"];
-        };
-        AccountDeletionRequest: {
-            password: string;
         };
         Leftover: {
             targetReleaseId?: string;
@@ -2586,6 +2581,10 @@ export interface components {
             items?: components["schemas"]["NewEntryItem"][];
             quantity?: number;
         };
+        NewEntryItem: {
+            productId: string;
+            quantity: number;
+        };
         NewExclusion: {
             reason: string;
         };
@@ -2624,6 +2623,11 @@ export interface components {
             challenge: string;
             clientDataJSON: string;
             name: string;
+        };
+        NewPayment: {
+            method: "CARD";
+            shownTotal?: number;
+            token: string;
         };
         NewPriceChange: {
             ids: string[];
@@ -3171,6 +3175,9 @@ export interface components {
             code: string;
             password: string;
         };
+        PasswordResetLinkRequest: {
+            email: string;
+        };
         PastEntry: {
             at: string;
             customerId: string;
@@ -3209,11 +3216,6 @@ export interface components {
         PaymentQrCode: {
             amount: number;
             image: string;
-        };
-        NewPayment: {
-            method: "CARD";
-            shownTotal?: number;
-            token: string;
         };
         PaymentSession: {
             amount: number;
@@ -3310,13 +3312,13 @@ export interface components {
         };
         PreviewView: {
             action: "RETRY" | "CANCEL" | "PAUSE" | "RESUME";
+            laterCompensations: string[];
             orderId: string;
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
             reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             sends: components["schemas"]["MessageView"][];
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
-            laterCompensations: string[];
             version: number;
         };
         PriceChange: {
@@ -3544,6 +3546,11 @@ export interface components {
         Receipt: {
             receipt: string;
         };
+        RecentAddress: {
+            address: components["schemas"]["Address"];
+            id: string;
+            note?: string;
+        };
         Recipients: {
             addresses: string[];
         };
@@ -3744,10 +3751,10 @@ export interface components {
             cancelled: number;
             finished: boolean;
             message: string;
+            notified: number;
             open: number;
             requestedAt: string;
             sent: string[];
-            notified: number;
         };
         SaleEarnings: {
             figures: components["schemas"]["SalesFigures"];
@@ -4005,8 +4012,8 @@ export interface components {
             epoch: number;
             free: number;
             held: number;
-            sold: number;
             inFlight: number;
+            sold: number;
             waiting: number;
             withdrawn: number;
         };
@@ -4292,8 +4299,8 @@ export interface components {
         };
         UploadedStatement: {
             debits: number;
-            heldOrders: number;
             duplicates: number;
+            heldOrders: number;
             matched: number;
             notCounted: number;
             onOtherAccounts: number;
@@ -4341,13 +4348,6 @@ export interface components {
         Violation: {
             detail: string;
             subject: string;
-        };
-        DirectoryLookup: {
-            ids: string[];
-        };
-        NewEntryItem: {
-            productId: string;
-            quantity: number;
         };
         WebhookDelivery: {
             attemptedAt?: string;

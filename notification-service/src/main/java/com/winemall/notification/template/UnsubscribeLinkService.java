@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.sending.Recipient;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.secret.SecretSetting;
 import java.net.URI;

@@ -3,6 +3,7 @@ package com.winemall.order.banktransfers;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.winemall.starter.web.BodyLimitFilter;
+import com.winemall.starter.web.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;

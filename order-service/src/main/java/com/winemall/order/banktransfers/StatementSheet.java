@@ -8,6 +8,7 @@ import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.SpreadsheetReader;
+import com.winemall.starter.web.ProblemException;
 import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package com.winemall.order.banktransfers;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

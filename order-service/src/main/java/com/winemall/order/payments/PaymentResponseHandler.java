@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.starter.database.commit.GroupCommit;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -8,6 +8,7 @@ import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.plan.IncompleteWine;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

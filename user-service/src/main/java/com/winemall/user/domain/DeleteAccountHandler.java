@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.starter.database.PersonalDataEraser;
+import com.winemall.starter.web.ProblemException;
 import com.winemall.user.session.RevocationRepository;
 import java.time.Clock;
 import java.util.List;

@@ -3,6 +3,7 @@ package com.winemall.user.email;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.ProblemException;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;

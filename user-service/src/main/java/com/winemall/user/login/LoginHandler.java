@@ -1,6 +1,7 @@
 package com.winemall.user.login;
 
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.domain.AccountBlockedException;
 import com.winemall.user.domain.PasswordVerifier;

@@ -1,5 +1,6 @@
 package com.winemall.starter.secret;
 
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.SecretRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;

@@ -10,6 +10,7 @@ import com.winemall.notification.provider.FromAddress;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Providers;
 import com.winemall.starter.IdGenerator;
 import jakarta.activation.DataHandler;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.order.settings.PictureField;
 import com.winemall.order.settings.ShopPictureRepository;
 import com.winemall.starter.clients.api.SaleStory;
+import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.TextForm;
 import io.swagger.v3.oas.annotations.media.Schema;

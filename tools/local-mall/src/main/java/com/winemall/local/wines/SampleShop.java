@@ -1,6 +1,7 @@
 package com.winemall.local.wines;
 
 import com.winemall.local.client.MallClient;
+import com.winemall.local.client.UnexpectedResponseException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package com.winemall.starter.web.pictures;
 
+import com.winemall.starter.web.ProblemException;
 import java.awt.image.BufferedImage;
 import java.awt.image.RenderedImage;
 import java.io.ByteArrayOutputStream;
