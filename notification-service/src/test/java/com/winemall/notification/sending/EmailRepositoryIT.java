@@ -90,7 +90,7 @@ class EmailRepositoryIT {
 
         assertThat(
                         database.jdbc
-                                .sql("select cause from mail order by due_at, cause desc")
+                                .sql("select cause from email order by due_at, cause desc")
                                 .query(String.class)
                                 .list())
                 .containsExactly("a", "b", "c");
