@@ -127,8 +127,8 @@ public class Mall {
                 .toList();
     }
 
-    /// Claims without HTTP, and repeats the claim until it is decided. Thousands of single claims
-    /// can keep Redis busy beyond its timeout. A page then gets a 503, and repeats its claim, too.
+    /// Claims without HTTP, and retries the claim until it is decided. Thousands of single claims
+    /// can keep Redis busy beyond its timeout. A page then gets a 503, and retries its claim, too.
     public static ClaimOutcome decided(
             ClaimService claims, CampaignId campaign, CustomerId customer) {
         var claim = List.of(new Claim(customer, null, null));

@@ -75,7 +75,7 @@ class RemindersAndAnnouncementsIT {
         this.sending = sending;
         this.jdbc = jdbc;
         this.job = job;
-        // Spring would choose Apache's client, which repeats a request after a 503.
+        // Spring would choose Apache's client, which retries a request after a 503.
         http =
                 RestTestClient.bindToServer(new JdkClientHttpRequestFactory())
                         .baseUrl("http://127.0.0.1:" + port)

@@ -163,7 +163,7 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
         try {
             return HTTP.send(request.build(), reader);
         } catch (IOException e) {
-            throw new UncheckedIOException("no answer to " + method + " " + path, e);
+            throw new UncheckedIOException("no response to " + method + " " + path, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted during " + method + " " + path, e);

@@ -168,7 +168,7 @@ public final class Api {
             var response = client.send(request.build(), BodyHandlers.ofString());
             return new Response(response.statusCode(), response.headers(), response.body());
         } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException("no answer to " + method + " " + path, e);
+            throw new IllegalStateException("no response to " + method + " " + path, e);
         }
     }
 

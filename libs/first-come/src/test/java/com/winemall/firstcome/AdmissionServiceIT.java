@@ -728,7 +728,7 @@ class AdmissionServiceIT {
         enter(pool, people(4));
         assertThat(transaction.<Boolean>execute(_ -> pools.shrink(pool, 37))).isFalse();
 
-        // Redis does not learn of this before the customers arrive.
+        // Redis is not updated before the customers arrive.
         jdbc.sql("update pool_item set quantity = 10 where pool_id = ?").param(pool).update();
         var results =
                 TestPools.concurrently(
@@ -1170,7 +1170,7 @@ class AdmissionServiceIT {
         assertThat(pools.find(pool).orElseThrow().pauseReason()).isEqualTo(PoolAuditor.DRIFT);
         assertThat(audits.audit(pool).orElseThrow().drift()).isEqualTo(2);
         assertThat(meters.get("winemall.pool.drift").gauge().value()).isEqualTo(2);
-        // Redis learns of it after the database.
+        // Redis is updated after the database.
         await().atMost(TIMEOUT)
                 .until(() ->
                         decide(service, pool, arrival(UUID.randomUUID()))
@@ -1356,7 +1356,7 @@ class AdmissionServiceIT {
         watermarks.report(new Watermark(gateway, TestClock.now()), Duration.ZERO);
     }
 
-    /// Repeats an entry that was not decided in time, as clients do. On a busy machine, the first
+    /// Retries an entry that was not decided in time, as clients do. On a busy machine, the first
     /// commit can take longer than a second click waits for it.
     private AdmissionResult enterUntilDecided(UUID pool, UUID person) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();

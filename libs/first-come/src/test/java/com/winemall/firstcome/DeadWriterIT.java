@@ -70,7 +70,7 @@ class DeadWriterIT {
         // The clock of the other process is not advanced.
         var pool = new PoolTerms(UUID.randomUUID(), UNITS, 1, false, 0, Instant.EPOCH, null);
         pools.open(pool);
-        var confirmedFile = directory.resolve("told");
+        var confirmedFile = directory.resolve("confirmed");
 
         var dying = dyingShop(pool.poolId(), when, confirmedFile);
         try {

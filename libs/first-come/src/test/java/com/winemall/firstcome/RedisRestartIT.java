@@ -148,7 +148,7 @@ class RedisRestartIT {
                 .isInstanceOf(AdmissionResult.Admitted.class);
     }
 
-    /// Repeats the request while its result is unknown.
+    /// Retries the request while its result is unknown.
     private AdmissionResult persistently(UUID pool, UUID person) {
         return await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(DataAccessException.class)

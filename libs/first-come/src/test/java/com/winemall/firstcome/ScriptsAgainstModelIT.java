@@ -199,7 +199,7 @@ class ScriptsAgainstModelIT {
         private void rejectBacklog() {
             var backlog = people.stream().map(it -> new BacklogEntry(0, it, anyRequest())).toList();
             var oneOfEach = model.items.stream().map(_ -> 1).toList();
-            note("refuse the backlog");
+            note("reject the backlog");
 
             scripts.reject(poolId, backlog).stream()
                     .mapToObj(backlog::get)

@@ -71,7 +71,7 @@ final class TestPools {
                 person, UUID.randomUUID(), null, 1, false, null, wave, at, lotteryWindow);
     }
 
-    /// Repeats an arrival, as a gateway does, until it is decided or has waited two seconds for its
+    /// Retries an arrival, as a gateway does, until it is decided or has waited two seconds for its
     /// turn.
     static AdmissionResult decide(AdmissionService service, UUID pool, Arrival arrival) {
         long timeoutMillis = 2_000;

@@ -231,7 +231,7 @@ class ValkeyFailoverIT {
                     TestPools.decide(service, pool, TestPools.arrival(person, wave, at, WINDOW)));
         }
 
-        /// Repeats a request for as long as it would get 503. Any other failure fails the test.
+        /// Retries a request for as long as it would get 503. Any other failure fails the test.
         private static <T> T whenAvailable(Callable<T> request) {
             return await().atMost(TIMEOUT)
                     .pollDelay(Duration.ZERO)

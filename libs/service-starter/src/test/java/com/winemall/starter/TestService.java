@@ -278,7 +278,7 @@ class TestService {
 
         /// The response is larger than the buffers of a connection.
         @PermitAll
-        @GetMapping("/open/long-answer")
+        @GetMapping("/open/long-response")
         List<String> longResponse() {
             return Collections.nCopies(10_000_000, "bottle");
         }

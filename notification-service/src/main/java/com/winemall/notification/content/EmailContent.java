@@ -16,7 +16,7 @@ public interface EmailContent {
     /// Caused by an order, or by what happened to one.
     interface AboutOrder extends EmailContent {}
 
-    /// Can ask for a transfer. If it does, its template gets the variable `transfer`, with the bank
+    /// Can request a transfer. If it does, its template gets the variable `transfer`, with the bank
     /// account and the reference.
     interface RequestToPay extends EmailContent {
 

@@ -18,7 +18,7 @@ record Transfer(BankAccount account, String reference, @Nullable String epcText)
 
     private static final String QR_CODE_ID = "payment-qr-code@winemall";
 
-    /// Returns null if the email asks for no transfer, or the shop has no account.
+    /// Returns null if the email requests no transfer, or the shop has no account.
     static @Nullable Transfer requestedBy(EmailContent content, ShopSettings shop) {
         if (!(content instanceof EmailContent.RequestToPay request) || !request.asksForTransfer()) {
             return null;

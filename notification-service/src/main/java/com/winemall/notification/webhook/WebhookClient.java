@@ -22,7 +22,7 @@ class WebhookClient implements AutoCloseable {
         this.guardedClient =
                 new GuardedClient(
                         "webhook", settings.privateNetworks(), WebhookEndpointRepository.MAX);
-        // The other redirects ask for a GET, which would not have the event.
+        // The other redirects require a GET, which would not have the event.
         this.redirects = settings.followRedirects() ? Set.of(307, 308) : Set.of();
     }
 

@@ -66,7 +66,7 @@ class BounceIT {
             JdbcClient jdbc,
             EmailRepository emails,
             TransactionOperations transaction) {
-        // Spring would choose Apache's client, which repeats a request after a 503.
+        // Spring would choose Apache's client, which retries a request after a 503.
         this.http =
                 RestTestClient.bindToServer(new JdkClientHttpRequestFactory())
                         .baseUrl("http://127.0.0.1:" + port)

@@ -541,7 +541,7 @@ class RestockServiceIT {
         assertThat(confirm(link)).contains(korean ? "알림이 해지되었습니다" : "You are unsubscribed");
         assertThat(confirm(link)).contains(korean ? "이미 해지되었습니다" : "You are already unsubscribed");
 
-        // Losing again does not subscribe, whichever of the two is heard first.
+        // Losing again does not subscribe, whichever of the two is consumed first.
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitEmails(jane, "OUT_OF_STOCK", 2);
         PRODUCTS.send(replenished(2, TestClock.now().plusSeconds(1)));

@@ -195,13 +195,13 @@ class EmailDeliveryJobIT {
     void an_email_whose_response_was_lost_is_sent_again_only_on_request() {
         var email = emailTo(database.customer("ko"));
         database.write(List.of(email));
-        gateway.respondWith(_ -> new SendResult.InDoubt("no answer"));
+        gateway.respondWith(_ -> new SendResult.InDoubt("no response"));
 
         try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
             await().until(() -> database.summary(email).status() == EmailStatus.IN_DOUBT);
             await().during(Duration.ofMillis(300)).until(() -> gateway.received().size() == 1);
             await().until(() -> sender.count("attempts.in.doubt") == 1);
-            assertThat(database.summary(email).lastError()).isEqualTo("no answer");
+            assertThat(database.summary(email).lastError()).isEqualTo("no response");
 
             gateway.respondWith(_ -> new SendResult.Sent("a"));
             assertThat(resend(email)).isTrue();

@@ -82,7 +82,7 @@ class FindingsIT {
     void a_check_that_could_not_run_or_names_only_some_violations_resolves_nothing() {
         post("/acknowledgement", Map.of("reason", "Counted by hand")).expectStatus().isOk();
 
-        findings.record(everything(), List.of(Check.notRun(RULE, "no answer")));
+        findings.record(everything(), List.of(Check.notRun(RULE, "no response")));
         findings.record(
                 everything(),
                 List.of(Check.of(RULE, List.of(new Violation(UUID.randomUUID(), "is wrong")), 2)));

@@ -162,7 +162,7 @@ class ScheduledAuditJobIT {
     void a_broken_rule_is_an_error_and_an_unchecked_one_a_warning(CapturedOutput output) {
         var violation = new Violation(UUID.randomUUID(), "wrong");
         services.reports("products", Check.of(OF_PRODUCTS, List.of(violation)));
-        services.reports("orders", Check.notRun(OF_ORDERS, "no answer"));
+        services.reports("orders", Check.notRun(OF_ORDERS, "no response"));
 
         schedule(INTERVAL).runIfDue();
 
@@ -358,7 +358,7 @@ class ScheduledAuditJobIT {
     @Test
     void a_data_loss_starts_audits_until_one_has_checked_all_rules_that_hold_orders() {
         services.reports(new AuditTiming(Set.of(DATA_LOSS), true));
-        services.reports("orders", Check.notRun(AuditRule.PAYMENT_MATCHES_PROVIDER, "no answer"));
+        services.reports("orders", Check.notRun(AuditRule.PAYMENT_MATCHES_PROVIDER, "no response"));
         var schedule = schedule(Duration.ZERO);
 
         schedule.runIfDue();

@@ -26,7 +26,7 @@ final class Feed {
 
     private static final Logger log = LoggerFactory.getLogger(Feed.class);
 
-    /// After this time without updates an empty list is sent, which tells the gateway that the
+    /// After this time without updates an empty list is sent, which signals to the gateway that the
     /// connection is alive.
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 

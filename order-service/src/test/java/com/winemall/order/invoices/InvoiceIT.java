@@ -259,7 +259,7 @@ class InvoiceIT {
         var order = shop.delivered();
 
         awaitAsTimePasses().until(() -> status().values("orderId").contains(order.toString()));
-        assertThat(status().values("error")).contains("user-service does not answer");
+        assertThat(status().values("error")).contains("user-service does not respond");
         assertThat(shop.get(order, "/invoices").at("pending").asBoolean()).isTrue();
         assertThat(findingsAbout(order)).isEmpty();
 

@@ -57,7 +57,7 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
     @Override
     public Optional<Addressee> addressee(CustomerId id) {
         if (isUnavailable) {
-            throw new IllegalStateException("user-service does not answer");
+            throw new IllegalStateException("user-service does not respond");
         }
         return withId(id, "").map(it -> new Addressee(id, it.name(), Language.ENGLISH));
     }

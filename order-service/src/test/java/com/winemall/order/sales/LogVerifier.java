@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
 
-/// Runs the program with which customers check the admission log of a sale.
+/// Runs the verifier with which customers check the admission log of a sale.
 final class LogVerifier {
 
     private static final Path PROGRAM = Path.of("..", "docs", "reference", "VerifyAdmissions.java");
@@ -25,7 +25,7 @@ final class LogVerifier {
     private final String sale;
     private final Path keys;
 
-    /// Compiles the program once: started from its source, each run would take seconds.
+    /// Compiles the verifier once: started from its source, each run would take seconds.
     ///
     /// @param keys as the service publishes them
     LogVerifier(Path directory, SaleId sale, String keys) throws IOException {

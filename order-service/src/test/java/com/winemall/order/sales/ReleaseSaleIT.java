@@ -843,7 +843,7 @@ class ReleaseSaleIT {
         var sale = merchant.opened(plan().quantity(2).withWaitlist());
         var guest = newGuest();
         var late = newGuest();
-        var entry = enter(sale, guest.withKey("lost answer"));
+        var entry = enter(sale, guest.withKey("lost response"));
         enter(sale, newGuest()).expect(201);
         enter(sale, late).expect(202);
         assertThat(visitor.get("/api/sales/" + sale + "/admissions").code())
@@ -854,7 +854,7 @@ class ReleaseSaleIT {
         assertThat(closed.text("status")).isEqualTo("CLOSED");
         assertThat(enter(sale, newGuest().withKey("too late")).code()).isEqualTo("SALE_CLOSED");
         assertThat(enter(sale, guest).code()).isEqualTo("SALE_CLOSED");
-        assertThat(enter(sale, guest.withKey("lost answer")).text("orderId"))
+        assertThat(enter(sale, guest.withKey("lost response")).text("orderId"))
                 .isEqualTo(entry.text("orderId"));
         merchant.awaitStored(sale, "SETTLED");
         assertThat(me(sale, late).code()).isEqualTo("ENTRY_NOT_FOUND");
@@ -1548,7 +1548,7 @@ class ReleaseSaleIT {
         return guest.post("/api/sales/" + sale + "/entries", "{\"quantity\":" + quantity + "}");
     }
 
-    /// Repeats the request after a 503: on a busy machine an admission may take a while to be
+    /// Retries the request after a 503: on a busy machine an admission may take a while to be
     /// written, and until then the same customer's next request has no response.
     private TestResponse enterUntilDecided(SaleId sale, Client guest) {
         return await().pollInSameThread()

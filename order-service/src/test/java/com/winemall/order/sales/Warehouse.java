@@ -65,7 +65,7 @@ final class Warehouse implements AutoCloseable {
         return received(EarmarkStock.class, sale).distinct().toList();
     }
 
-    /// Answers these commands once more.
+    /// Replies to these commands once more.
     void repeats(List<AllotStock> asked) {
         asked.forEach(this::reply);
     }

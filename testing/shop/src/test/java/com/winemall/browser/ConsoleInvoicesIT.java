@@ -68,7 +68,7 @@ class ConsoleInvoicesIT extends ConsoleTest {
                         "attempts",
                         3,
                         "error",
-                        "user-service did not answer",
+                        "user-service did not respond",
                         "nextAttemptAt",
                         now);
         stubResponse(
@@ -92,7 +92,7 @@ class ConsoleInvoicesIT extends ConsoleTest {
         assertThat(link("Invoices may be missing after a data loss")).isVisible();
         link("1 order is missing an invoice or a credit note").click();
 
-        assertThat(row("7F50 D1A6")).containsText("user-service did not answer");
+        assertThat(row("7F50 D1A6")).containsText("user-service did not respond");
         assertThat(page.getByText("on record before the loss is 2027-000041")).isVisible();
     }
 }

@@ -405,7 +405,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
                 merchant.planSale(
                         items, start, with(TERMS, Map.of("kind", "BALLOT", "ballot", times)));
         awaitAllWines(ballot);
-        // An entrant has to be told of the draw, so the ballot cannot merely be closed.
+        // An entrant has to be notified of the draw, so the ballot cannot merely be closed.
         merchant.afterTest(() ->
                 merchant.post(
                         ballot.path() + "/cancellation", Map.of("message", "The test is over.")));

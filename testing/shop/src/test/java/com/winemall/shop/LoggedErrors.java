@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/// Collects what the programs of this JVM log at the level `ERROR`, which would page an operator.
+/// Collects what the applications in this JVM log at the level `ERROR`, which would page an operator.
 /// `logback-test.xml` installs it.
 public final class LoggedErrors extends AppenderBase<ILoggingEvent> {
 

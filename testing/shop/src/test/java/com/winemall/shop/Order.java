@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/// An order as its customer sees it. Each method asks the shop again.
+/// An order as its customer sees it. Each method queries the shop again.
 public record Order(Shopper customer, String id) {
 
     public String path() {

@@ -39,7 +39,7 @@ final class Programs implements AutoCloseable {
     private final List<ApplicationContext> contexts = new CopyOnWriteArrayList<>();
     private final ServiceLauncher services;
 
-    /// Returns when all programs have started.
+    /// Returns when all applications have started.
     ///
     /// @throws IllegalStateException if a service does not start
     Programs() {
@@ -169,7 +169,7 @@ final class Programs implements AutoCloseable {
                 Clock.class,
                 () -> TestClock.RUNNING,
                 bean -> bean.setPrimary(true));
-        // The starter adds its defaults to each program that has it on the class path.
+        // The starter adds its defaults to each application that has it on the class path.
         context.getEnvironment().getPropertySources().remove("service-defaults.yaml");
     }
 

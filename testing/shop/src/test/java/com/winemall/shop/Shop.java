@@ -51,7 +51,7 @@ public final class Shop implements AutoCloseable {
         return programs.shopUrl();
     }
 
-    /// A client that repeats a request after its `Retry-After`, as the frontend does.
+    /// A client that retries a request after its `Retry-After`, as the frontend does.
     public MallClient gateway() {
         return gateway;
     }

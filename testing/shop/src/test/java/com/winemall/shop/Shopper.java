@@ -64,7 +64,7 @@ public final class Shopper {
         return order(wine, 1, Map.of("whenOutOfStock", "BACKORDER")).awaitStatus("BACKORDERED");
     }
 
-    /// Asks for one bottle of a release, an allocation or a ballot.
+    /// Requests one bottle of a release, an allocation or a ballot.
     public MallResponse enter(Sale sale) {
         return login.post(sale.path() + "/entries", Map.of());
     }
@@ -79,7 +79,7 @@ public final class Shopper {
         return orderWithId(entry.expect(200, 201).body().get("orderId").asString());
     }
 
-    /// Asks for a coupon of a campaign.
+    /// Requests a coupon of a campaign.
     public MallResponse claim(String campaign) {
         return login.post("/api/coupon-campaigns/" + campaign + "/claims", Map.of());
     }

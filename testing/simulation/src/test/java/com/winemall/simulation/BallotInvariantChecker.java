@@ -278,7 +278,7 @@ final class BallotInvariantChecker {
                         || sale.notices().stream()
                                 .filter(BallotInvariantChecker::isResult)
                                 .anyMatch(it -> it.customerId().equals(customer)),
-                customer + " was not told the result");
+                customer + " was not notified of the result");
     }
 
     private static boolean isResult(SaleNotice notice) {

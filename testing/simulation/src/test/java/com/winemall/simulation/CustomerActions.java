@@ -278,7 +278,7 @@ final class CustomerActions {
             notes.announced = notes.announced.plus(bottles);
         } else if (context.order().status().isDispatched() && context.order().replaces() == null) {
             context.log(
-                    "%s wants to give back %s of %s, and is refused.",
+                    "%s wants to return %s of %s, and is rejected.",
                     notes.customer, bottles, notes);
             context.invariants().withdrawalWasRejected(notes);
         }

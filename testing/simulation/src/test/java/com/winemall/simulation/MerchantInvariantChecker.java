@@ -407,7 +407,7 @@ final class MerchantInvariantChecker {
         requireTime(
                 notes.timeToAct(order(notes).status()),
                 Duration.ofDays(SimulatedShop.LAW.withdrawalDays()),
-                "The time to give back wine of %s is over.",
+                "The time to return wine of %s is over.",
                 notes);
     }
 
@@ -558,7 +558,7 @@ final class MerchantInvariantChecker {
                     shop.bookingsOf(notes).stream()
                             .anyMatch(it -> -it.amount() == refunded.amount()),
                     EMAILED,
-                    "An email tells of a refund of %,d for %s, which is not in the books.",
+                    "An email reports a refund of %,d for %s, which is not in the books.",
                     refunded.amount(),
                     notes);
             whatIsWithheldWasKept(notes, refunded);
@@ -628,7 +628,7 @@ final class MerchantInvariantChecker {
                 notes);
     }
 
-    /// Is called when staff have taken money at the counter, and have tried to hand the order over.
+    /// Is called when staff have taken money in the store, and have tried to hand the order over.
     void paidAtPickup(OrderNotes notes) {
         require(
                 order(notes).status() == OrderStatus.COLLECTED,

@@ -23,14 +23,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/// What customers know from their emails, and another program from its webhooks, has to agree with
+/// What customers know from their emails, and an integration from its webhooks, has to agree with
 /// the orders. The real rules of notification-service make both.
 final class NotificationInvariantChecker {
 
     private static final String REQUESTED =
             "The last request to pay that a customer was sent has the amount that is owed.";
     private static final String REPORTED =
-            "Every change that a program can see in an order has its webhook.";
+            "Every change that an integration can see in an order has its webhook.";
 
     private final SimulatedShop shop;
     private final Map<OrderId, Request> requests = new HashMap<>();
@@ -39,7 +39,7 @@ final class NotificationInvariantChecker {
     private final Set<String> emails = new HashSet<>();
     private final Set<UUID> webhooks = new HashSet<>();
 
-    /// The program reads an order whenever it gets a webhook about it.
+    /// The integration reads an order whenever it gets a webhook about it.
     private final Map<OrderId, List<?>> copies = new HashMap<>();
 
     NotificationInvariantChecker(SimulatedShop shop) {
@@ -81,14 +81,14 @@ final class NotificationInvariantChecker {
         for (var notes : shop.notes()) {
             var order = shop.orders.get(notes.id);
             theRequestIsTrue(notes, order);
-            // A program learns of a new order when the saga has decided about it.
+            // An integration is notified of a new order when the saga has decided about it.
             if (!order.status().isUndecided()) {
                 var copy = copies.get(notes.id);
                 var present = seenByProgram(notes.id);
                 require(
                         present.equals(copy),
                         REPORTED,
-                        "A program has read %s as%n%s, and it is%n%s.",
+                        "An integration has read %s as%n%s, and it is%n%s.",
                         notes,
                         copy,
                         present);

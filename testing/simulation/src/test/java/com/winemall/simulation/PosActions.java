@@ -74,7 +74,7 @@ final class PosActions {
                                                     first.play().accept(context);
                                                     if (context.story().size() > sentences) {
                                                         context.log(
-                                                                "The stock has not heard of that yet.");
+                                                                "The stock does not reflect that yet.");
                                                         atPos.accept(context);
                                                     }
                                                 })));

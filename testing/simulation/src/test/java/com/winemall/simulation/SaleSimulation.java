@@ -31,7 +31,7 @@ class SaleSimulation {
                 "deleted",
                 "written off",
                 "sold at the POS",
-                "given back");
+                "returned to stock");
     }
 
     @Test
@@ -54,7 +54,7 @@ class SaleSimulation {
                 "deleted",
                 "written off",
                 "sold at the POS",
-                "given back");
+                "returned to stock");
     }
 
     @Test
@@ -99,7 +99,7 @@ class SaleSimulation {
                 "deleted",
                 "written off",
                 "sold at the POS",
-                "given back");
+                "returned to stock");
     }
 
     private static void simulate(SaleKind kind, String... expected) {

@@ -86,7 +86,7 @@ final class SaleWorld {
     private int strangers;
     private boolean isClosedEarly;
 
-    /// The units that the merchant was told are written off.
+    /// The units that were reported to the merchant as written off.
     private final Map<ProductId, Integer> writtenOff = new HashMap<>();
 
     private final Map<ProductId, Integer> soldAtPos = new HashMap<>();
@@ -254,7 +254,7 @@ final class SaleWorld {
                 happened.add("sold at the POS");
             }
             if (item.current().shrinkage().returned() > 0) {
-                happened.add("given back");
+                happened.add("returned to stock");
             }
         }
         if (sale.current().deletedAt() != null) {
@@ -437,7 +437,7 @@ final class SaleWorld {
         boolean isRejected = new NewAllocationList(list).applyTo(locked, STAFF).isPresent();
         require(
                 !isRejected || locked.items().stream().allMatch(it -> it.effects().log().isEmpty()),
-                "a part of a refused list was stored");
+                "a part of a rejected list was stored");
     }
 
     private Following askForMore(SimulatedItem item) {
@@ -695,7 +695,7 @@ final class SaleWorld {
     private void nothingIsLost(SimulatedItem item) {
         int sold = unitsOf(item, orders.all()) + item.writtenOffInOrders();
         int kept = unitsOf(item, item.orders()) + item.writtenOffInOrders();
-        require(item.unitsInOrders() == kept, "the sale counts units that its orders gave back");
+        require(item.unitsInOrders() == kept, "the sale counts units that its orders released");
         require(stock.held(item.wine()) == 0, stock.held(item.wine()) + " units are still held");
         require(
                 stock.gone(item.wine()) == sold + lost(item),
@@ -720,7 +720,7 @@ final class SaleWorld {
                         order.id() + " has outlived its cancelled sale");
                 require(
                         notified.contains(order.customerId()),
-                        order.customerId() + " was not told");
+                        order.customerId() + " was not notified");
             }
         }
     }
@@ -748,7 +748,7 @@ final class SaleWorld {
                             || share.removed()
                             || (isClosedEarly && notified == 0)
                             || notified == share.quantity(),
-                    share + " was told " + notified);
+                    share + " was notified: " + notified);
         }
     }
 

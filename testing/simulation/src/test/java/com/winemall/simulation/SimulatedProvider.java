@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The payment provider, with one intent for each order. Requests and responses may be lost or
-/// late, and it may be slow or down. It repeats its response to the same key; a refund with another
+/// late, and it may be slow or down. It replays its response to the same key; a refund with another
 /// name moves the money again.
 final class SimulatedProvider {
 
@@ -104,7 +104,7 @@ final class SimulatedProvider {
                 latency.plus(delay),
                 () -> {
                     var response = serve(request);
-                    network.log("provider answers", response);
+                    network.log("provider responds", response);
                     if (!network.happens(8)) {
                         network.after(network.some(30), () -> first.accept(response));
                     }

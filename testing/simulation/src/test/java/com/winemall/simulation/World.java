@@ -135,7 +135,7 @@ final class World {
     private final boolean usesDiscountCode;
     private final Map<OrderId, Integer> orderedUnits = new HashMap<>();
 
-    /// Their customers were told that they are cancelled.
+    /// Their customers were notified that they are cancelled.
     private final Set<OrderId> cancelled = new HashSet<>();
 
     /// The money that staff have received for each order, less what they have paid back.
@@ -563,7 +563,7 @@ final class World {
             require(
                     outcomes.timesRefunded(id) == orders.refundsOf(id).size(),
                     id,
-                    "was told so often it is refunded: " + outcomes.timesRefunded(id));
+                    "refund notifications: " + outcomes.timesRefunded(id));
         }
         if (!isQuiet()) {
             throw new Violation("a polling job still has work");
@@ -608,11 +608,11 @@ final class World {
         require(
                 outcomes.timesPaid(id) == 1,
                 id,
-                "was told so often it is paid: " + outcomes.timesPaid(id));
+                "payment notifications: " + outcomes.timesPaid(id));
         require(
                 outcomes.reasonsOf(id).isEmpty(),
                 id,
-                "was told it ended: " + outcomes.reasonsOf(id));
+                "was notified that it ended: " + outcomes.reasonsOf(id));
     }
 
     /// Each bottle costs its share of the wines' price, give or take a won. The delivery costs the
@@ -661,7 +661,7 @@ final class World {
         require(
                 crossedThePos || outcomes.reasonsOf(id).equals(Set.of(order.reason())),
                 id,
-                "ended because of " + order.reason() + " and was told " + outcomes.reasonsOf(id));
+                "ended because of " + order.reason() + " and was notified of " + outcomes.reasonsOf(id));
     }
 
     static void require(boolean condition, OrderId order, String otherwise) {

@@ -493,7 +493,7 @@ class FailoverIT {
         return order;
     }
 
-    /// Closes the release, and checks a receipt against its log with the program for customers.
+    /// Closes the release, and checks a receipt against its log with the verifier for customers.
     private String verify(String release, String receipt, Path files) throws IOException {
         operator.post("/api/sales/" + release + "/close", Map.of());
         soon().untilAsserted(() ->

@@ -42,7 +42,7 @@ import tools.jackson.databind.JsonNode;
 /// (SIGKILL) and started again. Every confirmed admission has to be kept, no others may exist, and
 /// the audits have to hold.
 ///
-/// One case runs by default. `-Dmall.all=true` runs all of them, and `-Dmall.crowd=5000` sets the
+/// One case runs by default. `-Dmall.all=true` runs all of them, and `-Dmall.customers=5000` sets the
 /// number of customers.
 @Tag("nightly")
 class FlashSaleKillIT {

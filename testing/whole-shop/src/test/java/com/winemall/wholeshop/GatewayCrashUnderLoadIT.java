@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Thousands of open pages on two gateways and two instances of order-service. One gateway is
 /// killed ten seconds before the start. Two cores carry these nine processes and 2,000 pages; on a
-/// larger machine, try `-Dmall.pages=10000`.
+/// larger machine, try `-Dmall.buyers=10000`.
 @Tag("nightly")
 @Tag("load")
 class GatewayCrashUnderLoadIT {

@@ -45,7 +45,7 @@ import tools.jackson.databind.JsonNode;
 /// Groups of components are killed during orders, one group after the other, and the one process
 /// during payments. `-Dmall.all=true` also kills groups during payments, and each component alone.
 /// With several instances of each service (see [MallExtension]) the first one is killed. Skipped if
-/// another program, such as a running mall, uses the mall's ports.
+/// another process, such as a running mall, uses the mall's ports.
 abstract class KillsUnderLoad {
 
     private static final int CUSTOMERS = 50;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /// Starts the mall for the first test of this JVM that needs it, and stops it after the last. Such
-/// tests are skipped if another program uses the mall's ports.
+/// tests are skipped if another process uses the mall's ports.
 ///
 /// Tests tagged [#ONE_PROCESS] get all services in one process, others each service in its own.
 /// `-Dmall.instances=2` starts two instances of each service.
@@ -128,7 +128,7 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         eventually().untilAsserted(() -> assertThat(brokenRules()).isEmpty());
     }
 
-    /// Skips the test if another program uses a port of these components.
+    /// Skips the test if another process uses a port of these components.
     static void assumeFreePorts(Components components) {
         for (var component : components.all()) {
             for (int port : component.ports()) {

@@ -53,8 +53,8 @@ class ProofOfWorkService implements RetentionPolicyProvider {
     }
 
     /// @param proof ALTCHA's payload: the solved challenge as JSON in base64
-    /// @return what the caller has to [#spend]; empty if the shop asks for no proof
-    /// @throws ProblemException `PROOF_REQUIRED` with a new `challenge`, if the shop asks for a
+    /// @return what the caller has to [#spend]; empty if the shop requires no proof
+    /// @throws ProblemException `PROOF_REQUIRED` with a new `challenge`, if the shop requires a
     ///   proof and it is missing or invalid
     Optional<Solution> require(EmailAddress email, @Nullable String proof) {
         if (settings.proofOfWork() == 0) {

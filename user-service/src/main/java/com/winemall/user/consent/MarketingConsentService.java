@@ -45,7 +45,7 @@ public class MarketingConsentService {
         this.clock = clock;
     }
 
-    /// Does nothing if the user already has what is asked for. A first opt-out is stored all the
+    /// Does nothing if the user already has what is requested. A first opt-out is stored all the
     /// same, so that no file can bring an older consent. A box that is left empty at the sign-up is
     /// no opt-out.
     ///

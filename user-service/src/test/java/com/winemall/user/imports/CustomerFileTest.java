@@ -83,7 +83,7 @@ class CustomerFileTest {
                 '702,Léa,Exemple,s2@example.com,yes,,1 rue de l'Exemple,,Lyon,,FR,'69002,,,no,26.50,2,,no,
                 """;
 
-        assertThat(decisions(file)).containsExactly("refuses", "agrees", "agrees");
+        assertThat(decisions(file)).containsExactly("opts out", "agrees", "agrees");
         assertThat(remarks()).isEmpty();
         assertThat(read(file, UTF_8)).extracting(CustomerRow::consentAt).containsOnlyNulls();
         assertThat(remarks()).containsOnly(Remark.CONSENT_WITHOUT_DATE);
@@ -145,7 +145,7 @@ class CustomerFileTest {
     void an_opt_out_in_any_column_wins_over_the_date_of_a_consent(String titles, String cells) {
         var file = "Email,OPTIN_TIME,%s\nmina@example.com,2024-03-01,%s".formatted(titles, cells);
 
-        assertThat(decisions(file)).containsExactly("refuses");
+        assertThat(decisions(file)).containsExactly("opts out");
     }
 
     @Test
@@ -158,7 +158,7 @@ class CustomerFileTest {
                 sora@example.com,Sora,Example,1,2024-03-01 09:00:00,,,,,,2025-01-01 10:00:00,3,c,,
                 """;
 
-        assertThat(decisions(file)).containsExactly("agrees", "refuses", "refuses");
+        assertThat(decisions(file)).containsExactly("agrees", "opts out", "opts out");
     }
 
     @Test
@@ -172,7 +172,7 @@ class CustomerFileTest {
                 noa@example.com,01D,Noa,Example,NEVER_SUBSCRIBED,,,
                 """;
 
-        assertThat(decisions(file)).containsExactly("agrees", "refuses", "refuses", "neither");
+        assertThat(decisions(file)).containsExactly("agrees", "opts out", "opts out", "neither");
         assertThat(remarks()).isEmpty();
     }
 
@@ -192,7 +192,7 @@ class CustomerFileTest {
                 """;
 
         assertThat(decisions(customers)).containsExactly("neither");
-        assertThat(decisions(subscribers)).containsExactly("agrees", "refuses", "neither");
+        assertThat(decisions(subscribers)).containsExactly("agrees", "opts out", "neither");
         assertThat(remarks()).isEmpty();
     }
 
@@ -217,7 +217,7 @@ class CustomerFileTest {
     void a_circle_agrees_and_a_cross_opts_out_like_their_words(String yes, String no) {
         var file = "Email,Newsletter\nmina@example.com,%s\njun@example.com,%s".formatted(yes, no);
 
-        assertThat(decisions(file)).containsExactly("agrees", "refuses");
+        assertThat(decisions(file)).containsExactly("agrees", "opts out");
         assertThat(remarks()).isEmpty();
     }
 
@@ -225,7 +225,7 @@ class CustomerFileTest {
     void a_cross_among_the_unsubscribed_may_be_a_tick_and_so_opts_out() {
         var file = "Email,Newsletter,Unsubscribed\nmina@example.com,yes,X\njun@example.com,yes,no";
 
-        assertThat(decisions(file)).containsExactly("refuses", "agrees");
+        assertThat(decisions(file)).containsExactly("opts out", "agrees");
     }
 
     @Test
@@ -233,7 +233,7 @@ class CustomerFileTest {
         var file = "Email,Newsletter\nmina@example.com,no\njun@example.com,unsubscribed";
 
         assertThat(decisions(file, new ColumnChoice(1, "email:1")))
-                .containsExactly("neither", "refuses");
+                .containsExactly("neither", "opts out");
     }
 
     @ParameterizedTest
@@ -285,7 +285,7 @@ class CustomerFileTest {
                         CustomerFile.LAYOUT, SpreadsheetReader.read(file.getBytes(UTF_8)), choice);
         var rows = new CustomerFile(SEOUL, NOW, statement, report).read(mapped);
         return rows.stream()
-                .map(it -> it.consentAt() != null ? "agrees" : it.optsOut() ? "refuses" : "neither")
+                .map(it -> it.consentAt() != null ? "agrees" : it.optsOut() ? "opts out" : "neither")
                 .toList();
     }
 

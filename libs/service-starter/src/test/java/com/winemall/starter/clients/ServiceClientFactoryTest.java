@@ -91,7 +91,7 @@ class ServiceClientFactoryTest {
         assertThat(second.requests()).isEmpty();
     }
 
-    /// In the all-in-one program, each service has a context class loader that defines no classes.
+    /// In the all-in-one process, each service has a context class loader that defines no classes.
     @Test
     void a_client_is_defined_by_the_class_loader_of_its_interface() {
         var thread = Thread.currentThread();

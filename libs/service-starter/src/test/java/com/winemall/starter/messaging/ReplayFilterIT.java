@@ -143,7 +143,7 @@ class ReplayFilterIT {
         @Override
         public void onMessage(List<ConsumerRecord<String, byte[]>> poll) {
             if (isFailing) {
-                throw new IllegalStateException("the answers were not sent");
+                throw new IllegalStateException("the responses were not sent");
             }
             poll.forEach(record -> handled.add(record.offset()));
         }

@@ -296,14 +296,14 @@ class ProblemsIT {
             @LocalServerPort int port, @Autowired MeterRegistry meters, CapturedOutput output)
             throws IOException {
         try (var connection = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            var request = "GET /open/long-answer HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            var request = "GET /open/long-response HTTP/1.1\r\nHost: localhost\r\n\r\n";
             connection.getOutputStream().write(request.getBytes(US_ASCII));
             assertThat(connection.getInputStream().readNBytes(12))
                     .asString(US_ASCII)
                     .isEqualTo("HTTP/1.1 200");
         }
 
-        var ended = meters.find("http.server.requests").tag("uri", "/open/long-answer");
+        var ended = meters.find("http.server.requests").tag("uri", "/open/long-response");
         await().until(() -> ended.timer() != null);
         assertThat(output).doesNotContain("request failed");
     }

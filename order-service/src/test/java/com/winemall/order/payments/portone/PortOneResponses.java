@@ -12,7 +12,7 @@ import kotlinx.serialization.KSerializer;
 import kotlinx.serialization.json.Json;
 import kotlinx.serialization.json.JsonKt;
 
-/// Answers of PortOne, each read by the types of its official client, `io.portone:server-sdk`
+/// Responses of PortOne, each read by the types of its official client, `io.portone:server-sdk`
 /// 0.24.0, before a test uses it. Those reject a response that lacks a field.
 final class PortOneResponses {
 

@@ -37,12 +37,12 @@ abstract class Journey {
         return shop.ledger().captured() - before.captured();
     }
 
-    /// Waits until the payment provider has given back this much during this journey, in won.
+    /// Waits until the payment provider has refunded this much during this journey, in won.
     void awaitRefund(long amount) {
         eventually().untilAsserted(() -> assertThat(refunded()).isEqualTo(amount));
     }
 
-    /// The money that the payment provider has given back during this journey, in won.
+    /// The money that the payment provider has refunded during this journey, in won.
     long refunded() {
         return shop.ledger().refunded() - before.refunded();
     }

@@ -181,7 +181,7 @@ public final class ComponentStarter {
         }
     }
 
-    /// @throws CommandFailedException if another program listens on the port of a component that
+    /// @throws CommandFailedException if another process listens on the port of a component that
     ///   does not run
     static void requireFreePorts(List<Component> components) {
         List<String> problems = new ArrayList<>();

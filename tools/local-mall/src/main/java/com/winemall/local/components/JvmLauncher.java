@@ -242,7 +242,7 @@ final class JvmLauncher {
         return options;
     }
 
-    /// Returns the options with which an image would start this program on this machine.
+    /// Returns the options with which an image would start this application on this machine.
     static List<String> optionsOfImage(Path project, String program) {
         var script = project.resolve("deploy/images/jvm-options").toAbsolutePath().normalize();
         try {

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
-/// The classes that a program loads, parsed and linked once for all its later starts (class data
+/// The classes that an application loads, parsed and linked once for all its later starts (class data
 /// sharing). A start without a cache lists its classes, and the cache is made from that list.
 final class StartCache {
 
@@ -50,7 +50,7 @@ final class StartCache {
         return List.of("-XX:DumpLoadedClassList=" + directory.resolve("%p" + LIST));
     }
 
-    /// Synchronized, because two processes of one program may be started at the same time.
+    /// Synchronized, because two processes of one application may be started at the same time.
     private static synchronized void replaceOlderCaches(Path all, Path current) {
         if (Files.notExists(current)) {
             MallHome.deleteRecursively(all);

@@ -26,7 +26,7 @@ final class FaultInjector {
     private static final Duration SLOW = Duration.ofMinutes(1);
     private static final Duration NORMAL = Duration.ofSeconds(2);
 
-    /// Stops a process and lets it go on, even if this program is killed meanwhile.
+    /// Stops a process and resumes it, even if this JVM is killed meanwhile.
     private static final String CUT_OFF =
             "trap 'kill -CONT $0' EXIT; trap exit HUP INT TERM; kill -STOP $0; sleep 30";
 

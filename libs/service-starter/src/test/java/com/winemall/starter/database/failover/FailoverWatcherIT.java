@@ -99,7 +99,7 @@ class FailoverWatcherIT {
             jdbc.sql("insert into sold values ('new')").update();
 
             System.out.printf(
-                    "writing again %d ms after a primary that still answers was replaced%n",
+                    "writing again %d ms after a primary that still responds was replaced%n",
                     since(began).toMillis());
             assertThat(since(began)).isLessThan(TARGET);
             assertThat(toNewPrimary.isValid(30)).isTrue();

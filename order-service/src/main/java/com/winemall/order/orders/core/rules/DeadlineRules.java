@@ -128,7 +128,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// Sets the later deadline that staff have chosen. Other customers who wait for the wine do not
     /// prevent it.
     ///
-    /// @return [Outcome.Unanswered] if a request is sent to product-service
+    /// @return [Outcome.ReplyPending] if a request is sent to product-service
     public Outcome extendTo(Instant later) {
         boolean isReady = order.status() == OrderStatus.READY;
         if (!isReady && (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now))) {

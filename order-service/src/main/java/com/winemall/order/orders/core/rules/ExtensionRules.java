@@ -26,7 +26,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
     /// skew, and for committing the stock after the payment.
     static final Duration HOLD_MARGIN = Duration.ofMinutes(1);
 
-    /// @return [Outcome.Unanswered] if the request is sent to product-service
+    /// @return [Outcome.ReplyPending] if the request is sent to product-service
     public Outcome request() {
         if (order.status() != OrderStatus.NOTPAYED
                 || order.isOverdue(batch.now)

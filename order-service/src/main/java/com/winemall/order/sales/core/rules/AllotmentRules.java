@@ -269,7 +269,7 @@ public record AllotmentRules(LockedSale sale) {
                 sale.shrinkage.reason());
     }
 
-    /// Repeats what was written off, so that it does not go on sale if this command arrives first.
+    /// Restates what was written off, so that it does not go on sale if this command arrives first.
     AllotmentCommand returnAllotment() {
         return new ReturnAllotment(
                 new CommandId(sale.id + "/return"),

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Turns the wins of a ballot into orders, and gives units that come back to the next lots. Each
+/// Turns the wins of a ballot into orders, and reallocates released units to the next lots. Each
 /// lot gets one order at most, and keeps its place until enough units are free for it.
 final class BallotOrderAllocator {
 

@@ -30,7 +30,7 @@ class ExtensionRulesTest {
     void the_deadline_moves_once_when_the_stock_is_held_for_longer() {
         var command = command();
         assertThat(it.order.paymentDueAt()).isEqualTo(DUE);
-        assertThat(command()).as("repeated while it is not answered").isEqualTo(command);
+        assertThat(command()).as("resent until there is a reply").isEqualTo(command);
 
         assertThat(reply(grant(command))).isTrue();
 
