@@ -202,8 +202,8 @@ class PlantedFaultsTest {
                                 it.the("KafkaTopic", "order.invoices")
                                         .object("/metadata")
                                         .put("name", "order.invoice"),
-                        "KafkaTopic/order.invoices is missing",
-                        "KafkaTopic/order.invoice is unused"),
+                        "KafkaTopic/order.invoice is unused",
+                        "KafkaTopic/order.invoices is missing"),
                 fault(
                         "a topic that goes with its broker",
                         OPERATORS,

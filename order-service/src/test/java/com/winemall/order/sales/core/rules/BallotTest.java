@@ -180,7 +180,7 @@ class BallotTest {
         lapse(0);
 
         var line =
-                "{'at':'%s','sale':'%s','productId':'%s','place':1,'person':'%s','units':1,'previous':'%s'}";
+                "{'at':'%s','event':'%s','productId':'%s','place':1,'person':'%s','units':1,'previous':'%s'}";
         assertThat(tables.outcomes)
                 .containsExactly(
                         json(
