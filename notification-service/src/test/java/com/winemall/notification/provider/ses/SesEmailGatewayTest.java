@@ -155,7 +155,7 @@ class SesEmailGatewayTest {
         "400, LimitExceededException",
         "400, SendingPausedException",
         "400, AccountSuspendedException",
-        "400, EmailFromDomainNotVerifiedException",
+        "400, MailFromDomainNotVerifiedException",
         "403, ExpiredTokenException",
         "404, NotFoundException",
         "500, InternalServiceErrorException",
