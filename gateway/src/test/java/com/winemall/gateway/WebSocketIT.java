@@ -51,7 +51,7 @@ class WebSocketIT {
     WebSocketIT(
             @LocalServerPort int port,
             MeterRegistry meters,
-            @Qualifier("pageConnectionRegistry") Lifecycle connections) {
+            @Qualifier("webSocketConnectionRegistry") Lifecycle connections) {
         this.port = port;
         this.meters = meters;
         this.connections = connections;

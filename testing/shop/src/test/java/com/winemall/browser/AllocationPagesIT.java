@@ -176,7 +176,7 @@ class AllocationPagesIT extends ShoppingTest {
                                 preview ->
                                         preview.get("rows")
                                                 .forEach(row ->
-                                                        ((ObjectNode) row).remove("fault"))));
+                                                        ((ObjectNode) row).remove("error"))));
         openAsAdministrator(console);
         button("Edit list").click();
         page.getByLabel("Or upload a file")

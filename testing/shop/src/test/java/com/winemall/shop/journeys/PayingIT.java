@@ -145,7 +145,7 @@ class PayingIT extends Journey {
                                                 .status())
                                 .isEqualTo(200));
         merchant.awaitStock(wine, available(0));
-        assertThat(statement.upload().get("known").asInt()).isEqualTo(2);
+        assertThat(statement.upload().get("duplicates").asInt()).isEqualTo(2);
     }
 
     @Test
