@@ -115,7 +115,7 @@ class Wine {
         return true;
       case "WRITTEN_OFF":
         return this.remove("writtenOff", units);
-      case "SOLD_AT_POS":
+      case "SOLD_AT_COUNTER":
         return this.remove("soldAtCounter", units);
       case "SHELVED":
         return (
@@ -210,7 +210,7 @@ class Wine {
       case "CLOSED":
         return reason !== "ENDED" || [...this.claims.values()].some(awaitsOrder) || this.hasTaker();
       default:
-        return ["REFUNDED", "WRITTEN_OFF", "SOLD_AT_POS"].includes(event);
+        return ["REFUNDED", "WRITTEN_OFF", "SOLD_AT_COUNTER"].includes(event);
     }
   }
 

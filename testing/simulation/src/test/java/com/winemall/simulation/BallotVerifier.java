@@ -193,7 +193,7 @@ final class BallotVerifier {
         boolean isWanted = isWanted(wine);
         switch (text("event")) {
             case "ADDED" -> wine.free += units;
-            case "WRITTEN_OFF", "SOLD_AT_POS" -> {
+            case "WRITTEN_OFF", "SOLD_AT_COUNTER" -> {
                 wine.free -= units;
                 interventions.add(line);
             }

@@ -81,7 +81,7 @@ class SaleSimulation {
                 "TAKEN_BACK",
                 "ADDED",
                 "WRITTEN_OFF",
-                "SOLD_AT_POS",
+                "SOLD_AT_COUNTER",
                 "CLOSED ENDED",
                 "CLOSED CALLED_OFF",
                 "SHELVED",

@@ -163,7 +163,7 @@ class SalesIT extends Journey {
         drawn.unpaid().awaitStatus("CANCELLED");
         report(till, drawn.wine(), 1);
 
-        assertThat(outcomesAfterPassingOn(drawn)).contains("SOLD_AT_POS");
+        assertThat(outcomesAfterPassingOn(drawn)).contains("SOLD_AT_COUNTER");
         merchant.awaitStock(drawn.wine(), available(0));
     }
 

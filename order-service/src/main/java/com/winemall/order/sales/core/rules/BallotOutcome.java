@@ -19,7 +19,7 @@ record BallotOutcome(Event event, int units, @Nullable By by, @Nullable String r
         TAKEN_BACK,
         ADDED,
         WRITTEN_OFF,
-        SOLD_AT_POS,
+        SOLD_AT_COUNTER,
         CLOSED,
         SHELVED;
 

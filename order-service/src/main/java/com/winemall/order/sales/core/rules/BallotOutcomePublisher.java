@@ -212,7 +212,7 @@ final class BallotOutcomePublisher {
         int units = isOver ? Math.max(0, left) : BallotOrderAllocator.unitsOf(item);
         write(item, Event.ADDED.of(units - left));
         write(item, Event.WRITTEN_OFF.of(writtenOff));
-        write(item, Event.SOLD_AT_POS.of(sold));
+        write(item, Event.SOLD_AT_COUNTER.of(sold));
         write(item, Event.SHELVED.of(left - units));
         if (isOver) {
             write(item, Event.CLOSED.of(0, item.cancellation == null ? "ENDED" : "CALLED_OFF"));

@@ -436,7 +436,7 @@ class BallotTest {
         assertThat(newOutcomes())
                 .containsSubsequence(
                         "WRITTEN_OFF 1",
-                        "SOLD_AT_POS 1",
+                        "SOLD_AT_COUNTER 1",
                         "TAKEN_BACK #3 1",
                         "TAKEN_BACK #2 1",
                         "ORDERED #2 2")
