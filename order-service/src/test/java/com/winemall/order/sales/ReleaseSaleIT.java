@@ -858,7 +858,7 @@ class ReleaseSaleIT {
                 .isEqualTo(entry.text("orderId"));
         merchant.awaitStored(sale, "SETTLED");
         assertThat(me(sale, late).code()).isEqualTo("ENTRY_NOT_FOUND");
-        var joined = (WaitlistJoined) notices.await(it -> it.customerId().equals(late.id()));
+        var joined = (WaitlistJoined) notices.await(it -> it instanceof WaitlistJoined && it.customerId().equals(late.id()));
         assertThat(joined.position()).isEqualTo(1);
         var unserved =
                 notices.await(

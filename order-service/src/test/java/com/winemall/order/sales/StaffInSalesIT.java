@@ -110,7 +110,7 @@ class StaffInSalesIT {
         enter(ballot, shop.customer).expect(202);
         var exclusion = exclusion(ballot, shop.customer);
 
-        assertThat(shop.admin.put(exclusion, "").invalidField()).isEqualTo("reason");
+        assertThat(shop.admin.put(exclusion, "").invalidField()).isEqualTo("body");
         assertThat(shop.admin.put(exclusion, "{\"reason\":\" \"}").invalidField())
                 .isEqualTo("reason");
         shop.admin.put(exclusion, REASON).expect(204);
