@@ -36,13 +36,13 @@ public class EmailRepository {
         this.clock = clock;
     }
 
-    /// Returns the id for an email that is about to be [written][#write].
+    /// Returns the id for an email that is about to be [enqueued][#write].
     public EmailId newId() {
         return new EmailId(ids.next());
     }
 
-    /// Writes emails in the transaction that makes their cause known, once for each kind, cause and
-    /// addressee. Rows are inserted in the order of their causes: instances that get the same
+    /// Enqueues emails in the transaction that makes their cause known, once for each kind, cause
+    /// and addressee. Rows are inserted in the order of their causes: instances that get the same
     /// messages in a rebalance cannot deadlock. Their due times are a microsecond apart, so that
     /// they are also claimed in that order.
     ///

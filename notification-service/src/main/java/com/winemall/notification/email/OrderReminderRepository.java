@@ -27,8 +27,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Withdraws, postpones and corrects the emails that ask a customer to pay or to collect an order,
-/// while they wait. The caller has locked the orders with [EmailLockRepository#lockOrders].
+/// Cancels (status WITHDRAWN), postpones and corrects the unsent emails that ask a customer to pay
+/// or to collect an order. The caller has locked the orders with [EmailLockRepository#lockOrders].
 @Repository
 public class OrderReminderRepository implements RetentionPolicyProvider {
 
@@ -46,11 +46,11 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Withdraws the reminders and the requests to pay about these causes, such as paid orders. The
-    /// causes are stored: an email about one of them that is written later is withdrawn, too, since
+    /// Cancels the reminders and payment requests with these causes, such as paid orders. The
+    /// causes are stored as *settled*: such an email that is enqueued later is cancelled too, since
     /// the messages arrive over two topics in any order.
     ///
-    /// @return how many were withdrawn
+    /// @return how many were cancelled
     public int settle(Set<String> causes) {
         if (causes.isEmpty()) {
             return 0;
@@ -73,7 +73,8 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    /// Undoes [#settle] for orders that lack money again, so that they can get a new reminder.
+    /// Undoes [#settle] for orders that have a balance due again, so that they can get a new
+    /// reminder.
     public void unsettle(Set<OrderId> orders) {
         if (orders.isEmpty()) {
             return;
@@ -97,15 +98,15 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .formatted(endsWithCause(email, sentCount), email);
     }
 
-    /// Settling a cause withdraws its reminders, and the requests to pay that were never sent. All
+    /// Settling a cause cancels its reminders, and the payment requests that were never sent. All
     /// arguments are SQL.
     private static String endsWithCause(String email, String sentCount) {
         return "(%s.expires_at is not null or %s.kind in (%s) and %s = 0)"
                 .formatted(email, email, REQUESTS_TO_PAY, sentCount);
     }
 
-    /// Withdraws the unsent emails that ask to pay these orders online. Unlike [#settle], this
-    /// leaves room for the reminder of an offline payment.
+    /// Cancels the unsent emails that ask to pay these orders online. Unlike [#settle], this leaves
+    /// room for the reminder of an offline payment.
     public void withdrawRequestsToPay(Collection<OrderId> orders) {
         if (orders.isEmpty()) {
             return;

@@ -33,8 +33,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Emails about orders that are paid, sent, collected or refunded, and to the merchant about
-/// payments that need a decision.
+/// Enqueues emails to customers about orders that are paid, shipped, collected or refunded, and to
+/// the merchant about payments that need a decision. It also cancels the unsent payment requests
+/// and reminders that an event makes obsolete.
+///
+/// An email's *cause* is its deduplication key, usually the order ID. Emails are cancelled by it.
 @Component
 class OrderProgressListener extends EmailListener<OrderEvent> {
 
@@ -109,8 +112,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                         .toList());
     }
 
-    /// Writes the customers' emails for events that never arrived, and makes up for what these
-    /// events do to reminders.
+    /// Enqueues the customers' emails for events that never arrived, and applies these events to
+    /// the reminders.
     void writeMissing(List<RepublishedEvent> republished) {
         var events = republished.stream().map(RepublishedEvent::event).toList();
         lockOrdersOf(events.stream());
@@ -122,7 +125,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
         reminders.extendPickups(only(OrderEvent.OrderReady.class, events));
     }
 
-    /// Money that moves also settles the order that receives it.
+    /// A payment that is moved to another order changes that order's emails too.
     private void lockOrdersOf(Stream<OrderEvent> events) {
         locks.lockOrders(
                 events.flatMap(event ->
@@ -131,8 +134,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                                 : Stream.of(event.orderId())));
     }
 
-    /// Only the last choice of each order gets a reminder. Its cause is the order itself, so that a
-    /// payment or the end of the order withdraws it.
+    /// Only the last payment method chosen for each order gets a reminder. Its cause is the order
+    /// itself, so that a payment or the end of the order cancels it.
     private void replaceReminders(List<OrderEvent.PaymentMethodChosen> choices) {
         var latest =
                 choices.stream()
@@ -192,7 +195,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                         .collect(Collectors.toSet()));
     }
 
-    /// Returns the orders that lack money after the last event that says whether they do.
+    /// Returns the orders that have a balance due after all these events.
     private static Set<OrderId> owing(List<OrderEvent> events) {
         Set<OrderId> owing = new HashSet<>();
         for (var event : events) {
@@ -206,7 +209,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     }
 
     static Stream<String> settled(OrderEvent event) {
-        // The new order has its money, so its customer must not be asked to pay it.
+        // The payment was moved to a new order, so its customer must not be asked to pay it.
         if (event instanceof OrderEvent.MoneyRecorded money && money.movedTo() != null) {
             return Stream.of(money.movedTo().toString());
         }
@@ -273,9 +276,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     }
 
     private boolean awaitsInvoice(OrderEvent.OrderPaid paid) {
-        return currentSettings.get().invoices().enabled()
-                && paid.total() > 0
-                && paid.again() == null;
+        boolean isFirstPayment = paid.again() == null;
+        return currentSettings.get().invoices().enabled() && paid.total() > 0 && isFirstPayment;
     }
 
     private static Optional<Instant> onlineDeadline(OrderEvent.PaymentRequestRevised request) {
@@ -295,8 +297,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                                 .map(it -> newOrder(emails.newId(), it, to.getKey())));
     }
 
-    /// The email about a pick-up waits like a reminder, so that the hand-over of an order that is
-    /// paid in the store withdraws it.
+    /// The staff email about a pick-up is delayed like a reminder, so that it is cancelled if the
+    /// order is paid in the store and collected right away.
     static Email newOrder(EmailId id, OrderEvent.OrderPaid paid, String to) {
         boolean isPickup = paid.purchase().storeName() != null;
         return new Email(

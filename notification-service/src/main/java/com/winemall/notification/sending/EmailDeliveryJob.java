@@ -23,13 +23,12 @@ import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
 import org.springframework.stereotype.Component;
 
-/// Sends the emails that are due: claims them, stores that the request to the provider starts,
-/// calls the provider, and stores the result.
+/// Sends the queued emails that are due. It claims each one, which leases it to this instance for a
+/// limited time. Then it renders the email, marks it as submitted, sends it, and stores the result.
 ///
-/// Neither SES nor SMTP has an idempotency key, or can tell whether an email was sent. So an email
-/// whose instance crashes during the request, or whose response is lost, becomes IN_DOUBT, and only
-/// an operator sends it again. An email whose instance crashes before the request is sent when its
-/// lease ends.
+/// Neither SES nor SMTP has an idempotency key, so delivery is at most once. After a crash or a
+/// lost response, a submitted email becomes IN_DOUBT, and only an operator resends it. One that was
+/// not submitted yet is retried when its lease expires.
 @Component
 class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
@@ -37,7 +36,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
     private static final Logger log = LoggerFactory.getLogger(EmailDeliveryJob.class);
 
-    /// Requests start at multiples of this, so that several share a commit.
+    /// Requests start at multiples of this, so that several share a group commit.
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final EmailClaimRepository emails;
@@ -105,7 +104,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         return emails.claim(max);
     }
 
-    /// The lease has the database's time, and [EmailClaimRepository#startSending] checks it.
+    /// The lease uses the database's clock, so [EmailClaimRepository#startSending] checks it.
     @Override
     protected boolean mayCall(Instant leaseEnd) {
         return true;
@@ -141,11 +140,12 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
     }
 
     private void send(ClaimedEmail email, RenderedEmail rendered) {
+        // The group commit skips a locked row, so the fallback waits for the lock.
         if (starts.commit(email) || emails.startSendingAlone(email)) {
             finish(email, rendered, metrics.timed(() -> gateway.send(rendered)));
         } else {
             logged(email, Level.WARN)
-                    .log("email claim expired before sending, or email was withdrawn");
+                    .log("email lease expired before sending, or email was cancelled");
         }
     }
 

@@ -60,12 +60,12 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
 /// The saga's state machine. Given a saga and a message, it returns the next state, the commands
-/// and outcomes to send, and the log entries. It is a pure function (no clock, randomness or I/O),
-/// and therefore thread-safe.
+/// and outcomes to send, and the log entries, which a [Transition] collects. It is a pure function
+/// (no clock, randomness or I/O), and therefore thread-safe.
 ///
 /// A rejected command triggers compensation of the earlier steps. A command that times out is
-/// retried with exponential backoff while the stock hold lasts. Compensations are retried until
-/// they succeed.
+/// retried with exponential backoff while the stock reservation lasts. Compensations are retried
+/// until they succeed.
 @Component
 public final class Decider {
 
@@ -165,8 +165,8 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// Cancels the order at any step, because its stock can no longer be committed. For a paid
-    /// order the message is stale: a repair has already assigned other units.
+    /// Cancels the order at any step, because its reserved units were sold in the store (point of
+    /// sale). For a paid order the message is stale: a repair has already assigned other units.
     private static Decision onStockTaken(Saga saga, Transition transition, StockTaken reply) {
         if (saga.cancellation() != null || saga.state() == SagaState.ORDER_PAID) {
             transition.log().addStale(reply);

@@ -28,6 +28,10 @@ import java.util.Objects;
 
 /// Defines the orchestrated saga that places an order: its steps and their compensating
 /// transactions. [Decider] executes the definition. Immutable and thread-safe.
+///
+/// Each [Stage] is either a [Step], which sends a command and waits for the reply, or a
+/// [Milestone], which publishes an outcome and waits for the order's next event. The coupon steps
+/// redeem the promo code that the customer entered at checkout.
 public final class PlaceOrderSaga {
 
     static final String CHECK_COUPON = "check-coupon";
@@ -50,8 +54,8 @@ public final class PlaceOrderSaga {
         return List.of(new SagaDefinition("place-order", 1, stages(), canceled));
     }
 
-    /// Whether the order has a coupon and may be backordered. Its coupon is checked first, so that
-    /// an invalid one fails fast instead of after days of waiting.
+    /// The coupon of an order that may be backordered is checked first, so that an invalid one
+    /// fails fast instead of after days of waiting.
     private static boolean mayWaitWithCoupon(OrderPlaced order) {
         return order.promoCode() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER;
     }
@@ -88,7 +92,8 @@ public final class PlaceOrderSaga {
                 order.lines(),
                 order.whenOutOfStock(),
                 order.saleId(),
-                // The start of a window is not known yet, so quiet hours may extend it.
+                // How long to reserve the stock, now or after a backorder. A long payment window is
+                // extended if it would end at night, so this allows for the longest extension.
                 times.holdFor(QuietHours.longest(order.paymentWindow())),
                 times.holdFor(QuietHours.longest(order.unattendedPaymentWindow())),
                 order.waitUntil());
@@ -122,6 +127,7 @@ public final class PlaceOrderSaga {
 
     private static OrderOutcome completed(Saga saga) {
         Reservation reservation = Objects.requireNonNull(saga.reservation());
+        var wonInBallot = saga.order().won();
         return new OrderCompleted(
                 saga.orderId(),
                 saga.version(),
@@ -135,7 +141,7 @@ public final class PlaceOrderSaga {
                 Objects.requireNonNull(saga.paymentDueAt()),
                 saga.promoCodeMinimum(),
                 saga.order().saleId(),
-                saga.order().won());
+                wonInBallot);
     }
 
     private static OrderOutcome stockCommitted(Saga saga) {

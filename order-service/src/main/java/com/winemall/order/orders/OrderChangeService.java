@@ -35,8 +35,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.function.SingletonSupplier;
 
-/// The one way to change orders: locks them, lets the rules of an [OrderBatch] decide, and stores
-/// and publishes the result. Joins the current transaction, if there is one.
+/// The one way to change orders: locks them, applies business rules to them in an [OrderBatch] (a
+/// unit of work), and stores and publishes the result. Joins the current transaction, if there is
+/// one.
 @Component
 @Transactional
 public class OrderChangeService {

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Starts a payment: sets the order to PAYING and authorises the money. Then the saga commits the
-/// stock, and [PaymentJob] captures the money, unless the provider has charged at once. Both later
-/// steps are driven by the database, so they happen even if this instance crashes.
+/// stock, and [PaymentJob] captures the money, unless the provider captures automatically. Both
+/// later steps are driven by the database, so they happen even if this instance crashes.
 @Component
 public class PayOrderHandler {
 
@@ -65,7 +65,7 @@ public class PayOrderHandler {
         this.bulkhead = bulkheads.bulkhead("payments");
     }
 
-    /// Handles a customer's own request, whose response waits a few seconds for the capture.
+    /// Handles the customer's HTTP request, whose response waits a few seconds for the capture.
     public Outcome handle(PayOrder command) {
         return handle(command, timeouts.payment());
     }

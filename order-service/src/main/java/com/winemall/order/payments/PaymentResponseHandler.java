@@ -41,7 +41,7 @@ class PaymentResponseHandler {
         if (!locked.payment().applyResponse(snapshot, response)) {
             log.atInfo()
                     .addKeyValue("orderId", snapshot.orderId())
-                    .addKeyValue("answer", response)
+                    .addKeyValue("response", response)
                     .log("stale payment result ignored");
             return Optional.empty();
         }
@@ -58,7 +58,7 @@ class PaymentResponseHandler {
                 .addKeyValue("orderId", snapshot.orderId())
                 .addKeyValue("attempt", snapshot.attempt())
                 .addKeyValue("status", snapshot.status())
-                .addKeyValue("answer", response)
+                .addKeyValue("response", response)
                 .log("payment result received");
         return Optional.of(locked.order());
     }

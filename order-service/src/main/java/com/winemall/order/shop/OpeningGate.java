@@ -6,8 +6,8 @@ import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import org.springframework.stereotype.Component;
 
-/// Keeps customers from ordering until the merchant has opened the shop. Staff can order before
-/// that, because the checklist ends with a trial order.
+/// Rejects customers' orders until the merchant has launched the shop. Staff can order before that,
+/// because the checklist ends with a trial order.
 @Component
 public class OpeningGate {
 

@@ -10,8 +10,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Reserves stock for all lines of an order or for none. Units come from general stock, or from the
-/// allotments of the order's offer.
+/// Reserves stock for all lines of an order or for none. A reservation consists of one [Hold] per
+/// line, which sets its units aside until it expires. Units come from general stock or, for an
+/// order in a sale such as a limited release, from the stock allotted to that sale.
 ///
 /// Not thread-safe. The decisions are made or validated under the stock's row locks, which prevents
 /// overselling (ADR 114).
@@ -67,9 +68,9 @@ final class ReservationRules {
         }
     }
 
-    /// A product that is off sale can still be ordered in a sale, and for allocation requests that
-    /// staff grant afterwards. Such requests are recognised by their agreed price, which other
-    /// orders do not have.
+    /// A product that is not for sale in the catalogue can still be ordered in a sale, and for
+    /// allocation requests that staff grant afterwards. Such requests are recognised by their
+    /// agreed price, which other orders do not have.
     private boolean isForSale(ReserveStock command, ProductId productId) {
         var stock = stocks.get(productId);
         return stock != null

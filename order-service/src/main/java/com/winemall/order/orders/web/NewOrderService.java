@@ -91,6 +91,7 @@ class NewOrderService {
             NewOrder body,
             Order order,
             ResponseEntity<OrderView> accepted) {
+        // Orders are rejected after a database has lost commits, until staff have checked it.
         dataLossGate.requireSelling();
         if (body.promoCode() != null) {
             dataLossGate.requireCoupons();

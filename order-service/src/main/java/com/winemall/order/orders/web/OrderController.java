@@ -36,7 +36,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /// The order endpoints. Placing an order starts its saga asynchronously. A client can wait for the
-/// outcome with `Prefer: wait` (RFC 7240), and retry safely with an `Idempotency-Key`.
+/// saga's outcome (stock reserved, backordered or rejected) with `Prefer: wait` (RFC 7240), and
+/// retry safely with an `Idempotency-Key`.
 @RestController
 @RequestMapping("/api/orders")
 class OrderController {
@@ -143,7 +144,7 @@ class OrderController {
         return builder.body(OrderView.of(order));
     }
 
-    /// A retry with `Prefer: wait` also waits for the saga's decision.
+    /// A retry with `Prefer: wait` also waits for the saga's outcome.
     private ResponseEntity<?> awaitDecision(ResponseEntity<?> replayed, Duration timeout) {
         var location = Objects.requireNonNull(replayed.getHeaders().getLocation()).getPath();
         var id = new OrderId(UUID.fromString(location.substring(location.lastIndexOf('/') + 1)));

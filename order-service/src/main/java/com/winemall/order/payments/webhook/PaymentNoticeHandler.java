@@ -103,10 +103,10 @@ class PaymentNoticeHandler {
         log.atInfo()
                 .addKeyValue("orderId", order.id())
                 .addKeyValue("outcome", outcome.getClass().getSimpleName())
-                .log("approved payment confirmed after the provider's report");
+                .log("approved payment confirmed after the provider's webhook");
         return switch (outcome) {
             case PayOrder.Outcome.Busy _ -> false;
-            // The provider's window may have charged the customer anyway. Unless an online payment
+            // The provider's pop-up may have charged the customer anyway. Unless an online payment
             // is in progress, the provider has to resend the webhook, which then finds the order
             // paid or ended.
             case PayOrder.Outcome.Rejection refusal ->

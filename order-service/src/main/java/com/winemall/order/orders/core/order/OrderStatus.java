@@ -19,7 +19,7 @@ public enum OrderStatus {
     TIMEOUT,
     CANCELLED;
 
-    /// Whether the saga is still deciding.
+    /// Whether the saga has yet to reserve the stock or reject the order.
     public boolean isUndecided() {
         return this == PENDING || this == BACKORDERED;
     }

@@ -111,7 +111,8 @@ public record Payment(
         return isOffline() && status == PaymentStatus.FAILED;
     }
 
-    /// Returns whether this attempt has no card, so it can only find money that the provider has.
+    /// Returns whether this attempt has no card, so it only checks whether the provider already has
+    /// the payment.
     public boolean isLookup() {
         return PaymentToken.NONE.equals(token);
     }

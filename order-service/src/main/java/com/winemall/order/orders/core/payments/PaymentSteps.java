@@ -33,10 +33,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends the provider requests for each payment step. They block and run outside any transaction;
 /// `PaymentRules.applyResponse` then applies the response. Idempotency keys make retries safe.
+///
+/// A [Charge] is one attempt to pay an order. An [Intent] (payment intent) is the provider's record
+/// of all attempts. An offline payment is made at pick-up or by bank transfer.
 public record PaymentSteps(
         PaymentProvider provider, Attempts payments, PaymentMode mode, InstantSource clock) {
 
-    /// Authorises a payment that has just started.
+    /// Authorises a payment that has just started. If the response is lost, it queries the
+    /// provider.
     public Authorization pay(Payment payment) {
         var response = authorize(payment);
         return response instanceof Unknown ? recover(payment) : response;
@@ -82,6 +86,7 @@ public record PaymentSteps(
             case AUTHORIZING -> payment.isFree() ? new Authorized(null) : recover(payment);
             case AUTHORIZED -> new StockPending();
             case CAPTURING -> capture(payment);
+            // The order has ended, so its payment is reversed.
             case RETURNING -> voidOrRefund(payment);
             case FAILED, CAPTURED, RETURNED ->
                     throw new IllegalStateException(
@@ -97,8 +102,9 @@ public record PaymentSteps(
         return release(offline, intent -> refundSecondPayment(offline, intent));
     }
 
-    /// The money was never revenue, so the order gets no refund of its own. It stays at the
-    /// provider if it is disputed or cannot be refunded.
+    /// Refunds an online payment for an order that was also paid offline. The money was never
+    /// revenue, so no refund is recorded on the order. It stays at the provider if it is disputed
+    /// or cannot be refunded.
     private ProviderResponse refundSecondPayment(Payment offline, Intent intent) {
         var name = "paid-twice-" + offline.attempt();
         long refundable = intent.atProvider();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// same response. An operation whose result is uncertain returns [Unknown]. Adapters must be
 /// thread-safe.
 ///
-/// Some providers authorise first and capture later. Others charge immediately and return
+/// Some providers authorise first and capture later. Others capture automatically and return
 /// [Charged], so there is nothing to capture and only a refund can reverse the payment.
 ///
 /// Amounts are in ISO 4217 minor units. An adapter converts them if its provider uses other units.
@@ -140,7 +140,7 @@ public interface PaymentProvider {
     /// @param reference the provider's own id of the payment
     record Authorized(@Nullable String reference) implements Authorization {}
 
-    /// The provider has charged the customer at once, so there is nothing to capture.
+    /// The provider authorised and captured the payment in one step (automatic capture).
     ///
     /// @param reference the provider's own id of the payment
     record Charged(@Nullable String reference) implements Authorization {}
@@ -170,6 +170,7 @@ public interface PaymentProvider {
     /// The authorisation is no longer valid.
     record CaptureRejected(String reason) implements Capture {}
 
+    /// The authorisation, if there was one, is voided, and the intent is closed.
     record Released() implements Release, ProviderResponse {}
 
     /// The money was captured before and has to be refunded.
@@ -323,6 +324,7 @@ public interface PaymentProvider {
 
     record BadSignature() implements ProviderNotification {}
 
+    /// The status of an [Intent].
     enum Money {
         NONE,
         AUTHORIZED,

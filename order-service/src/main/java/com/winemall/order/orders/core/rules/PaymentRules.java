@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 /// The payment state machine: authorise the payment, let the saga commit the stock, and only then
 /// capture. See [#confirmed] for late payments. Amounts are in minor units.
 ///
+/// A *box* is a combined shipment of one customer's orders, which share one delivery charge. An
+/// *offline* payment is made at pick-up or by bank transfer.
+///
 /// Not thread-safe, and valid only inside the transaction that holds the order's lock.
 public record PaymentRules(Order order, OrderBatch batch) {
 
@@ -89,7 +92,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         return Optional.empty();
     }
 
-    /// Records that the customer is opening the provider's payment window. The payment is in
+    /// Records that the customer is opening the provider's payment pop-up. The payment is in
     /// progress from now on, although this service only receives its result.
     public void windowOpened() {
         if (rejection(order, batch.settings.fulfilment(), batch.now).isEmpty()) {
@@ -123,7 +126,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// with the deadline, a cancellation or a second payment.
     ///
     /// @return the payment, leased for `PaymentSteps.pay`; empty if there is a [#rejection], or
-    ///   while another order of its box is being paid
+    ///   while another order of its combined shipment is being paid
     public Optional<Payment> start(PaymentToken token) {
         return rejection(order, batch.settings.fulfilment(), batch.now).isPresent()
                         || new BoxRules(order, batch).awaitsOtherPayment()
@@ -138,8 +141,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 : start(token);
     }
 
-    /// Rejects a charge above what the customer was shown. An added order's total can rise without
-    /// any action by the customer (ADR 60).
+    /// Rejects a charge above what the customer was shown. The total of an order in a combined
+    /// shipment can rise without any action by the customer (ADR 60).
     public static Optional<Rejection> totalIncreaseRejection(
             Order order, @Nullable Long shownTotal) {
         return shownTotal != null && order.total() > shownTotal
@@ -229,7 +232,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
         return true;
     }
 
-    /// A change of the order's box may have refunded a part since the amount was determined.
+    /// Returns the amount to refund when the order ends. In a combined shipment, a part may have
+    /// been refunded meanwhile, and the delivery charge of the remaining orders (`keptForBox`) is
+    /// withheld.
     private long lastRefund(Payment payment, long due) {
         return order.handover().boxId() == null || payment.capturedAt() == null
                 ? due
@@ -284,9 +289,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
     private boolean confirmed(long amount, @Nullable String reference, boolean isCaptured) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZING) {
-            // The payment began in time, so it counts however late its confirmation is. If the hold
-            // has expired meanwhile, the saga ends the order with STOCK_LOST, and the money is
-            // returned.
+            // The payment began in time, so it counts however late its confirmation is. If the
+            // stock reservation has expired meanwhile, the saga ends the order with STOCK_LOST, and
+            // the money is returned.
             new VatRules(order, batch).applyCurrentRate();
             batch.payments.put(
                     payment.authorized(reference, isCaptured ? batch.now : null, batch.now));
@@ -333,8 +338,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.payments.put(payment.postponed(retryAt, reason, batch.now));
     }
 
-    /// A customer who was at the provider at the deadline may retry, even if the polling job is
-    /// late.
+    /// A customer who was on the provider's page at the deadline may retry, even if the polling job
+    /// is late.
     private void declined(Payment payment, String reason) {
         if (order.grace().isAtProvider()) {
             new GraceRules(order, batch).startIfOverdue();
@@ -366,7 +371,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     private void captured(Payment payment) {
-        // A provider that charges at once had its payment booked with the authorisation.
+        // An automatic capture got its VAT rate with the authorisation.
         if (payment.capturedAt() == null) {
             new VatRules(order, batch).applyCurrentRate();
         }
@@ -375,7 +380,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.paid.add(order);
         batch.publish(OrderEvents.paid(order, batch.settings));
         new BillingRules(order, batch).repriceBox();
-        // Staff may have withdrawn an entry while the saga was committing the stock.
+        // Staff may have voided an offline payment entry while the saga was committing the stock.
         if (payment.isOffline() && new CorrectionRules(order, batch).reconcileBalance()) {
             new OfflinePaymentRules(order, batch).publishInstructions();
         }
@@ -395,7 +400,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         var payment = order.paymentDueAt() == null ? null : batch.payments.find(order);
         if (payment == null) {
             if (order.grace().isAtProvider()) {
-                // The provider's window may have charged the customer, and its webhook may be lost.
+                // The provider's pop-up may have charged the customer, and its webhook may be lost.
                 requestStep(
                         Payment.unsolicited(
                                 order.id(), order.total(), batch.settings.mode(), batch.now));

@@ -13,7 +13,8 @@ import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.BillingBasis;
 import java.util.Objects;
 
-/// Applies the saga's outcomes to an order.
+/// Applies the saga's outcomes to an order. An outcome is the event in which the orchestrator
+/// reports that the stock is backordered, reserved (`OrderCompleted`), committed or released.
 record SagaOutcomeRules(Order order, OrderBatch batch) {
 
     /// Applies a saga outcome as an idempotent consumer: duplicate and stale outcomes are detected
@@ -30,7 +31,8 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
         switch (outcome) {
             case OrderBackordered awaiting when isAwaited -> backordered(awaiting);
             case OrderCompleted completed when isAwaited -> completed(completed);
-            // The saga replies to a reopened order's next payment with the same outcome.
+            // An order is reopened when staff void its offline payment. The saga replies to its
+            // next payment with the same outcome.
             case OrderStockCommitted committed when order.offline().isReopened() -> {
                 if (order.status() == OrderStatus.PAYING
                         && committed.version() >= order.sagaVersion()) {
