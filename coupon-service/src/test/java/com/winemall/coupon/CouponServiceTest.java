@@ -41,11 +41,11 @@ public @interface CouponServiceTest {
         @Bean
         @Primary
         FirstComeLimits limitsOfTests() {
-            var usual = FirstComeLimits.DEFAULT;
+            var defaults = FirstComeLimits.DEFAULT;
             return new FirstComeLimits(
-                    usual.batchMax(),
+                    defaults.batchMax(),
                     Duration.ofSeconds(10),
-                    usual.reconcileInterval(),
+                    defaults.reconcileInterval(),
                     Duration.ofMillis(500));
         }
     }

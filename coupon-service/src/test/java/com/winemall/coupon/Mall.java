@@ -106,7 +106,7 @@ public class Mall {
         return api().as(customer).delete("/api/coupons/" + code);
     }
 
-    public JsonNode look(CampaignId campaign) {
+    public JsonNode getCampaign(CampaignId campaign) {
         return api().get(path(campaign)).body();
     }
 

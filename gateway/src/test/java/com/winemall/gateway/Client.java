@@ -22,7 +22,7 @@ final class Client {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final HttpClient HTTP = http("127.0.0.1");
-    private static final HttpClient FAR_AWAY = http("127.0.0.77");
+    private static final HttpClient REMOTE = http("127.0.0.77");
 
     private final int port;
     private final String address;
@@ -44,7 +44,7 @@ final class Client {
 
     /// A direct client that sends `X-Forwarded-For` with this address.
     static Client claimingToCallFor(int port, String address) {
-        return new Client(port, address, FAR_AWAY);
+        return new Client(port, address, REMOTE);
     }
 
     static String freshAddress() {

@@ -97,7 +97,7 @@ final class FakeService {
     }
 
     /// Sets this service's read model of the shop's settings.
-    void keep(JsonNode saved) {
+    void storeSettings(JsonNode saved) {
         settings = saved;
     }
 

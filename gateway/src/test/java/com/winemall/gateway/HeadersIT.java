@@ -166,7 +166,7 @@ class HeadersIT {
         "/api/marketing/unsubscribe, https://email.example",
         "/api/restock-subscriptions/unsubscribe, null"
     })
-    void an_email_program_unsubscribes_from_any_origin(String path, String origin) {
+    void an_email_client_unsubscribes_from_any_origin(String path, String origin) {
         var response =
                 Client.of(port).post(path + "?token=t", "Origin", origin, "Cookie", "access=a");
 

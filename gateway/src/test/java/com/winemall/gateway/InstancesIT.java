@@ -175,7 +175,7 @@ class InstancesIT {
         return new Condition<>(instance.name()::equals, "%s", instance.name());
     }
 
-    private static List<String> servicesOf(List<Response> answers) {
-        return answers.stream().map(Response::service).distinct().sorted().toList();
+    private static List<String> servicesOf(List<Response> responses) {
+        return responses.stream().map(Response::service).distinct().sorted().toList();
     }
 }

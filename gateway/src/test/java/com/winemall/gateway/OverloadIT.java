@@ -41,7 +41,7 @@ class OverloadIT {
 
     @Test
     void while_entries_wait_watchers_are_shed_first() {
-        letWait(100);
+        enqueueEntries(100);
 
         var poll = Client.of(port).getAsCustomer("/api/sales/1", POLL);
 
@@ -68,7 +68,7 @@ class OverloadIT {
 
     @Test
     void catalogue_requests_are_shed_next_and_payments_never() {
-        letWait(6_000);
+        enqueueEntries(6_000);
 
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(503);
         var bearer = new String[] {"Authorization", "Bearer " + Tokens.of(Client.newCustomer())};
@@ -79,7 +79,7 @@ class OverloadIT {
 
     @Test
     void a_logged_in_browser_keeps_the_catalogue_and_its_websocket() {
-        letWait(6_000);
+        enqueueEntries(6_000);
         var token = Tokens.of(Client.newCustomer());
 
         assertThat(Client.of(port).get("/api/products", "Cookie", "access=" + token).status())
@@ -89,7 +89,7 @@ class OverloadIT {
 
     @Test
     void the_public_endpoints_of_the_checkout_are_not_shed_with_the_catalogue() {
-        letWait(6_000);
+        enqueueEntries(6_000);
 
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(503);
         assertThat(Client.of(port).get("/api/checkout").status()).isEqualTo(200);
@@ -98,7 +98,7 @@ class OverloadIT {
 
     @Test
     void a_cached_response_is_rejected_only_to_a_poll() {
-        letWait(6_000);
+        enqueueEntries(6_000);
         var client = Client.of(port);
         var request = client.to("/api/holiday").header("Sec-Fetch-Site", "same-origin");
 
@@ -110,7 +110,7 @@ class OverloadIT {
     void pushes_wait_until_the_entries_are_decided() {
         var release = "/api/sales/" + UUID.randomUUID();
         try (var socket = TestWebSocket.ofVisitor(port, "/api/live")) {
-            letWait(100);
+            enqueueEntries(100);
             socket.watching(release);
             await().during(Duration.ofSeconds(1)).until(() -> socket.frames("resource").isEmpty());
 
@@ -139,7 +139,7 @@ class OverloadIT {
         });
     }
 
-    private void letWait(int entries) {
+    private void enqueueEntries(int entries) {
         IntStream.range(0, entries)
                 .forEach(i ->
                         load.countEntry(at("10.0.%d.%d".formatted(i / 250, i % 250)), response));

@@ -81,7 +81,7 @@ class RateLimitIT {
     }
 
     @Test
-    void a_limited_client_learns_when_to_retry() {
+    void a_limited_client_is_informed_when_to_retry() {
         var client = Client.of(port);
         var rejected =
                 IntStream.range(0, CREDENTIALS_BURST + 3)

@@ -130,7 +130,7 @@ class SettingsIT {
 
     private void publish(FakeService by, Look look, LegalTexts texts, AgeRule age) {
         long version = settings.get().version() + 1;
-        by.keep(
+        by.storeSettings(
                 JsonMapper.shared()
                         .createObjectNode()
                         .put("version", version)

@@ -114,12 +114,12 @@ final class TestWebSocket implements AutoCloseable, WebSocket.Listener {
         return await(type, _ -> true);
     }
 
-    JsonNode await(String type, Predicate<JsonNode> isWanted) {
+    JsonNode await(String type, Predicate<JsonNode> condition) {
         return Awaitility.await()
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(
-                        () -> frames(type).stream().filter(isWanted).findFirst(),
+                        () -> frames(type).stream().filter(condition).findFirst(),
                         Optional::isPresent)
                 .orElseThrow();
     }

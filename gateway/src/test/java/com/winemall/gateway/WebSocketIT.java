@@ -64,7 +64,7 @@ class WebSocketIT {
     }
 
     @AfterEach
-    void goOn() {
+    void cleanUp() {
         sockets.forEach(TestWebSocket::close);
         FakeBackends.ORDERS.clearScripts();
         FakeBackends.ORDERS.start();
@@ -115,7 +115,7 @@ class WebSocketIT {
     @Test
     void a_connection_ends_when_its_token_expires() {
         var expiry = TestClock.now().plusSeconds(60);
-        var socket = keep(TestWebSocket.ofUser(port, Tokens.until(expiry, customer))).watching();
+        var socket = register(TestWebSocket.ofUser(port, Tokens.until(expiry, customer))).watching();
 
         TestClock.RUNNING.advanceTo(expiry);
 
@@ -125,7 +125,7 @@ class WebSocketIT {
     @Test
     void a_connection_ends_when_its_token_is_revoked() {
         var socket = open();
-        var other = keep(TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer())));
+        var other = register(TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer())));
 
         FakeBackends.USERS.revoke(customer);
 
@@ -155,7 +155,7 @@ class WebSocketIT {
 
     @Test
     void all_pages_of_a_customer_get_a_change_and_no_other_page_does() {
-        var stranger = keep(TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer())));
+        var stranger = register(TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer())));
         var one = open().watching();
         var other = open().watching();
 
@@ -196,7 +196,7 @@ class WebSocketIT {
     }
 
     @Test
-    void pages_stay_connected_while_order_service_is_away_and_learn_that_they_missed_changes() {
+    void pages_stay_connected_while_order_service_is_down_and_are_notified_that_they_missed_changes() {
         var socket = open().watching();
         var olderClient = open();
 
@@ -270,7 +270,7 @@ class WebSocketIT {
                                         remaining.get(),
                                         "now",
                                         "read " + reads.incrementAndGet())));
-        long began = System.nanoTime();
+        long start = System.nanoTime();
         var visitors = Stream.generate(() -> visitor().watching(release)).limit(30).toList();
         visitors.forEach(socket -> socket.await("resource"));
         int before = reads.get();
@@ -286,7 +286,7 @@ class WebSocketIT {
         }
         assertThat(reads)
                 .hasValueLessThanOrEqualTo(
-                        1 + (int) Duration.ofNanos(System.nanoTime() - began).toSeconds());
+                        1 + (int) Duration.ofNanos(System.nanoTime() - start).toSeconds());
     }
 
     @Test
@@ -357,7 +357,7 @@ class WebSocketIT {
     }
 
     private TestWebSocket open() {
-        var socket = keep(TestWebSocket.ofUser(port, token));
+        var socket = register(TestWebSocket.ofUser(port, token));
         await().atMost(TestWebSocket.TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> FEED.has(customer));
@@ -365,10 +365,10 @@ class WebSocketIT {
     }
 
     private TestWebSocket visitor() {
-        return keep(TestWebSocket.ofVisitor(port, "/api/live"));
+        return register(TestWebSocket.ofVisitor(port, "/api/live"));
     }
 
-    private TestWebSocket keep(TestWebSocket socket) {
+    private TestWebSocket register(TestWebSocket socket) {
         sockets.add(socket);
         return socket;
     }

@@ -70,10 +70,10 @@ class AddedColumnsIT {
 
     @Test
     void nothing_fails_while_columns_are_added() {
-        AddedColumns.assertHarmless(database, this::loseAWineThatComesBack);
+        AddedColumns.assertHarmless(database, this::runLostSaleAndRestock);
     }
 
-    private void loseAWineThatComesBack() {
+    private void runLostSaleAndRestock() {
         var customer = new CustomerId(newId());
         var order = new OrderId(newId());
         var product = new ProductId(newId());

@@ -163,7 +163,7 @@ class NotificationServiceIT {
 
     /// Two instances of order-service can send the events of one order in the wrong order.
     @Test
-    void a_payment_is_confirmed_even_if_the_hand_over_was_reported_first() {
+    void a_payment_is_confirmed_even_if_the_handover_was_reported_first() {
         USERS.send(registered("Jane", "en"));
         ORDERS.send(new OrderEvent.OrderCollected(order, 7, customer, DUE));
         awaitEmail();
@@ -856,7 +856,7 @@ class NotificationServiceIT {
                                 .size()
                         == 1);
 
-        emails.write(
+        emails.enqueue(
                 List.of(
                         new Email(
                                 emails.newId(),
@@ -1450,8 +1450,8 @@ class NotificationServiceIT {
         return SES.emailsTo(address).getFirst();
     }
 
-    private JsonNode awaitListed(OrderId wanted, String status) {
-        var query = "?orderId=" + wanted + "&status=" + status;
+    private JsonNode awaitListed(OrderId orderId, String status) {
+        var query = "?orderId=" + orderId + "&status=" + status;
         sending.await()
                 .alias("an email that is " + status)
                 .until(() -> list(query).at("/content").size() == 1);

@@ -166,7 +166,7 @@ class RemindersAndAnnouncementsIT {
     }
 
     @Test
-    void customers_who_asked_for_a_reminder_or_for_the_wine_get_one_email_shortly_before() {
+    void customers_who_subscribed_to_a_reminder_or_to_the_wine_get_one_email_shortly_before() {
         var requester = customer();
         var subscribed = customer();
         var both = customer();
@@ -204,7 +204,7 @@ class RemindersAndAnnouncementsIT {
     }
 
     @Test
-    void a_customer_who_asked_for_a_reminder_is_notified_at_once_of_each_move() {
+    void a_customer_who_set_a_reminder_is_notified_at_once_of_each_move() {
         var customer = customer();
         requestReminder(customer);
 
@@ -220,7 +220,7 @@ class RemindersAndAnnouncementsIT {
     }
 
     @Test
-    void a_cancellation_is_sent_to_those_who_asked_for_a_reminder_and_an_outage_is_none() {
+    void a_cancellation_is_sent_to_those_who_set_a_reminder_and_an_outage_is_none() {
         var requester = customer();
         var subscribed = customer();
         requestReminder(requester);

@@ -321,7 +321,7 @@ public final class OtherServices implements AutoCloseable {
 
     /// Waits until there is a command of this kind about each of these orders.
     public void awaitCommandAboutEach(Collection<OrderPlaced> orders, Class<?> kind) {
-        var wanted = keys(orders);
+        var expectedKeys = keys(orders);
         await("a command about each order")
                 .atMost(Duration.ofSeconds(20))
                 .pollInSameThread()
@@ -331,7 +331,7 @@ public final class OtherServices implements AutoCloseable {
                                 .filter(kind::isInstance)
                                 .map(Message::key)
                                 .collect(Collectors.toSet())
-                                .containsAll(wanted));
+                                .containsAll(expectedKeys));
     }
 
     /// How many commands about any of these orders there are so far.
@@ -368,7 +368,7 @@ public final class OtherServices implements AutoCloseable {
 
     /// Waits until each of these orders has an outcome of this kind.
     public void awaitOutcomeOfEach(Collection<OrderPlaced> orders, Class<?> kind) {
-        var wanted = keys(orders);
+        var expectedKeys = keys(orders);
         await("an outcome of each order")
                 .atMost(Duration.ofSeconds(20))
                 .pollInSameThread()
@@ -378,7 +378,7 @@ public final class OtherServices implements AutoCloseable {
                                 .filter(kind::isInstance)
                                 .map(Message::key)
                                 .collect(Collectors.toSet())
-                                .containsAll(wanted));
+                                .containsAll(expectedKeys));
     }
 
     public List<OrderOutcome> outcomes(OrderPlaced order) {

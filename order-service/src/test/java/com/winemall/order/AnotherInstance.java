@@ -26,9 +26,9 @@ public final class AnotherInstance implements AutoCloseable {
     private final ConfigurableApplicationContext context;
 
     /// @param first the settings of the instance under test
-    /// @param own those that differ
-    public AnotherInstance(Environment first, Map<String, String> own) {
-        Map<String, String> settings = new HashMap<>(own);
+    /// @param overrides those that differ
+    public AnotherInstance(Environment first, Map<String, String> overrides) {
+        Map<String, String> settings = new HashMap<>(overrides);
         settings.put("server.port", "0");
         settings.put("spring.profiles.active", LocalMall.PROFILE);
         SHARED.forEach(name -> settings.putIfAbsent(name, first.getRequiredProperty(name)));

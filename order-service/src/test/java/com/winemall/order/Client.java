@@ -92,12 +92,12 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
         await().untilAsserted(() -> assertThat(get(order).text("status")).isEqualTo(status));
     }
 
-    public TestResponse post(OrderId order, String what) {
-        return post("/api/orders/" + order + "/" + what);
+    public TestResponse post(OrderId order, String subpath) {
+        return post("/api/orders/" + order + "/" + subpath);
     }
 
-    public TestResponse post(OrderId order, String what, String body) {
-        return post("/api/orders/" + order + "/" + what, body);
+    public TestResponse post(OrderId order, String subpath, String body) {
+        return post("/api/orders/" + order + "/" + subpath, body);
     }
 
     public TestResponse pay(OrderId order, String card) {

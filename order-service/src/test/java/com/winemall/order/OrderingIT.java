@@ -160,7 +160,7 @@ class OrderingIT {
     @Test
     void invalid_orders_are_rejected_and_not_stored() {
         var line = "{\"productId\":\"" + ALMAVIVA + "\",\"quantity\":1}";
-        for (var wrong :
+        for (var invalid :
                 List.of(
                         "{}",
                         "{\"lines\":null}",
@@ -184,7 +184,7 @@ class OrderingIT {
                         "garbage",
                         "",
                         "[]")) {
-            var rejected = customer.post("/api/orders", wrong);
+            var rejected = customer.post("/api/orders", invalid);
 
             rejected.assertProblem(400, "INVALID_REQUEST");
             assertThat(rejected.header("Content-Type")).isEqualTo("application/problem+json");

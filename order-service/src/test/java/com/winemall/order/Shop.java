@@ -152,8 +152,8 @@ public final class Shop implements AutoCloseable {
         return customer.get(order);
     }
 
-    public TestResponse get(OrderId order, String what) {
-        return customer.get("/api/orders/" + order + what);
+    public TestResponse get(OrderId order, String subpath) {
+        return customer.get("/api/orders/" + order + subpath);
     }
 
     // Money.

@@ -66,7 +66,7 @@ class AddedColumnsIT {
                 database,
                 () -> {
                     sellAndReturn(plenty);
-                    waitInVain(none);
+                    backorderAndRelease(none);
                     allotAndReturn(plenty);
                     assertThat(wines.stock(plenty).drift()).isZero();
                     http.get().uri("/api/products").exchange().expectStatus().isOk();
@@ -84,7 +84,7 @@ class AddedColumnsIT {
                 .isInstanceOf(StockReturned.class);
     }
 
-    private void waitInVain(ProductId wine) {
+    private void backorderAndRelease(ProductId wine) {
         var order = new OrderId(UUID.randomUUID());
         var lines = List.of(new OrderLine(wine, 1));
 

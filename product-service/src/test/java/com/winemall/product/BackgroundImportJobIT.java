@@ -68,7 +68,7 @@ class BackgroundImportJobIT {
                         .formatted(sku)
                         .getBytes(UTF_8);
 
-        assertThat(counts(imports.answer("/preview", file))).isEqualTo("1 0 0 1");
+        assertThat(counts(imports.postForBody("/preview", file))).isEqualTo("1 0 0 1");
         assertThat(stocks()).containsExactly("2019 4");
         var id = imports.start("", file);
 
@@ -81,7 +81,7 @@ class BackgroundImportJobIT {
     }
 
     @Test
-    void chosen_columns_are_remembered_and_values_for_the_whole_file_complete_the_rows() {
+    void chosen_columns_are_saved_and_values_for_the_whole_file_complete_the_rows() {
         var file =
                 "%s,Was,Wieviel\nMerle,%s,12000"
                         .formatted(UUID.randomUUID() + "x", producer)
@@ -97,7 +97,7 @@ class BackgroundImportJobIT {
                         file));
 
         assertThat(stocks()).containsExactly("6");
-        assertThat(imports.answer("/columns", file).path("remembered").asBoolean()).isTrue();
+        assertThat(imports.postForBody("/columns", file).path("remembered").asBoolean()).isTrue();
     }
 
     @Test
@@ -116,26 +116,26 @@ class BackgroundImportJobIT {
         assertThat(stocks()).isEmpty();
         imports.post("/preview?guided=true", file).expectStatus().isOk();
         assertThat(
-                        imports.answer("/preview?columns=name:1,type:3,country:4,price:5", file)
+                        imports.postForBody("/preview?columns=name:1,type:3,country:4,price:5", file)
                                 .at("/examples/0/wine/price")
                                 .asString())
                 .isEqualTo("9000");
     }
 
     @Test
-    void an_open_question_stores_nothing_and_its_answer_is_remembered() {
+    void an_open_question_stores_nothing_and_its_answer_is_saved() {
         var list =
                 "Name,Producer,Type,Country,Price,Stock,%s\nMerle 2019,%s,Clairet,France,9000,6"
                         .formatted(UUID.randomUUID(), producer);
         var file = list.getBytes(UTF_8);
-        var question = imports.answer("/preview", file).findParent("word").path("id").asString();
+        var question = imports.postForBody("/preview", file).findParent("word").path("id").asString();
 
         assertThat(counts(imports.awaitEnd(imports.start("", file)))).isEqualTo("0 0 0 1");
         imports.post("/jobs?answers=" + question + ":PURPLE", file).expectStatus().isBadRequest();
         imports.awaitEnd(imports.start("?answers=" + question + ":ROSE,other:RED", file));
 
         assertThat(stocks()).containsExactly("2019 6");
-        var next = imports.answer("/preview", list.replace("2019", "2020").getBytes(UTF_8));
+        var next = imports.postForBody("/preview", list.replace("2019", "2020").getBytes(UTF_8));
         assertThat(next.at("/examples/0/wine/type").asString()).isEqualTo("ROSE");
     }
 
@@ -229,7 +229,7 @@ class BackgroundImportJobIT {
             awaitBlockedWriter();
             stopped =
                     CompletableFuture.supplyAsync(
-                            () -> imports.answer("/jobs/" + id + "/cancellation", new byte[0]),
+                            () -> imports.postForBody("/jobs/" + id + "/cancellation", new byte[0]),
                             Thread::startVirtualThread);
             await().until(() -> LockWaits.sessionOf(jdbc, "%batch of an import%").isPresent());
         }
@@ -289,7 +289,7 @@ class BackgroundImportJobIT {
                                 .findFirst()
                                 .orElseThrow();
 
-        var preview = imports.answer("/preview", mine.getBytes(UTF_8));
+        var preview = imports.postForBody("/preview", mine.getBytes(UTF_8));
 
         assertThat(counts(preview)).isEqualTo("0 0 1 0");
         assertThat(preview.path("remarked")).isEmpty();
@@ -298,7 +298,7 @@ class BackgroundImportJobIT {
     /// Returns the query that says that the prices are for what each row names, and include VAT.
     private String guidedAnswers(byte[] file) {
         var answers = Map.of("PRICE_PER", "CASE", "VAT", "INCLUDED");
-        return imports.answer("/preview?guided=true", file).findParents("kind").stream()
+        return imports.postForBody("/preview?guided=true", file).findParents("kind").stream()
                 .filter(it -> answers.containsKey(it.path("kind").asString()))
                 .map(it -> it.path("id").asString() + ":" + answers.get(it.path("kind").asString()))
                 .collect(Collectors.joining(",", "?guided=true&answers=", ""));

@@ -49,7 +49,7 @@ class ImportPhotosIT {
     void photos_arrive_in_their_order_and_the_same_file_retries_only_what_has_failed() {
         host.statuses.put("/13.png", 404);
         var file = list(row("Merle", "/12.png", "/13.png", "/11.png", "/copy/11.png"));
-        assertThat(imports().answer("/preview", file).path("withPhotos").asInt()).isOne();
+        assertThat(imports().postForBody("/preview", file).path("withPhotos").asInt()).isOne();
 
         var first = awaitPhotos(start(file));
 

@@ -69,7 +69,7 @@ class ImportReversalIT {
     }
 
     @Test
-    void a_changed_wine_gets_its_values_back_and_the_wrong_price_is_remembered_but_makes_no_cut() {
+    void a_changed_wine_gets_its_values_back_and_the_wrong_price_is_recorded_but_makes_no_cut() {
         var wine = wines.add(Map.of("producer", producer));
         TestClock.RUNNING.advance(Duration.ofDays(30));
         order(wine);
@@ -242,9 +242,9 @@ class ImportReversalIT {
 
         transaction.executeWithoutResult(_ -> {
             order(last);
-            imports.answer("/jobs/" + id + "/reversal", NO_BODY);
+            imports.postForBody("/jobs/" + id + "/reversal", NO_BODY);
             int waiting = await().until(this::blockedAtStock, Optional::isPresent).orElseThrow();
-            assertThat(imports.answer("/jobs/" + id + "/reversal", NO_BODY).path("undone").asInt())
+            assertThat(imports.postForBody("/jobs/" + id + "/reversal", NO_BODY).path("undone").asInt())
                     .isEqualTo(200);
             imports.post("/jobs/" + id + "/publication", NO_BODY).expectStatus().isEqualTo(409);
             imports.post("/jobs", list(1, 9_000).getBytes(UTF_8)).expectStatus().isEqualTo(409);

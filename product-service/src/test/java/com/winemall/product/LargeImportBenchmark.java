@@ -28,9 +28,9 @@ class LargeImportBenchmark extends LargeImportIT {
     @Override
     String importWhileSelling(byte[] file, ProductId onSale) {
         sales.clear();
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         var counts = super.importWhileSelling(file, onSale);
-        var elapsed = Duration.ofNanos(System.nanoTime() - begun);
+        var elapsed = Duration.ofNanos(System.nanoTime() - start);
         var slowest = Collections.max(sales);
         System.out.printf(
                 "The import took %d s, and the slowest of %d sales %d ms.%n",
@@ -42,8 +42,8 @@ class LargeImportBenchmark extends LargeImportIT {
 
     @Override
     void sell(ProductId wine) {
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         super.sell(wine);
-        sales.add(Duration.ofNanos(System.nanoTime() - begun));
+        sales.add(Duration.ofNanos(System.nanoTime() - start));
     }
 }

@@ -101,7 +101,7 @@ class LargeImportIT {
     }
 
     private JsonNode undo(String id) {
-        imports.answer("/jobs/" + id + "/reversal", new byte[0]);
+        imports.postForBody("/jobs/" + id + "/reversal", new byte[0]);
         return imports.awaitEndOfLongWork(id);
     }
 

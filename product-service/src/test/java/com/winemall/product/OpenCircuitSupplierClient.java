@@ -15,19 +15,19 @@ import org.springframework.stereotype.Component;
 final class OpenCircuitSupplierClient implements SupplierClient {
 
     private final SupplierClient supplier;
-    private final Set<ProductId> spared = ConcurrentHashMap.newKeySet();
+    private final Set<ProductId> skipped = ConcurrentHashMap.newKeySet();
 
     OpenCircuitSupplierClient(@Qualifier("httpSupplierClient") SupplierClient supplier) {
         this.supplier = supplier;
     }
 
     /// Skips the next call for this product.
-    void spareOnce(ProductId wine) {
-        spared.add(wine);
+    void skipOnce(ProductId wine) {
+        skipped.add(wine);
     }
 
     @Override
     public Result order(Replenishment request) {
-        return spared.remove(request.productId()) ? new CircuitOpen() : supplier.order(request);
+        return skipped.remove(request.productId()) ? new CircuitOpen() : supplier.order(request);
     }
 }

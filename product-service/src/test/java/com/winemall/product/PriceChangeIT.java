@@ -53,7 +53,7 @@ class PriceChangeIT {
     }
 
     @Test
-    void a_preview_changes_nothing_and_begins_with_what_needs_a_look() {
+    void a_preview_changes_nothing_and_begins_with_what_needs_review() {
         var draft = wines.add(Map.of("price", 50_000, "status", "DRAFT"));
         var pack = wines.add(Map.of("price", 120_000, "packSize", 6, "status", "ARCHIVED"));
         var cheap = add(5_000);

@@ -69,7 +69,7 @@ class ProductFileIT {
         wines.add(Map.of("name", "'t Nieuwe", "producer", producer, "abv", 20));
 
         var file = download(admin);
-        var mine = onlyMine(file);
+        var mine = rowsOfThisTest(file);
 
         assertThat(mine)
                 .contains(
@@ -95,7 +95,7 @@ class ProductFileIT {
                  "energyKj":null,"energyKcal":null,"carbohydrate":null,"sugars":null}
                 """;
         wines.change(wine, facts).expectBody().json(facts);
-        var file = onlyMine(download(admin));
+        var file = rowsOfThisTest(download(admin));
         wines.change(wine, none).expectBody().json(none);
 
         upload(file, "").expectStatus().isOk();
@@ -172,7 +172,7 @@ class ProductFileIT {
         var wine = wines.add(Map.of("producer", producer));
         wines.photograph(wine, Wines.photo("png", 8)).expectStatus().isNoContent();
 
-        upload(onlyMine(download(admin)).replace("45000", "50000"), "").expectStatus().isOk();
+        upload(rowsOfThisTest(download(admin)).replace("45000", "50000"), "").expectStatus().isOk();
 
         http.get()
                 .uri("/api/products/{id}", wine)
@@ -440,7 +440,7 @@ class ProductFileIT {
     }
 
     /// The header and the rows of this test's wines.
-    private String onlyMine(String file) {
+    private String rowsOfThisTest(String file) {
         var rows = List.of(file.split("\r\n"));
         return rows.stream()
                 .filter(row -> row.equals(rows.getFirst()) || row.contains(producer))

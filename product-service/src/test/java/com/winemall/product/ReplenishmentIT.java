@@ -63,7 +63,7 @@ class ReplenishmentIT {
     private static final Duration HOLD = Duration.ofHours(1);
 
     private final SupplierServer supplier;
-    private final OpenCircuitSupplierClient spared;
+    private final OpenCircuitSupplierClient openCircuitClient;
     private final JdbcClient jdbc;
     private final RestTestClient http;
     private final Wines wines;
@@ -76,11 +76,11 @@ class ReplenishmentIT {
 
     ReplenishmentIT(
             SupplierServer supplier,
-            OpenCircuitSupplierClient spared,
+            OpenCircuitSupplierClient openCircuitClient,
             JdbcClient jdbc,
             @LocalServerPort int port) {
         this.supplier = supplier;
-        this.spared = spared;
+        this.openCircuitClient = openCircuitClient;
         this.jdbc = jdbc;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.wines = new Wines(http, admin);
@@ -241,7 +241,7 @@ class ReplenishmentIT {
     @Test
     void a_request_that_the_circuit_breaker_rejects_is_made_later_and_is_no_attempt() {
         var wine = wine(0, 12);
-        spared.spareOnce(wine);
+        openCircuitClient.skipOnce(wine);
 
         reject(wine);
         await().until(() -> isDueWithin(PAUSE_WHEN_NOT_CALLED, wine));

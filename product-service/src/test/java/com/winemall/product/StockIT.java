@@ -69,7 +69,7 @@ class StockIT {
     }
 
     @Test
-    void the_regular_audit_looks_at_the_orders_and_wines_that_have_changed() {
+    void the_regular_audit_checks_the_orders_and_wines_that_have_changed() {
         var since = Instant.EPOCH;
         var wine = wines.add(10);
         var order = anOrder();

@@ -93,7 +93,7 @@ class StockUpdateIT {
 
         assertOnHand(8);
         var ledger =
-                answer(
+                okBody(
                         http.get()
                                 .uri("/api/products/{id}/movements", wine)
                                 .header("Authorization", "Bearer " + posClient)
@@ -233,7 +233,7 @@ class StockUpdateIT {
             message.run();
         }
         var body = Map.of("kind", "COUNT", "at", at.toString(), "lines", lines(units));
-        var response = answer(post("", MediaType.APPLICATION_JSON, body));
+        var response = okBody(post("", MediaType.APPLICATION_JSON, body));
         assertThat(outcomes(response)).isEqualTo("RECORDED");
         assertThat(response.get("wines")).isEmpty();
         if (!arrivesFirst) {
@@ -305,7 +305,7 @@ class StockUpdateIT {
 
         assertOnHand(9);
         var found =
-                answer(
+                okBody(
                         http.get()
                                 .uri("/api/products?q={link}", link)
                                 .header("Authorization", "Bearer " + posClient)
@@ -420,12 +420,12 @@ class StockUpdateIT {
     }
 
     private String call(Object body) {
-        return outcomes(answer(post("", MediaType.APPLICATION_JSON, body)));
+        return outcomes(okBody(post("", MediaType.APPLICATION_JSON, body)));
     }
 
     /// @param file has `@` in place of the wine's SKU
     private JsonNode upload(String query, String file) {
-        return answer(
+        return okBody(
                 post(
                         "/files?" + query,
                         MediaType.APPLICATION_OCTET_STREAM,
@@ -441,7 +441,7 @@ class StockUpdateIT {
                 .exchange();
     }
 
-    private static JsonNode answer(RestTestClient.ResponseSpec response) {
+    private static JsonNode okBody(RestTestClient.ResponseSpec response) {
         return Objects.requireNonNull(
                 response.expectStatus().isOk().returnResult(JsonNode.class).getResponseBody());
     }

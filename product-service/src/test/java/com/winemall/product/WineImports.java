@@ -41,7 +41,7 @@ final class WineImports {
                 .exchange();
     }
 
-    JsonNode answer(String path, byte[] file) {
+    JsonNode postForBody(String path, byte[] file) {
         return body(post(path, file));
     }
 
@@ -60,7 +60,7 @@ final class WineImports {
 
     /// Returns the id of the import.
     String start(String query, byte[] file) {
-        return answer("/jobs" + query, file).path("id").asString();
+        return postForBody("/jobs" + query, file).path("id").asString();
     }
 
     /// Lets the polling job run at once, which does the work.
@@ -78,7 +78,7 @@ final class WineImports {
     /// @param work `publication` or `reversal`
     /// @return the import when that work has ended
     JsonNode complete(String id, String work) {
-        answer("/jobs/" + id + "/" + work, new byte[0]);
+        postForBody("/jobs/" + id + "/" + work, new byte[0]);
         return awaitEnd(id);
     }
 

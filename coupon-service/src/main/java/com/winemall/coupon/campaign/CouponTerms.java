@@ -33,7 +33,7 @@ public record CouponTerms(Discount discount, long minimumSubtotal, Validity vali
     /// @param until the end time, exclusive; [Instant#MAX] if unbounded
     public record Validity(@Nullable Instant from, Instant until) {
 
-        public boolean hasBegunAt(Instant now) {
+        public boolean hasStartedAt(Instant now) {
             return from == null || !now.isBefore(from);
         }
 

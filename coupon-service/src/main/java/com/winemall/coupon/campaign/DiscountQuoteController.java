@@ -88,7 +88,7 @@ class DiscountQuoteController {
         if (validity.isOverAt(now)) {
             return CouponApiProblem.DISCOUNT_CODE_EXPIRED;
         }
-        if (!validity.hasBegunAt(now)) {
+        if (!validity.hasStartedAt(now)) {
             return CouponApiProblem.DISCOUNT_CODE_NOT_YET_VALID;
         }
         if (customer != null && usage.isUsedUpBy(customer)) {

@@ -85,7 +85,7 @@ class CouponIssuer implements PoolOwner {
     /// The customer gets a new code, which is in the wallet as the lost one was.
     @Override
     @Transactional(propagation = Propagation.SUPPORTS)
-    public boolean admitsAgainAfterLoss() {
+    public boolean readmitsAfterDataLoss() {
         return true;
     }
 
@@ -95,7 +95,7 @@ class CouponIssuer implements PoolOwner {
     }
 
     @Override
-    public void moved(List<WaitlistPosition> head, Instant at) {
+    public void waitlistMoved(List<WaitlistPosition> head, Instant at) {
         publishPositions(head, Map.of(), at);
     }
 
@@ -116,17 +116,17 @@ class CouponIssuer implements PoolOwner {
     }
 
     @Override
-    public void left(List<Admission> admissions) {
-        left(admissions, false);
+    public void leftWaitlist(List<Admission> admissions) {
+        leftWaitlist(admissions, false);
     }
 
     @Override
     public void unserved(List<Admission> admissions) {
-        left(admissions, true);
+        leftWaitlist(admissions, true);
     }
 
     /// @param closed whether the campaign ended, instead of the customers leaving
-    private void left(List<Admission> admissions, boolean closed) {
+    private void leftWaitlist(List<Admission> admissions, boolean closed) {
         var now = clock.instant();
         var titles = titlesOf(admissions, Admission::poolId);
         publish(

@@ -83,14 +83,14 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
     }
 
     /// How many invalid codes these customers may still try.
-    public Map<CustomerId, Integer> attemptsLeft(Collection<CustomerId> customers) {
+    public Map<CustomerId, Integer> remainingAttempts(Collection<CustomerId> customers) {
         var counts = failedAttempts.counts(customers.stream().map(CustomerId::toString).toList());
-        Map<CustomerId, Integer> left = new HashMap<>();
+        Map<CustomerId, Integer> remaining = new HashMap<>();
         for (var customer : customers) {
             var count = counts.get(customer.toString());
-            left.put(customer, PER_CUSTOMER_MAX - (count == null ? 0 : count.attempts()));
+            remaining.put(customer, PER_CUSTOMER_MAX - (count == null ? 0 : count.attempts()));
         }
-        return left;
+        return remaining;
     }
 
     /// @param failures how many invalid codes each customer tried, or each network

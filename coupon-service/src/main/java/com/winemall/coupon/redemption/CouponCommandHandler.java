@@ -33,7 +33,7 @@ public class CouponCommandHandler {
     public List<CouponReply> handle(List<? extends CouponCommand> commands) {
         var now = clock.instant();
         var batch = redemptions.load(commands, now);
-        batch.limitAttempts(attempts.attemptsLeft(batch.customersWithUnownedCodes(commands)));
+        batch.limitAttempts(attempts.remainingAttempts(batch.customersWithUnownedCodes(commands)));
         List<CouponReply> replies = new ArrayList<>(commands.size());
         for (var command : commands) {
             var reply = batch.handle(command);

@@ -37,20 +37,20 @@ class CouponCommandListener implements PollListener<CouponCommand> {
     /// After a data loss a coupon may look unused although an order has it, so redemptions get no
     /// reply. Their sagas retry them, and end as OVERDUE unless the data loss is resolved in time.
     @Override
-    public List<Outgoing> onPoll(List<Received<CouponCommand>> poll) {
+    public List<Outgoing> onPoll(List<Received<CouponCommand>> messages) {
         return handleAll(
                 dataLosses.checkInTransaction()
-                        ? poll.stream()
+                        ? messages.stream()
                                 .filter(it -> !(it.message() instanceof RedeemCoupon))
                                 .toList()
-                        : poll);
+                        : messages);
     }
 
-    private List<Outgoing> handleAll(List<Received<CouponCommand>> poll) {
-        var replies = handler.handle(poll.stream().map(Received::message).toList());
-        List<Outgoing> messages = new ArrayList<>(poll.size());
-        for (int i = 0; i < poll.size(); i++) {
-            messages.add(outgoing(replies.get(i)).causedBy(poll.get(i)));
+    private List<Outgoing> handleAll(List<Received<CouponCommand>> commands) {
+        var replies = handler.handle(commands.stream().map(Received::message).toList());
+        List<Outgoing> messages = new ArrayList<>(commands.size());
+        for (int i = 0; i < commands.size(); i++) {
+            messages.add(outgoing(replies.get(i)).causedBy(commands.get(i)));
         }
         return messages;
     }

@@ -41,7 +41,7 @@ public final class RedemptionBatch {
     private final Map<OrderId, Redemption> redemptions = new HashMap<>();
     private final Map<NormalizedCode, OrderId> orderIds = new HashMap<>();
     private final Map<OrderId, Redemption> changed = new LinkedHashMap<>();
-    private final Map<CustomerId, Integer> attemptsLeft = new HashMap<>();
+    private final Map<CustomerId, Integer> remainingAttempts = new HashMap<>();
     private final Map<CustomerId, Integer> failedAttempts = new HashMap<>();
 
     /// @param coupons the assigned coupons that match the commands' codes
@@ -78,8 +78,8 @@ public final class RedemptionBatch {
 
     /// Sets how many invalid codes each customer may still try. Beyond that limit, every code but
     /// the customer's own coupons is reported as UNKNOWN, so that guessing reveals nothing.
-    public void limitAttempts(Map<CustomerId, Integer> left) {
-        attemptsLeft.putAll(left);
+    public void limitAttempts(Map<CustomerId, Integer> remaining) {
+        remainingAttempts.putAll(remaining);
     }
 
     public CouponReply handle(CouponCommand command) {
@@ -179,7 +179,7 @@ public final class RedemptionBatch {
         if (validity.isOverAt(now)) {
             return PromoCodeProblem.EXPIRED;
         }
-        return validity.hasBegunAt(now) ? null : PromoCodeProblem.NOT_YET_VALID;
+        return validity.hasStartedAt(now) ? null : PromoCodeProblem.NOT_YET_VALID;
     }
 
     private @Nullable AssignedCoupon couponOf(CouponCommand command) {
@@ -204,7 +204,7 @@ public final class RedemptionBatch {
     }
 
     private boolean hasAttemptLeft(CustomerId customer) {
-        return failedAttempts.getOrDefault(customer, 0) < attemptsLeft.getOrDefault(customer, 0);
+        return failedAttempts.getOrDefault(customer, 0) < remainingAttempts.getOrDefault(customer, 0);
     }
 
     private PromoCodeProblem recordFailedAttempt(CouponCommand command, CustomerId customer) {

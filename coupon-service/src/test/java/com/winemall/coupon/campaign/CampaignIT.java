@@ -121,7 +121,7 @@ class CampaignIT {
                 .isEqualTo("403 FORBIDDEN");
         assertThat(mall.api().post(Mall.path(campaign) + "/issues", "{\"quantity\":1}").problem())
                 .isEqualTo("401 UNAUTHENTICATED");
-        assertThat(mall.look(campaign).path("quantity").asInt()).isEqualTo(1);
+        assertThat(mall.getCampaign(campaign).path("quantity").asInt()).isEqualTo(1);
     }
 
     @Test
@@ -149,7 +149,7 @@ class CampaignIT {
         assertThat(first.status()).isEqualTo(202);
         assertThat(again).isEqualTo(first);
         assertThat(first.body().path("quantity").asInt()).isEqualTo(6);
-        assertThat(mall.look(campaign).path("remaining").asInt()).isEqualTo(6);
+        assertThat(mall.getCampaign(campaign).path("remaining").asInt()).isEqualTo(6);
     }
 
     @Test
@@ -163,7 +163,7 @@ class CampaignIT {
         assertThat(mall.issue(campaign, 101).problem()).isEqualTo("409 CAMPAIGN_LIMIT_REACHED");
         assertThat(mall.issue(campaign, 100).status()).isEqualTo(202);
         assertThat(mall.issue(campaign, 1).problem()).isEqualTo("409 CAMPAIGN_LIMIT_REACHED");
-        assertThat(mall.look(campaign).path("quantity").asInt()).isEqualTo(10_000_000);
+        assertThat(mall.getCampaign(campaign).path("quantity").asInt()).isEqualTo(10_000_000);
     }
 
     @Test

@@ -40,7 +40,7 @@ class ClaimAccessIT {
                         .post(Mall.claims(campaign));
 
         assertThat(rejected.problem()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
-        assertThat(mall.look(campaign).path("remaining").asInt()).isEqualTo(1);
+        assertThat(mall.getCampaign(campaign).path("remaining").asInt()).isEqualTo(1);
         assertThat(mall.claim(campaign, customer).status()).isEqualTo(201);
     }
 

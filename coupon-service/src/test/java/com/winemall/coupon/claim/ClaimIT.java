@@ -108,8 +108,8 @@ class ClaimIT {
         assertThat(second.status()).isEqualTo(202);
         assertThat(second.body().toString())
                 .isEqualTo("{\"outcome\":\"WAITLISTED\",\"position\":1}");
-        assertThat(mall.look(campaign).path("remaining").asInt()).isZero();
-        assertThat(mall.look(campaign).path("waiting").asInt()).isEqualTo(1);
+        assertThat(mall.getCampaign(campaign).path("remaining").asInt()).isZero();
+        assertThat(mall.getCampaign(campaign).path("waiting").asInt()).isEqualTo(1);
     }
 
     @Test
@@ -150,7 +150,7 @@ class ClaimIT {
         assertThat(mall.returnCoupon(coupon, anna).status()).isEqualTo(204);
         await().untilAsserted(() ->
                 assertThat(mall.claimOf(campaign, cleo).text("outcome")).isEqualTo("ASSIGNED"));
-        assertThat(mall.look(campaign).path("waiting").asInt()).isZero();
+        assertThat(mall.getCampaign(campaign).path("waiting").asInt()).isZero();
     }
 
     @Test
@@ -164,9 +164,9 @@ class ClaimIT {
         mall.claim(campaign, cleo);
 
         try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
-            var left = new CustomerDeleted(ben, 2, clock.instant());
-            users.send(left);
-            users.send(left);
+            var deleted = new CustomerDeleted(ben, 2, clock.instant());
+            users.send(deleted);
+            users.send(deleted);
         }
 
         await().untilAsserted(() ->
@@ -190,7 +190,7 @@ class ClaimIT {
         assertThat(first.status()).isEqualTo(201);
         assertThat(again).isEqualTo(first);
         assertThat(anna.post(Mall.claims(other)).problem()).isEqualTo("422 IDEMPOTENCY_KEY_REUSED");
-        assertThat(mall.look(other).path("remaining").asInt()).isEqualTo(1);
+        assertThat(mall.getCampaign(other).path("remaining").asInt()).isEqualTo(1);
     }
 
     @Test
@@ -220,7 +220,7 @@ class ClaimIT {
         mall.returnCoupon(code, anna);
 
         var published = events.await(3, event -> event.campaignId().equals(campaign));
-        var until = Instant.parse(mall.look(campaign).path("validUntil").asString());
+        var until = Instant.parse(mall.getCampaign(campaign).path("validUntil").asString());
         assertThat(published)
                 .extracting("at", Instant.class)
                 .allSatisfy(at -> assertThat(at).isBetween(start, clock.instant()));
@@ -296,13 +296,13 @@ class ClaimIT {
         assertThat(totals.path("duplicates").asInt()).isGreaterThanOrEqualTo(3_000);
         assertThat(totals.path("requests").asInt()).isGreaterThanOrEqualTo(6_000);
         var waitlist = waitlistByTicket(campaign);
-        assertThat(positions(waitlist.stream().map(one -> look(campaign, one)).toList()))
+        assertThat(positions(waitlist.stream().map(one -> findClaim(campaign, one)).toList()))
                 .containsExactlyElementsOf(oneTo(2_500));
         var had = codes(campaign);
         assertThat(had.values()).doesNotHaveDuplicates().hasSize(500);
         for (int i = 0; i < twice.size(); i++) {
             if (outcomes.get(i) instanceof Claimed(var claim, var again) && again) {
-                assertThat(look(campaign, twice.get(i))).isEqualTo(claim);
+                assertThat(findClaim(campaign, twice.get(i))).isEqualTo(claim);
             }
         }
 
@@ -326,7 +326,7 @@ class ClaimIT {
         assertThat(waitlist.subList(0, 300).stream().map(has::get))
                 .doesNotHaveDuplicates()
                 .doesNotContainAnyElementsOf(had.values());
-        assertThat(positions(List.of(look(campaign, waitlist.get(300))))).containsExactly(1L);
+        assertThat(positions(List.of(findClaim(campaign, waitlist.get(300))))).containsExactly(1L);
         assertThat(
                         events
                                 .await(
@@ -359,7 +359,7 @@ class ClaimIT {
         assertThat(responses.stream().filter(response -> response.status() == 200)).hasSize(49);
         assertThat(responses.stream().map(response -> response.text("couponCode")).distinct())
                 .hasSize(1);
-        assertThat(mall.look(campaign).path("remaining").asInt()).isEqualTo(99);
+        assertThat(mall.getCampaign(campaign).path("remaining").asInt()).isEqualTo(99);
     }
 
     @Test
@@ -447,7 +447,7 @@ class ClaimIT {
 
         assertThat(responses.stream().filter(response -> response.status() == 204)).hasSize(1);
         assertThat(responses.stream().filter(response -> response.status() == 404)).hasSize(9);
-        await().until(() -> mall.look(campaign).path("waiting").asInt() == 2);
+        await().until(() -> mall.getCampaign(campaign).path("waiting").asInt() == 2);
     }
 
     @Test
@@ -508,15 +508,15 @@ class ClaimIT {
 
     @Test
     void many_accounts_behind_one_address_share_a_limit() {
-        var there = mall.api().with("X-Forwarded-For", "198.51.100.7");
-        var elsewhere = mall.api().with("X-Forwarded-For", "198.51.100.8");
+        var firstAddress = mall.api().with("X-Forwarded-For", "198.51.100.7");
+        var secondAddress = mall.api().with("X-Forwarded-For", "198.51.100.8");
         for (int i = 0; i < 100; i++) {
-            assertThat(there.as(mall.aCustomer()).delete("/api/coupons/GUESS").status())
+            assertThat(firstAddress.as(mall.aCustomer()).delete("/api/coupons/GUESS").status())
                     .isEqualTo(404);
         }
 
-        assertThat(there.as(mall.aCustomer()).delete("/api/coupons/GUESS").status()).isEqualTo(429);
-        assertThat(elsewhere.as(mall.aCustomer()).delete("/api/coupons/GUESS").status())
+        assertThat(firstAddress.as(mall.aCustomer()).delete("/api/coupons/GUESS").status()).isEqualTo(429);
+        assertThat(secondAddress.as(mall.aCustomer()).delete("/api/coupons/GUESS").status())
                 .isEqualTo(404);
     }
 
@@ -593,7 +593,7 @@ class ClaimIT {
                                 .formatted(
                                         firstCode,
                                         first,
-                                        mall.look(first).path("validUntil").asString()));
+                                        mall.getCampaign(first).path("validUntil").asString()));
         assertThat(mall.api().get("/api/coupons").problem()).isEqualTo("401 UNAUTHENTICATED");
         mall.returnCoupon(firstCode, anna);
         assertThat(mall.api().as(anna).get("/api/coupons").body().path("content")).hasSize(1);
@@ -655,13 +655,13 @@ class ClaimIT {
         return claims.find(campaign, customer).orElse(null) instanceof Claimed;
     }
 
-    private ClaimResponse look(CampaignId campaign, CustomerId customer) {
+    private ClaimResponse findClaim(CampaignId campaign, CustomerId customer) {
         return claimed(List.of(claims.find(campaign, customer).orElseThrow()), true).getFirst();
     }
 
     /// Quantity, remaining and waiting.
     private List<Long> counts(CampaignId campaign) {
-        var seen = mall.look(campaign);
+        var seen = mall.getCampaign(campaign);
         return Stream.of("quantity", "remaining", "waiting")
                 .map(field -> seen.path(field).asLong())
                 .toList();

@@ -61,7 +61,7 @@ class RedisOutageIT {
 
         assertThat(rejected.problem()).isEqualTo("503 SERVICE_UNAVAILABLE");
         assertThat(rejected.retryAfter()).isPresent();
-        assertThat(mall.look(campaign).path("waiting").asInt()).isEqualTo(1);
+        assertThat(mall.getCampaign(campaign).path("waiting").asInt()).isEqualTo(1);
         assertThat(mall.api().as(ben).get("/api/coupons").body().path("content")).hasSize(1);
         assertThat(mall.returnCoupon(annas, anna).status()).isEqualTo(204);
 

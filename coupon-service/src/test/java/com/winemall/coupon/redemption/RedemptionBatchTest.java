@@ -337,7 +337,7 @@ class RedemptionBatchTest {
 
     /// The code has the format of a coupon code, and one use per customer.
     private static RedemptionBatch batchWithDiscountCode(
-            int usesMax, Map<CustomerId, Integer> attemptsLeft) {
+            int usesMax, Map<CustomerId, Integer> remainingAttempts) {
         var code =
                 new DiscountCode(
                         new CampaignId(new UUID(3, 1)),
@@ -351,7 +351,7 @@ class RedemptionBatchTest {
                         List.of(),
                         List.of(new DiscountCodeUsage(code, 0, Map.of())),
                         List.of());
-        batch.limitAttempts(attemptsLeft);
+        batch.limitAttempts(remainingAttempts);
         return batch;
     }
 

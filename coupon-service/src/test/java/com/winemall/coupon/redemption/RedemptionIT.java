@@ -216,7 +216,7 @@ class RedemptionIT {
     }
 
     @Test
-    void every_rejection_has_a_reason_and_is_repeated() {
+    void every_rejection_has_a_reason_and_is_replayed() {
         var campaign = mall.campaign(10, PERCENT, 10_000, Duration.ofMinutes(1));
         var code = mall.couponOf(campaign, anna);
         var used = mall.couponOf(campaign, mall.aCustomer());
@@ -388,7 +388,7 @@ class RedemptionIT {
         var live = orders.subList(1, 5);
 
         var first = mall.admin().get("/audit/live-redemptions?limit=3&after=" + before).body();
-        var rest =
+        var nextPage =
                 mall.admin().get("/audit/live-redemptions?after=" + live.get(2).orderId()).body();
 
         var since = Instant.parse(first.path(0).path("since").asString());
@@ -404,7 +404,7 @@ class RedemptionIT {
                                 .toList()
                                 .toString()
                                 .replace(", ", ","));
-        assertThat(rest).hasSize(1);
+        assertThat(nextPage).hasSize(1);
         assertThat(mall.admin().get("/audit/live-redemptions?limit=5001").invalidFields())
                 .containsExactly("limit");
         assertThat(mall.api().as(anna).get("/audit/live-redemptions").problem())

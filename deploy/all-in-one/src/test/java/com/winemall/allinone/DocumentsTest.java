@@ -41,7 +41,7 @@ class DocumentsTest {
     }
 
     @Test
-    void only_the_table_of_the_promises_says_what_has_not_been_tried() {
+    void only_the_table_of_the_promises_lists_what_is_untested() {
         var excuse = "((?:was|were|has|have) not (?:yet )?(?:been )?(?:run|tried)\\b.{0,40})";
 
         assertThat(sources("md"))

@@ -96,7 +96,7 @@ class ApiServerIT {
         "Deployment, gateway,  /spec/template/spec/securityContext, runAsNonRoot, false, PodSecurity",
         "Kafka,      winemall, /spec/kafka,                         replica,      3,     replica"
     })
-    void a_planted_fault_is_rejected(
+    void a_planted_bug_is_rejected(
             String kind, String name, String pointer, String field, String json, String reason)
             throws IOException {
         var resource = OPERATORS.render().the(kind, name);

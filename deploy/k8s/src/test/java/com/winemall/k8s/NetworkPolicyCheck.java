@@ -54,20 +54,20 @@ final class NetworkPolicyCheck implements Check {
 
     private static void evaluate(
             Call call,
-            boolean isMade,
+            boolean isCalled,
             boolean maySend,
             boolean mayReceive,
             Set<String> violations) {
-        if (isMade && !maySend) {
+        if (isCalled && !maySend) {
             violations.add(call + ", and no egress policy allows it");
         }
-        if (isMade && !mayReceive) {
+        if (isCalled && !mayReceive) {
             violations.add(call + ", and no ingress policy allows it");
         }
-        if (!isMade && maySend) {
+        if (!isCalled && maySend) {
             violations.add(call.unused("send to"));
         }
-        if (!isMade && mayReceive) {
+        if (!isCalled && mayReceive) {
             violations.add(call.unused("be admitted by"));
         }
     }

@@ -28,7 +28,7 @@ class PlantedFaultsTest {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void a_planted_fault_is_found(
+    void a_planted_bug_is_found(
             Installation installation, Consumer<Manifests> fault, List<String> violations) {
         var manifests = installation.render();
         fault.accept(manifests);

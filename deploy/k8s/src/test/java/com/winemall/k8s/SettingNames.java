@@ -23,7 +23,7 @@ final class SettingNames {
     }
 
     /// The OpenTelemetry library reads the variables that begin with `OTEL_`.
-    boolean knows(String variable) {
+    boolean isKnown(String variable) {
         return variables.contains(variable)
                 || variable.startsWith("OTEL_")
                 || maps.stream().anyMatch(variable::startsWith);

@@ -55,7 +55,7 @@ final class SettingsCheck implements Check {
         for (var name : workload.variables().keySet()) {
             var stopsTheStart = name.startsWith("WINEMALL_") && !KNOWN.isKnown(name);
             var isRead =
-                    service.settings().knows(name)
+                    service.settings().isKnown(name)
                             || isSecretOf(service, name)
                             || isShared(manifests, name);
             if (stopsTheStart || !isRead) {

@@ -60,7 +60,7 @@ record Shop(List<ServiceCode> services, Set<String> images) {
                     addresses.add(address);
                 }
             }
-            variables.keySet().removeIf(name -> !service.settings().knows(name));
+            variables.keySet().removeIf(name -> !service.settings().isKnown(name));
             // Only browsers call it.
             variables.remove("WINEMALL_SHOP_URL");
         }

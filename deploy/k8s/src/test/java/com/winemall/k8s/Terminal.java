@@ -88,10 +88,10 @@ final class Terminal implements AutoCloseable {
                         .redirectOutput(log.toFile());
         bash.environment().keySet().removeIf(name -> name.startsWith("HELM_"));
         bash.environment().put("KUBECONFIG", directory.resolve("kubeconfig").toString());
-        var began = System.nanoTime();
+        var start = System.nanoTime();
         var status = bash.start().onExit().join().exitValue();
         var output = Files.readString(log);
-        var seconds = (System.nanoTime() - began) / 1_000_000_000;
+        var seconds = (System.nanoTime() - start) / 1_000_000_000;
         System.out.printf("$ %s%n%s(%d s)%n%n", commands.strip(), output, seconds);
         assertThat(status).as("%s%n%s", commands, output).isZero();
         return output.strip();

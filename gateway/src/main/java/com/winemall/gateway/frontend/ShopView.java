@@ -157,7 +157,7 @@ record ShopView(
                 settings.content().pages().stream()
                         .map(it -> new ContentLink(it.slug(), it.title()))
                         .toList(),
-                settings.notices().shownUnder(settings.law()).stream()
+                settings.notices().applicableUnder(settings.law()).stream()
                         .map(NoticeView::of)
                         .toList());
     }

@@ -82,7 +82,7 @@ public class LoadBalancer {
             @Nullable Client client,
             List<URI> addresses,
             int index,
-            int attemptsLeft,
+            int remainingAttempts,
             Function<URI, Mono<T>> call) {
         var address = addresses.get(index % addresses.size());
         var breaker = breakers.circuitBreaker(upstream + "@" + address.getAuthority());
@@ -92,11 +92,11 @@ public class LoadBalancer {
                                 it -> !counts(it, breaker, client), UncountedFailureException::new)
                         .transform(CircuitBreakerOperator.of(breaker))
                         .onErrorMap(UncountedFailureException.class, it -> it.failure);
-        return attemptsLeft == 1
+        return remainingAttempts == 1
                 ? response
                 : response.onErrorResume(
                         LoadBalancer::wasNotSent,
-                        _ -> call(upstream, client, addresses, index + 1, attemptsLeft - 1, call));
+                        _ -> call(upstream, client, addresses, index + 1, remainingAttempts - 1, call));
     }
 
     private boolean counts(Throwable failure, CircuitBreaker breaker, @Nullable Client client) {

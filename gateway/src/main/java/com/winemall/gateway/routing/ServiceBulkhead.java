@@ -82,7 +82,7 @@ public class ServiceBulkhead {
                                 queue,
                                 WAIT_MAX,
                                 () -> withPermit(pool, until(deadline), timed(upstream, call))),
-                _ -> leave(group));
+                _ -> leaveGroupQueue(group));
     }
 
     /// The current wait in the slowest queue. It excludes the wait behind requests of the same
@@ -125,7 +125,7 @@ public class ServiceBulkhead {
                 .permits();
     }
 
-    private void leave(Group group) {
+    private void leaveGroupQueue(Group group) {
         groupQueues.computeIfPresent(
                 group, (_, queue) -> queue.requests() == 1 ? null : queue.plus(-1));
     }

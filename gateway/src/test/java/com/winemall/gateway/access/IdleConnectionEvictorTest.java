@@ -41,13 +41,13 @@ class IdleConnectionEvictorTest {
         try (var busy = new Socket(server.host(), server.port());
                 var older = new Socket(server.host(), server.port());
                 var newer = new Socket(server.host(), server.port())) {
-            assertThat(answers(busy, "/quick")).isTrue();
-            assertThat(answers(busy, "/slow")).isTrue();
-            assertThat(answers(older, "/quick")).isTrue();
-            assertThat(answers(newer, "/quick")).isTrue();
+            assertThat(responds(busy, "/quick")).isTrue();
+            assertThat(responds(busy, "/slow")).isTrue();
+            assertThat(responds(older, "/quick")).isTrue();
+            assertThat(responds(newer, "/quick")).isTrue();
 
             assertThat(older.getInputStream().read()).isEqualTo(-1);
-            assertThat(answers(newer, "/quick")).isTrue();
+            assertThat(responds(newer, "/quick")).isTrue();
             rest.complete("!");
             assertThat(receivesMark(busy)).isTrue();
         } finally {
@@ -56,7 +56,7 @@ class IdleConnectionEvictorTest {
         }
     }
 
-    private static boolean answers(Socket socket, String path) throws IOException {
+    private static boolean responds(Socket socket, String path) throws IOException {
         socket.setSoTimeout(30_000);
         socket.getOutputStream()
                 .write(("GET " + path + " HTTP/1.1\r\nHost: shop\r\n\r\n").getBytes(US_ASCII));

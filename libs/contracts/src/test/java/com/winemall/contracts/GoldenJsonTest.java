@@ -167,8 +167,8 @@ class GoldenJsonTest {
         });
     }
 
-    private static Message read(JsonMapper mapper, JsonNode json, Message asWhat) {
-        return mapper.readValue(json.toString(), asWhat.getClass());
+    private static Message read(JsonMapper mapper, JsonNode json, Message sample) {
+        return mapper.readValue(json.toString(), sample.getClass());
     }
 
     private static void assertRejected(JsonNode json, Message message, String field) {

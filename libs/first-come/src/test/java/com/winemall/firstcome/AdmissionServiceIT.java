@@ -334,11 +334,11 @@ class AdmissionServiceIT {
     @Test
     void a_unit_rejected_by_the_owner_goes_to_the_next_person() {
         var pool = open(withWaitlist(1));
-        var unwelcome = UUID.randomUUID();
-        owner.unwelcome.add(unwelcome);
+        var rejectedPerson = UUID.randomUUID();
+        owner.rejectedPeople.add(rejectedPerson);
 
         for (int time = 0; time < 2; time++) {
-            assertThat(decide(service, pool, arrival(unwelcome, "click", 1)))
+            assertThat(decide(service, pool, arrival(rejectedPerson, "click", 1)))
                     .isEqualTo(new AdmissionResult.Rejected("UNWELCOME"));
             await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 1);
         }
@@ -352,7 +352,7 @@ class AdmissionServiceIT {
     void an_admission_that_the_owner_rejected_is_not_confirmed_to_a_double_click() {
         var pool = open(terms(5));
         var click = arrival(UUID.randomUUID(), "click", 1);
-        owner.unwelcome.add(click.person());
+        owner.rejectedPeople.add(click.person());
 
         assertThat(service.attempt(pool, List.of(click, click)))
                 .noneMatch(
@@ -431,7 +431,7 @@ class AdmissionServiceIT {
         var opening = TestClock.now().plusSeconds(60);
         var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, true, 0, opening, null));
         var click = arrival(UUID.randomUUID(), "click", 1);
-        owner.unwelcome.add(click.person());
+        owner.rejectedPeople.add(click.person());
         TestClock.RUNNING.advanceTo(opening.minusMillis(950));
         service.attempt(pool, List.of(click));
 
@@ -469,7 +469,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void people_who_are_gone_leave_all_waitlists_once_and_keep_what_they_have() {
+    void deleted_customers_leave_all_waitlists_once_and_keep_what_they_have() {
         var pool = open(withWaitlist(1));
         var other = open(withWaitlist(1));
         var gone = UUID.randomUUID();

@@ -118,8 +118,8 @@ class DyingShop {
         }
 
         @Override
-        public void left(List<Admission> lines) {
-            shop.left(lines);
+        public void leftWaitlist(List<Admission> lines) {
+            shop.leftWaitlist(lines);
         }
 
         @Override
@@ -128,8 +128,8 @@ class DyingShop {
         }
 
         @Override
-        public void moved(List<WaitlistPosition> head, Instant at) {
-            shop.moved(head, at);
+        public void waitlistMoved(List<WaitlistPosition> head, Instant at) {
+            shop.waitlistMoved(head, at);
         }
 
         @Override

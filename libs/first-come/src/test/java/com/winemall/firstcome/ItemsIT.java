@@ -52,7 +52,7 @@ import org.springframework.transaction.support.TransactionOperations;
 class ItemsIT {
 
     private static final boolean ALL = false;
-    private static final boolean WHAT_IS_LEFT = true;
+    private static final boolean ACCEPTS_FEWER = true;
 
     @Autowired private AdmissionService service;
     @Autowired private AdmissionSettlementService admissions;
@@ -98,7 +98,7 @@ class ItemsIT {
             a_click_keeps_its_units_and_its_waitlists_through_a_rebuild_and_each_waitlist_is_served_alone() {
         open(5, 1, 2, 2);
         var first = (Admitted) enter(click(ALL, 0, 0, 2, 2));
-        var click = click(WHAT_IS_LEFT, 2, 2, 2, 2);
+        var click = click(ACCEPTS_FEWER, 2, 2, 2, 2);
         var second = (Admitted) enter(click);
         assertThat(second.lines()).extracting(Admission::quantity).containsExactly(2, 1);
         assertThat(second.positions()).isEqualTo(Map.of(2, 1L, 3, 1L));
@@ -140,7 +140,7 @@ class ItemsIT {
     @Test
     void a_click_that_is_stored_twice_counts_once() {
         open(2, 2, 0);
-        var click = click(WHAT_IS_LEFT, 2, 1, 1);
+        var click = click(ACCEPTS_FEWER, 2, 1, 1);
         var entry =
                 scripts.enter(pool, List.of(click), null, UUID::toString, () -> "")
                         .entries()
@@ -168,7 +168,7 @@ class ItemsIT {
         transaction.executeWithoutResult(
                 _ -> admissions.release(List.of(winner.admission().reference()), "cancelled"));
         assertFree(0, 3);
-        var later = (Admitted) enter(click(WHAT_IS_LEFT, 1, 1));
+        var later = (Admitted) enter(click(ACCEPTS_FEWER, 1, 1));
         assertThat(later.lines()).extracting(Admission::item).containsExactly(1);
         assertThat(later.positions()).isEmpty();
 
@@ -184,10 +184,10 @@ class ItemsIT {
     void the_minimum_yields_to_units_that_are_paid_but_not_to_those_that_are_only_held() {
         minimum = 3;
         open(1, 3);
-        assertThat(enter(click(WHAT_IS_LEFT, 1, 1))).isEqualTo(new BelowMinimum(3));
+        assertThat(enter(click(ACCEPTS_FEWER, 1, 1))).isEqualTo(new BelowMinimum(3));
         var plain = ((Admitted) enter(click(ALL, 0, 3))).admission();
 
-        assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isEqualTo(new BelowMinimum(3));
+        assertThat(enter(click(ACCEPTS_FEWER, 1, 2))).isEqualTo(new BelowMinimum(3));
         TestClock.RUNNING.advance(Duration.ofSeconds(35));
         assertThat(enter(click(ALL, 1, 0))).isEqualTo(new BelowMinimum(3));
         assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Waitlisted.class);
@@ -248,7 +248,7 @@ class ItemsIT {
                         new Wave(3, opensAt, List.of(new Wave.Holdback(nextWave, 3))),
                         new Wave(3, opensAt, List.of(new Wave.Holdback(nextWave, 4))));
         open(5, 5);
-        var clicks = Stream.generate(() -> click(WHAT_IS_LEFT, 1, 1)).limit(3).toList();
+        var clicks = Stream.generate(() -> click(ACCEPTS_FEWER, 1, 1)).limit(3).toList();
         service.attempt(pool, clicks);
 
         loseRedis();

@@ -16,8 +16,8 @@ final class ModelItem {
     final int position;
     final int perPerson;
     private final boolean hasWaitlist;
-    private final Map<UUID, Stand> stands = new HashMap<>();
-    private final List<UUID> line = new ArrayList<>();
+    private final Map<UUID, PersonState> personStates = new HashMap<>();
+    private final List<UUID> waitlist = new ArrayList<>();
     private final Map<Long, AdmissionState> ended = new HashMap<>();
     private final Map<Long, Ticket> unwritten = new LinkedHashMap<>();
 
@@ -44,11 +44,11 @@ final class ModelItem {
     }
 
     long waiting() {
-        return line.size();
+        return waitlist.size();
     }
 
     boolean isUnwritten(UUID person) {
-        var live = standOf(person).live;
+        var live = stateOf(person).live;
         return live != null && unwritten.containsKey(live.number);
     }
 
@@ -63,62 +63,62 @@ final class ModelItem {
     }
 
     boolean hasEnough(UUID person, int requested) {
-        var stand = standOf(person);
-        return stand.live == null
-                ? stand.bought > 0 && stand.bought + requested > perPerson
-                : stand.live.admitted;
+        var personState = stateOf(person);
+        return personState.live == null
+                ? personState.bought > 0 && personState.bought + requested > perPerson
+                : personState.live.admitted;
     }
 
     boolean fits(RequestedUnits requested) {
-        return free >= requested.least() && line.isEmpty();
+        return free >= requested.least() && waitlist.isEmpty();
     }
 
     /// Returns the most that the person could have in the end, if no held unit were paid.
     long possibleFor(UUID person) {
-        int bought = standOf(person).bought;
+        int bought = stateOf(person).bought;
         long unsold = state.equals("CLOSED") ? 0 : quantity - sold;
         return bought + Math.max(0, Math.min(unsold, perPerson - bought));
     }
 
     /// Returns how many of the wanted units are free for the person now.
     long freeFor(UUID person, int requested) {
-        long most = Math.min(requested, perPerson - standOf(person).bought);
-        return line.isEmpty() ? Math.max(0, Math.min(most, free)) : 0;
+        long most = Math.min(requested, perPerson - stateOf(person).bought);
+        return waitlist.isEmpty() ? Math.max(0, Math.min(most, free)) : 0;
     }
 
-    boolean letsWait(RequestedUnits requested) {
+    boolean canWaitlist(RequestedUnits requested) {
         return hasWaitlist && !state.equals("CLOSED") && !isTooMuch(requested.least());
     }
 
     int positionOf(UUID person) {
-        return line.indexOf(person) + 1;
+        return waitlist.indexOf(person) + 1;
     }
 
     String enter(UUID person, String request, RequestedUnits requested) {
         var ticket = new Ticket(tickets.incrementAndGet(), requested, request);
-        standOf(person).live = ticket;
+        stateOf(person).live = ticket;
         if (fits(requested)) {
             admit(person, ticket);
             return "ADMITTED " + ticket.number;
         }
-        line.add(person);
+        waitlist.add(person);
         unwritten.put(ticket.number, ticket);
-        return "JOINED " + line.size();
+        return "JOINED " + waitlist.size();
     }
 
-    private Stand standOf(UUID person) {
-        return stands.computeIfAbsent(person, _ -> new Stand());
+    private PersonState stateOf(UUID person) {
+        return personStates.computeIfAbsent(person, _ -> new PersonState());
     }
 
     /// @return the tickets that were admitted or left the waitlist
     List<Long> leave(UUID person) {
-        line.remove(person);
-        forget(person);
+        waitlist.remove(person);
+        removePerson(person);
         return serve();
     }
 
     boolean waits(UUID person) {
-        return line.contains(person);
+        return waitlist.contains(person);
     }
 
     List<Long> end(UUID person, long number, int units, int released, AdmissionState newState) {
@@ -132,21 +132,21 @@ final class ModelItem {
             return serve();
         }
         ended.put(number, newState);
-        var stand = stands.get(person);
+        var personState = personStates.get(person);
         if (newState == AdmissionState.SOLD) {
             held -= kept;
             sold += kept;
-            if (stand != null && stand.live != null && stand.live.number == number) {
-                stand.bought += units;
-                stand.live = null;
+            if (personState != null && personState.live != null && personState.live.number == number) {
+                personState.bought += units;
+                personState.live = null;
             }
             return serve();
         }
         releaseUnits(kept, before);
-        if (before == AdmissionState.SOLD && stand != null) {
-            stand.bought -= units;
-        } else if (stand != null && stand.live != null && stand.live.number == number) {
-            forget(person);
+        if (before == AdmissionState.SOLD && personState != null) {
+            personState.bought -= units;
+        } else if (personState != null && personState.live != null && personState.live.number == number) {
+            removePerson(person);
         }
         return serve();
     }
@@ -164,7 +164,7 @@ final class ModelItem {
         }
     }
 
-    List<Long> follow(String newState, long newQuantity) {
+    List<Long> sync(String newState, long newQuantity) {
         if (state.equals("CLOSED")) {
             return List.of();
         }
@@ -174,7 +174,7 @@ final class ModelItem {
         if (state.equals("CLOSED")) {
             withdrawn += free;
             free = 0;
-            line.clear();
+            waitlist.clear();
             return List.of();
         }
         return serve();
@@ -186,17 +186,17 @@ final class ModelItem {
 
     private List<Long> serve() {
         List<Long> served = new ArrayList<>();
-        while (state.equals("OPEN") && !line.isEmpty()) {
-            var person = line.getFirst();
+        while (state.equals("OPEN") && !waitlist.isEmpty()) {
+            var person = waitlist.getFirst();
             var ticket = live(person);
             if (ticket.requested.least() > free && !isTooMuch(ticket.requested.least())) {
                 break;
             }
-            line.removeFirst();
+            waitlist.removeFirst();
             if (ticket.requested.least() <= free) {
                 admit(person, ticket);
             } else {
-                forget(person);
+                removePerson(person);
             }
             served.add(ticket.number);
         }
@@ -209,11 +209,11 @@ final class ModelItem {
     }
 
     private Ticket live(UUID person) {
-        var stand = stands.get(person);
-        if (stand == null || stand.live == null) {
+        var personState = personStates.get(person);
+        if (personState == null || personState.live == null) {
             throw new IllegalStateException("waiting without a ticket");
         }
-        return stand.live;
+        return personState.live;
     }
 
     private void admit(UUID person, Ticket ticket) {
@@ -227,10 +227,10 @@ final class ModelItem {
         unwritten.put(ticket.number, ticket);
     }
 
-    private void forget(UUID person) {
-        var stand = stands.get(person);
-        if (stand != null) {
-            stand.live = null;
+    private void removePerson(UUID person) {
+        var personState = personStates.get(person);
+        if (personState != null) {
+            personState.live = null;
         }
     }
 
@@ -241,7 +241,7 @@ final class ModelItem {
         }
     }
 
-    private static final class Stand {
+    private static final class PersonState {
         private @Nullable Ticket live;
         private int bought;
     }

@@ -172,9 +172,9 @@ class ScriptsAgainstModelIT {
             } else if (dice < 90) {
                 leave();
             } else if (dice < 99) {
-                follow(random.nextBoolean() ? "OPEN" : "PAUSED", random.nextInt(4) - 1);
+                sync(random.nextBoolean() ? "OPEN" : "PAUSED", random.nextInt(4) - 1);
             } else if (random.nextInt(5) == 0) {
-                follow("CLOSED", 0);
+                sync("CLOSED", 0);
             }
         }
 
@@ -343,7 +343,7 @@ class ScriptsAgainstModelIT {
             }
         }
 
-        private void follow(String state, int more) {
+        private void sync(String state, int more) {
             note("follow " + state + " +" + more);
             boolean closes = state.equals("CLOSED") && !model.state.equals("CLOSED");
             model.state = model.state.equals("CLOSED") ? "CLOSED" : state;
@@ -354,9 +354,9 @@ class ScriptsAgainstModelIT {
                 long before = it.quantity;
                 served.addAll(
                         it.position == changed
-                                ? it.follow(
+                                ? it.sync(
                                         closesAlone ? "CLOSED" : state, Math.max(0, before + more))
-                                : it.follow(state, before));
+                                : it.sync(state, before));
                 overbooked += Math.max(0, before - it.quantity);
             }
             var entries = scripts.update(row()).entries(1);

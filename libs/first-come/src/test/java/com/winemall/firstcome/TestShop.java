@@ -52,7 +52,7 @@ class TestShop {
     static final class Owner implements PoolOwner {
 
         private final JdbcClient jdbc;
-        final Set<UUID> unwelcome = ConcurrentHashMap.newKeySet();
+        final Set<UUID> rejectedPeople = ConcurrentHashMap.newKeySet();
         final Set<UUID> unserved = ConcurrentHashMap.newKeySet();
         final Map<UUID, List<UUID>> heads = new ConcurrentHashMap<>();
 
@@ -64,7 +64,7 @@ class TestShop {
         public Map<Admission, String> admitted(List<Admission> lines) {
             Map<Admission, String> rejected = new HashMap<>();
             lines.stream()
-                    .filter(admission -> unwelcome.contains(admission.person()))
+                    .filter(admission -> rejectedPeople.contains(admission.person()))
                     .forEach(admission -> rejected.put(admission, "UNWELCOME"));
             var welcome =
                     Admission.byReference(lines).stream()
@@ -88,7 +88,7 @@ class TestShop {
         public void joined(List<WaitlistPosition> people) {}
 
         @Override
-        public void left(List<Admission> lines) {}
+        public void leftWaitlist(List<Admission> lines) {}
 
         @Override
         public void unserved(List<Admission> lines) {
@@ -96,7 +96,7 @@ class TestShop {
         }
 
         @Override
-        public void moved(List<WaitlistPosition> head, Instant at) {
+        public void waitlistMoved(List<WaitlistPosition> head, Instant at) {
             heads.put(
                     head.getFirst().poolId(), head.stream().map(WaitlistPosition::person).toList());
         }

@@ -194,7 +194,7 @@ class ValkeyFailoverIT {
             }
             holdDrawFor(Duration.ZERO);
             await().atMost(TIMEOUT)
-                    .until(() -> pools.taken(pool) >= admitted.size() + withLots.size());
+                    .until(() -> pools.takenUnits(pool) >= admitted.size() + withLots.size());
             TestPools.concurrently(TestPools.people(UNITS), it -> enter(it, null, TestClock.now()));
 
             var stored = admissions.admitted(pool, 0, Integer.MAX_VALUE);

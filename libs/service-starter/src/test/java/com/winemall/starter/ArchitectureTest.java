@@ -68,8 +68,8 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"AsksTheTime", "MakesAnId", "ReadsTheMillis", "TakesTheSystemClock"})
-    void finds_time_and_ids_that_are_not_injected(String culprit) {
-        assertThat(violations(TIME_AND_IDS_ARE_INJECTED, plantedClass("time", culprit))).hasSize(1);
+    void finds_time_and_ids_that_are_not_injected(String offender) {
+        assertThat(violations(TIME_AND_IDS_ARE_INJECTED, plantedClass("time", offender))).hasSize(1);
     }
 
     @ParameterizedTest
@@ -85,8 +85,8 @@ class ArchitectureTest {
                 "BaseOrder",
                 "AbstractOrder"
             })
-    void finds_meaningless_names(String culprit) {
-        assertThat(violations(NAMES_ARE_SPECIFIC, plantedClass("names", culprit))).hasSize(1);
+    void finds_meaningless_names(String offender) {
+        assertThat(violations(NAMES_ARE_SPECIFIC, plantedClass("names", offender))).hasSize(1);
     }
 
     @Test
@@ -116,8 +116,8 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Corked", "Corks", "CorkSweeper"})
-    void finds_names_without_their_role(String culprit) {
-        assertThat(violations(NAMES_END_IN_THEIR_ROLE, plantedClass("roles", culprit))).hasSize(1);
+    void finds_names_without_their_role(String offender) {
+        assertThat(violations(NAMES_END_IN_THEIR_ROLE, plantedClass("roles", offender))).hasSize(1);
     }
 
     @Test

@@ -109,7 +109,7 @@ class CrashIT {
         service.restart();
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
-        assertAllIsAsIfNothingHappened(List.of(command));
+        assertExactlyOnceEffects(List.of(command));
     }
 
     @Test
@@ -125,7 +125,7 @@ class CrashIT {
         service.restart();
 
         replies.await(2, reply -> reply.orderId().equals(command.orderId()));
-        assertAllIsAsIfNothingHappened(List.of(command));
+        assertExactlyOnceEffects(List.of(command));
     }
 
     @Test
@@ -140,7 +140,7 @@ class CrashIT {
         service.restart();
 
         commands.await(command::equals);
-        assertAllIsAsIfNothingHappened(List.of(command));
+        assertExactlyOnceEffects(List.of(command));
     }
 
     @Test
@@ -157,7 +157,7 @@ class CrashIT {
 
         commands.await(2, command::equals);
         assertThat(Set.copyOf(contentsOf(recordsOf(command, commands)))).hasSize(1);
-        assertAllIsAsIfNothingHappened(List.of(command));
+        assertExactlyOnceEffects(List.of(command));
     }
 
     @Test
@@ -180,7 +180,7 @@ class CrashIT {
         var again = service.redrive(letter).join().json();
         assertThat(again.get("status").asString()).isEqualTo("REDRIVEN");
         assertThat(again.get("actions")).hasSize(1);
-        assertAllIsAsIfNothingHappened(List.of(command));
+        assertExactlyOnceEffects(List.of(command));
         assertThat(recordsOf(command, replies)).hasSize(1);
     }
 
@@ -210,11 +210,11 @@ class CrashIT {
         });
         service.restart();
 
-        assertAllIsAsIfNothingHappened(promised);
+        assertExactlyOnceEffects(promised);
     }
 
     /// Each command has one effect and always the same reply, and the outbox is empty.
-    private void assertAllIsAsIfNothingHappened(List<RedeemCoupon> promised) {
+    private void assertExactlyOnceEffects(List<RedeemCoupon> promised) {
         await().atMost(TIMEOUT).until(() -> outboxRows() == 0);
         var keys = promised.stream().map(Message::key).toList();
         var replies =

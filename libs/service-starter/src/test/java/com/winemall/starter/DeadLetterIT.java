@@ -68,7 +68,7 @@ class DeadLetterIT {
 
     @AfterEach
     void repair() {
-        notes.troubles.clear();
+        notes.faults.clear();
     }
 
     @Test
@@ -206,7 +206,7 @@ class DeadLetterIT {
                 .isEqualTo("IllegalStateException: it is still broken");
         assertThat(effectsOf(command)).isZero();
 
-        notes.troubles.clear();
+        notes.faults.clear();
         var redriven = redrive(letter);
         var again = redrive(letter);
 
@@ -240,7 +240,7 @@ class DeadLetterIT {
         broken(command, "it is broken");
         commands.send(command);
         var letter = awaitLetters(1, "q=" + command.key()).getFirst();
-        notes.troubles.clear();
+        notes.faults.clear();
 
         var responses =
                 Stream.generate(() -> admin.postAsync(path(letter, "redrive"), ""))
@@ -348,7 +348,7 @@ class DeadLetterIT {
     }
 
     private void broken(RedeemCoupon command, String reason) {
-        notes.troubles.put(
+        notes.faults.put(
                 command.orderId(),
                 () -> {
                     throw new IllegalStateException(reason);

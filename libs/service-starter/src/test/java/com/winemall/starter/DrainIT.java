@@ -63,7 +63,7 @@ class DrainIT {
 
         CompletableFuture<Void> end;
         CompletableFuture<Http.Response> slow;
-        long began = System.nanoTime();
+        long start = System.nanoTime();
         var lock = new LockedEffect(service);
         try {
             slow = lock.awaitedBy(stranger);
@@ -79,7 +79,7 @@ class DrainIT {
             await().untilAsserted(() ->
                     assertThatThrownBy(() -> stranger.get(PAGE))
                             .isInstanceOf(UncheckedIOException.class));
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(DRAIN);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(DRAIN);
             assertThat(slow).isNotDone();
         } finally {
             lock.release();

@@ -164,9 +164,9 @@ class KafkaClusterIT {
             throws Exception {
         try (var service = serviceWithCertificate("refused-service")) {
             var command = command();
-            var troubles = service.getBean(TestService.Notes.class).troubles;
+            var faults = service.getBean(TestService.Notes.class).faults;
             var hasFailed = new AtomicBoolean();
-            troubles.put(
+            faults.put(
                     new OrderId(sent.getFirst()),
                     () -> {
                         hasFailed.set(true);
@@ -177,7 +177,7 @@ class KafkaClusterIT {
 
             admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
             soon().until(() -> log.getAll().contains("retries of a poll interrupted"));
-            troubles.clear();
+            faults.clear();
             allow(KafkaCluster.CERTIFICATE_USER);
 
             soon().untilAsserted(() -> assertThat(effects(service)).containsAll(sent));

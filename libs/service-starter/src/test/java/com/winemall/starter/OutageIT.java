@@ -46,12 +46,12 @@ class OutageIT {
 
     private static TcpProxy database;
     private static TcpProxy keys;
-    private static DriverManagerDataSource besidesTheGate;
+    private static DriverManagerDataSource directDataSource;
     private static ConfigurableApplicationContext service;
     private static Http stranger;
     private static Http customer;
 
-    private final JdbcClient jdbc = JdbcClient.create(besidesTheGate);
+    private final JdbcClient jdbc = JdbcClient.create(directDataSource);
 
     @BeforeAll
     static void start() {
@@ -74,7 +74,7 @@ class OutageIT {
         var jdbcUrl = environment.getRequiredProperty("spring.datasource.url");
         var databaseUri = URI.create(jdbcUrl.substring("jdbc:".length()));
         var keysUri = environment.getRequiredProperty("winemall.tokens.keys", URI.class);
-        besidesTheGate = new DriverManagerDataSource(jdbcUrl, "postgres", "postgres");
+        directDataSource = new DriverManagerDataSource(jdbcUrl, "postgres", "postgres");
         database = TcpProxy.to(databaseUri);
         keys = TcpProxy.to(keysUri);
         keys.stopListening();
@@ -136,7 +136,7 @@ class OutageIT {
         var body = "{\"note\":\"%s\",\"quantity\":1,\"after\":\"%s\"}".formatted(note, locked);
 
         var response =
-                new TransactionTemplate(new JdbcTransactionManager(besidesTheGate))
+                new TransactionTemplate(new JdbcTransactionManager(directDataSource))
                         .execute(_ -> {
                             jdbc.sql("select 1 from effect where order_id = :id for update")
                                     .param("id", locked)

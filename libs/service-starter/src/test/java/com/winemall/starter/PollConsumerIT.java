@@ -55,7 +55,7 @@ class PollConsumerIT {
 
     @AfterEach
     void close() {
-        notes.troubles.clear();
+        notes.faults.clear();
         deadLetters.close();
     }
 
@@ -144,11 +144,11 @@ class PollConsumerIT {
     void a_broken_invariant_becomes_a_dead_letter_at_once() {
         var good = Stream.generate(() -> redeem(anOrder())).limit(20).toList();
         var bad = redeem(anOrder());
-        var strikes = new AtomicInteger();
-        notes.troubles.put(
+        var failures = new AtomicInteger();
+        notes.faults.put(
                 bad.orderId(),
                 () -> {
-                    strikes.incrementAndGet();
+                    failures.incrementAndGet();
                     throw new IllegalStateException("this order cannot be");
                 });
 
@@ -163,17 +163,17 @@ class PollConsumerIT {
         assertThat(TestTopic.header(letter, "dlt_reason")).isEqualTo("this order cannot be");
         assertThat(TestTopic.header(letter, "dlt_topic")).isEqualTo("coupon.commands");
         assertThat(letter.key()).isEqualTo(bad.key());
-        assertThat(strikes.get()).as("once in the poll, once alone").isLessThanOrEqualTo(2);
+        assertThat(failures.get()).as("once in the poll, once alone").isLessThanOrEqualTo(2);
     }
 
     @Test
     void other_exceptions_are_retried() {
         var command = redeem(anOrder());
-        var strikes = new AtomicInteger();
-        notes.troubles.put(
+        var failures = new AtomicInteger();
+        notes.faults.put(
                 command.orderId(),
                 () -> {
-                    if (strikes.incrementAndGet() < 4) {
+                    if (failures.incrementAndGet() < 4) {
                         throw new NotYet();
                     }
                 });
@@ -225,11 +225,11 @@ class PollConsumerIT {
     @Test
     void an_outage_causes_no_dead_letters() {
         var command = redeem(anOrder());
-        var strikes = new AtomicInteger();
-        notes.troubles.put(
+        var failures = new AtomicInteger();
+        notes.faults.put(
                 command.orderId(),
                 () -> {
-                    if (strikes.incrementAndGet() < 6) {
+                    if (failures.incrementAndGet() < 6) {
                         throw new DataAccessResourceFailureException("the database is away");
                     }
                 });
@@ -237,7 +237,7 @@ class PollConsumerIT {
         commands.send(command);
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
-        assertThat(strikes.get()).isEqualTo(6);
+        assertThat(failures.get()).isEqualTo(6);
         assertThat(deadLetters.recordsToEnd()).isEmpty();
     }
 
@@ -246,13 +246,13 @@ class PollConsumerIT {
         var first = redeem(anOrder());
         var command = redeem(anOrder());
         var held = new CountDownLatch(1);
-        var goOn = new CountDownLatch(1);
-        notes.troubles.put(first.orderId(), () -> hold(held, goOn));
-        var strikes = new AtomicInteger();
-        notes.troubles.put(
+        var proceed = new CountDownLatch(1);
+        notes.faults.put(first.orderId(), () -> hold(held, proceed));
+        var failures = new AtomicInteger();
+        notes.faults.put(
                 command.orderId(),
                 () -> {
-                    if (strikes.incrementAndGet() < 4) {
+                    if (failures.incrementAndGet() < 4) {
                         throw new DataAccessResourceFailureException("the database is away");
                     }
                 });
@@ -263,7 +263,7 @@ class PollConsumerIT {
         commands.sendRaw(command.key(), "fetched".getBytes(UTF_8), Map.of());
         commands.sendRaw(command.key(), "malformed".getBytes(UTF_8), Map.of());
         commands.send(command);
-        goOn.countDown();
+        proceed.countDown();
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
         commands.sendRaw(command.key(), "the end".getBytes(UTF_8), Map.of());
@@ -277,10 +277,10 @@ class PollConsumerIT {
                 .toList();
     }
 
-    private static void hold(CountDownLatch held, CountDownLatch goOn) {
+    private static void hold(CountDownLatch held, CountDownLatch proceed) {
         held.countDown();
         try {
-            goOn.await();
+            proceed.await();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -37,7 +37,7 @@ class PoolerIT {
     @TempDir private Path directory;
 
     @Test
-    void in_transaction_mode_the_service_does_not_start_and_says_what_to_set() throws Exception {
+    void in_transaction_mode_the_service_does_not_start_and_names_the_setting() throws Exception {
         try (var pooler = new PgBouncer(database, directory, "pool_mode = transaction")) {
             assertThatThrownBy(() -> startBehind(pooler).close())
                     .rootCause()

@@ -96,7 +96,7 @@ class TestService {
 
         private final JdbcClient jdbc;
         private final TopicNames names;
-        final Map<OrderId, Trouble> troubles = new ConcurrentHashMap<>();
+        final Map<OrderId, InjectedFault> faults = new ConcurrentHashMap<>();
         final List<Integer> pollSizes = new CopyOnWriteArrayList<>();
 
         Notes(JdbcClient jdbc, TopicNames names) {
@@ -129,9 +129,9 @@ class TestService {
 
         private int note(Received<CouponCommand> received) {
             var command = received.message();
-            var trouble = troubles.get(command.orderId());
-            if (trouble != null) {
-                trouble.strike();
+            var fault = faults.get(command.orderId());
+            if (fault != null) {
+                fault.inject();
             }
             return jdbc.sql("insert into effect values (:id, :note) on conflict do nothing")
                     .param("id", command.orderId().value())
@@ -149,8 +149,8 @@ class TestService {
         }
     }
 
-    interface Trouble {
-        void strike();
+    interface InjectedFault {
+        void inject();
     }
 
     @RestController
@@ -190,7 +190,7 @@ class TestService {
                     .param("id", id)
                     .param("note", body.note())
                     .update();
-            if (body.after() != null && !isThere(body.after())) {
+            if (body.after() != null && !exists(body.after())) {
                 throw new ProblemException(CommonProblem.NOT_FOUND, "There is no " + body.after());
             }
             return ResponseEntity.created(URI.create("/open/effects/" + id))
@@ -198,7 +198,7 @@ class TestService {
         }
 
         /// Waits for the lock of the row.
-        private boolean isThere(UUID id) {
+        private boolean exists(UUID id) {
             return jdbc.sql("select true from effect where order_id = :id for update")
                     .param("id", id)
                     .query(Boolean.class)

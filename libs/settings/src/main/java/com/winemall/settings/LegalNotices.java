@@ -15,7 +15,7 @@ public record LegalNotices(List<LegalNotice> supplied) implements Section {
     }
 
     /// Returns the notices that customers see. Those of another country's law are left out.
-    public List<LegalNotice> shownUnder(ConsumerLaw law) {
+    public List<LegalNotice> applicableUnder(ConsumerLaw law) {
         return supplied.stream().filter(it -> it.kind().appliesUnder(law)).toList();
     }
 

@@ -32,14 +32,14 @@ class ServiceKeysTest {
 
         assertThatThrownBy(() -> new ServiceKeys(new MockEnvironment()))
                 .hasMessageStartingWith("winemall.service-keys is not set");
-        for (var given : List.of("", "short", OLD + ",", OLD + " " + NEW, OLD + "," + published)) {
-            assertThatThrownBy(() -> keys(given))
+        for (var configured : List.of("", "short", OLD + ",", OLD + " " + NEW, OLD + "," + published)) {
+            assertThatThrownBy(() -> keys(configured))
                     .isInstanceOf(InvalidSettingException.class)
                     .hasMessageNotContaining(OLD);
         }
     }
 
-    private static ServiceKeys keys(String given) {
-        return new ServiceKeys(new MockEnvironment().withProperty(ServiceKeys.PROPERTY, given));
+    private static ServiceKeys keys(String configured) {
+        return new ServiceKeys(new MockEnvironment().withProperty(ServiceKeys.PROPERTY, configured));
     }
 }

@@ -18,8 +18,8 @@ class ShopUrlTest {
         "http://shop.example:443,   http://shop.example:443",
         "https://[::1]:8443,        https://[::1]:8443"
     })
-    void the_url_is_written_as_a_browser_writes_an_origin(String given, String origin) {
-        assertThat(new ShopUrl(given).base()).hasToString(origin);
+    void the_url_is_written_as_a_browser_writes_an_origin(String configured, String origin) {
+        assertThat(new ShopUrl(configured).base()).hasToString(origin);
     }
 
     @ParameterizedTest
@@ -31,9 +31,9 @@ class ShopUrlTest {
                 "https://kim@shop.example",
                 "https://shop..example"
             })
-    void anything_but_an_origin_is_rejected(String given) {
+    void anything_but_an_origin_is_rejected(String configured) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ShopUrl(given))
+                .isThrownBy(() -> new ShopUrl(configured))
                 .withMessageStartingWith("winemall.shop.url");
     }
 

@@ -53,9 +53,9 @@ class UnknownVariableCheckTest {
         "WINEMALL_GATEWAY_MEMROY,              WINEMALL_GATEWAY_MEMORY",
         "WINEMALL_SMTP_PORT,                   WINEMALL_EMAIL_SMTP_PORT"
     })
-    void the_nearest_name_is_suggested(String given, String meant) {
-        assertThatThrownBy(() -> check(given))
-                .hasMessage(given + " is not a setting. Did you mean " + meant + "?");
+    void the_nearest_name_is_suggested(String configured, String intended) {
+        assertThatThrownBy(() -> check(configured))
+                .hasMessage(configured + " is not a setting. Did you mean " + intended + "?");
     }
 
     @ParameterizedTest

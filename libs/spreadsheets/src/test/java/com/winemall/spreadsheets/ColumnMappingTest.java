@@ -53,7 +53,7 @@ class ColumnMappingTest {
     }
 
     @Test
-    void a_choice_wins_over_a_remembered_one_which_wins_over_a_guess() {
+    void a_choice_wins_over_a_saved_one_which_wins_over_a_guess() {
         var rows =
                 SpreadsheetReader.read(
                         "Spring list\nemail,Qty,A,B\nkim@example.com,1,2,3".getBytes(UTF_8));

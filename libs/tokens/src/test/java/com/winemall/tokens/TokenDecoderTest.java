@@ -161,7 +161,7 @@ class TokenDecoderTest {
     }
 
     @Test
-    void a_token_is_verified_at_once_only_if_its_key_is_at_hand() {
+    void a_token_is_verified_at_once_only_if_its_key_is_cached() {
         decoder.decode(token("anna"));
         keys.publish(KEY, NEXT_KEY);
 

@@ -98,7 +98,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
     }
 
     /// Returns whether the sending of its emails may have begun.
-    boolean hasBegun() {
+    boolean hasStarted() {
         return status != Status.DRAFT && status != Status.SCHEDULED;
     }
 

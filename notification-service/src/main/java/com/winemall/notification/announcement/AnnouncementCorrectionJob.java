@@ -139,7 +139,7 @@ public class AnnouncementCorrectionJob {
     }
 
     private void write(String cause, EmailContent content, Stream<NotifiedCustomer> customers) {
-        emails.write(
+        emails.enqueue(
                 customers
                         .map(it -> new Addressee.Customer(it.customer()))
                         .map(to -> new Email(emails.newId(), cause, null, to, content))

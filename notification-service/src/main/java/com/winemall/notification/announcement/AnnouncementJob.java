@@ -170,7 +170,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
                                 announcement.draft().groupId(),
                                 before.writtenUntil(),
                                 EMAILS_PER_STEP);
-        emails.write(
+        emails.enqueue(
                 customers.stream()
                         .map(it ->
                                 new Email(

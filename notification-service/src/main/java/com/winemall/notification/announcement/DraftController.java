@@ -238,7 +238,7 @@ class DraftController {
     void test(@PathVariable UUID id, @Valid @RequestBody NewAnnouncementTest body) {
         var content = content(id).asTest();
         var email = emails.newId();
-        emails.write(
+        emails.enqueue(
                 List.of(
                         new Email(
                                 email,

@@ -105,7 +105,7 @@ class SendingController {
             @PathVariable UUID id, Caller caller, @Valid @RequestBody AnnouncementSending body) {
         var at = startTime(body.sendAt());
         var announcement = require(id);
-        if (!announcement.hasBegun()) {
+        if (!announcement.hasStarted()) {
             requireSendable(announcement.draft(), at);
         }
         return change(

@@ -22,7 +22,7 @@ public interface EmailContent {
 
         OrderId orderId();
 
-        boolean asksForTransfer();
+        boolean requestsTransfer();
 
         /// Returns what is left to pay. Without it, the email has no payment QR code.
         @Nullable Amount amount();

@@ -49,8 +49,8 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
         /// Adds the time that is left to pay if the customer may be away, because the order was
         /// backordered or the payment window is long.
         public PaymentRequest writtenAt(Instant now) {
-            var left = Duration.between(now, paymentDueAt);
-            return left.isPositive() && (reservedAfterWait || QuietHours.isLong(left))
+            var remaining = Duration.between(now, paymentDueAt);
+            return remaining.isPositive() && (reservedAfterWait || QuietHours.isLong(remaining))
                     ? new PaymentRequest(
                             orderId,
                             lines,
@@ -60,7 +60,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
                             total,
                             paymentDueAt,
                             reservedAfterWait,
-                            left,
+                            remaining,
                             won)
                     : this;
         }
@@ -144,7 +144,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             implements OrderEmail, RequestToPay {
 
         @Override
-        public boolean asksForTransfer() {
+        public boolean requestsTransfer() {
             return byTransfer;
         }
     }
@@ -166,7 +166,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             implements OrderEmail, RequestToPay {
 
         @Override
-        public boolean asksForTransfer() {
+        public boolean requestsTransfer() {
             return isByTransfer() && amount != null;
         }
 
@@ -197,7 +197,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             implements OrderEmail, RequestToPay {
 
         @Override
-        public boolean asksForTransfer() {
+        public boolean requestsTransfer() {
             return byTransfer;
         }
     }

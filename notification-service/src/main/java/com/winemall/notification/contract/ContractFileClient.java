@@ -81,7 +81,7 @@ class ContractFileClient implements AttachmentClient {
             add(found, email, version, () -> terms(version, language));
         }
         add(found, email, shop.merchant(), () -> withdrawalForm(shop.merchant(), language));
-        for (var notice : shop.notices().shownUnder(shop.law())) {
+        for (var notice : shop.notices().applicableUnder(shop.law())) {
             if (notice.kind().display() == PrescribedNotice.Display.EXPANDABLE) {
                 add(found, email, notice, () -> artwork(notice, language));
             }

@@ -72,7 +72,7 @@ public class ConsentRenewalJob {
         if (due.isEmpty()) {
             return;
         }
-        emails.write(due.stream().map(this::email).toList());
+        emails.enqueue(due.stream().map(this::email).toList());
         jdbc.sql(
                         """
                         update customer set consent_renewal_at = renewed.next

@@ -94,7 +94,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             recipients.drop(changed.deleted());
             eraser.erase(changed.deleted());
         }
-        emails.write(events.stream().flatMap(this::emails).toList());
+        emails.enqueue(events.stream().flatMap(this::emails).toList());
     }
 
     private Stream<Email> emails(UserEvent event) {

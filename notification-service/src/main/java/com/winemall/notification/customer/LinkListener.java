@@ -43,7 +43,7 @@ class LinkListener extends EmailListener<LinkRequest> {
     protected void handle(List<LinkRequest> requests) {
         only(LinkRequest.SecurityChangeMade.class, requests).forEach(this::notifyAdministrators);
         var former = customers.findDeleted(requests.stream().map(LinkRequest::customerId).toList());
-        emails.write(
+        emails.enqueue(
                 requests.stream()
                         .filter(it -> !former.contains(it.customerId()))
                         .flatMap(this::emails)

@@ -115,7 +115,7 @@ class DeadLetterDigestJob {
         if (claimed == 1) {
             var id = emails.newId();
             var to = new Addressee.Staff(settings.operationsAddress());
-            emails.write(List.of(new Email(id, "dead-letters/" + id, null, to, found)));
+            emails.enqueue(List.of(new Email(id, "dead-letters/" + id, null, to, found)));
         }
     }
 

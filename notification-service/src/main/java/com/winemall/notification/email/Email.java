@@ -32,7 +32,7 @@ public record Email(
     }
 
     /// An email is sent from `dueAt` until `expiresAt`, unless its cause is
-    /// [settled][OrderReminderRepository#settle] before.
+    /// [settled][OrderReminderRepository#cancelReminders] before.
     ///
     /// @param expiresAt the expiry time, or null for none
     public record Schedule(Instant dueAt, @Nullable Instant expiresAt) {

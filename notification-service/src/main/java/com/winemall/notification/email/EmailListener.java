@@ -19,8 +19,8 @@ public abstract class EmailListener<M extends Message> extends BatchListener<M> 
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<M>> poll) {
+    public List<Outgoing> onPoll(List<Received<M>> messages) {
         return super.onPoll(
-                poll.stream().filter(it -> retention.retainsEmailsOf(it.time())).toList());
+                messages.stream().filter(it -> retention.retainsEmailsOf(it.time())).toList());
     }
 }

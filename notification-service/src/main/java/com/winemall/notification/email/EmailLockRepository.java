@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 ///
 /// A transaction that changes several stored rows therefore takes the lock of their [Group] before
 /// anything else. Without that lock, a transaction may only insert emails with one call of
-/// [EmailRepository#write], change a single email, or skip the rows that are locked.
+/// [EmailRepository#enqueue], change a single email, or skip the rows that are locked.
 @Component
 public class EmailLockRepository {
 

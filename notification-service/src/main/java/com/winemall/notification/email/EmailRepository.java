@@ -36,7 +36,7 @@ public class EmailRepository {
         this.clock = clock;
     }
 
-    /// Returns the id for an email that is about to be [enqueued][#write].
+    /// Returns the id for an email that is about to be [enqueued][#enqueue].
     public EmailId newId() {
         return new EmailId(ids.next());
     }
@@ -50,7 +50,7 @@ public class EmailRepository {
     /// its message arrives again.
     ///
     /// @return the emails that are new
-    public Set<EmailId> write(Collection<Email> emails) {
+    public Set<EmailId> enqueue(Collection<Email> emails) {
         if (emails.isEmpty()) {
             return Set.of();
         }

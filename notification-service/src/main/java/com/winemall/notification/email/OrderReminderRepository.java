@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class OrderReminderRepository implements RetentionPolicyProvider {
 
     /// The kinds that say "Please complete your payment", as an SQL list.
-    private static final String REQUESTS_TO_PAY = "'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT'";
+    private static final String PAYMENT_REQUEST_KINDS = "'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT'";
 
     /// By then no message about a settled cause is still in flight.
     private static final Duration SETTLED_RETENTION = Duration.ofDays(1);
@@ -51,7 +51,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     /// the messages arrive over two topics in any order.
     ///
     /// @return how many were cancelled
-    public int settle(Set<String> causes) {
+    public int cancelReminders(Set<String> causes) {
         if (causes.isEmpty()) {
             return 0;
         }
@@ -73,9 +73,9 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    /// Undoes [#settle] for orders that have a balance due again, so that they can get a new
+    /// Undoes [#cancelReminders] for orders that have a balance due again, so that they can get a new
     /// reminder.
-    public void unsettle(Set<OrderId> orders) {
+    public void allowRemindersAgain(Set<OrderId> orders) {
         if (orders.isEmpty()) {
             return;
         }
@@ -102,25 +102,25 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     /// arguments are SQL.
     private static String endsWithCause(String email, String sentCount) {
         return "(%s.expires_at is not null or %s.kind in (%s) and %s = 0)"
-                .formatted(email, email, REQUESTS_TO_PAY, sentCount);
+                .formatted(email, email, PAYMENT_REQUEST_KINDS, sentCount);
     }
 
-    /// Cancels the unsent emails that ask to pay these orders online. Unlike [#settle], this leaves
+    /// Cancels the unsent emails that ask to pay these orders online. Unlike [#cancelReminders], this leaves
     /// room for the reminder of an offline payment.
-    public void withdrawRequestsToPay(Collection<OrderId> orders) {
+    public void cancelPaymentRequests(Collection<OrderId> orders) {
         if (orders.isEmpty()) {
             return;
         }
         jdbc.sql(
                         "%s and cause = any(:orders::text[]) and kind in (%s, 'PAYMENT_REMINDER')"
-                                .formatted(UnsentEmailRepository.WITHDRAW, REQUESTS_TO_PAY))
+                                .formatted(UnsentEmailRepository.WITHDRAW, PAYMENT_REQUEST_KINDS))
                 .param("orders", texts(orders, id -> id))
                 .update();
     }
 
     /// Holds back the unsent payment requests while their customers are on the provider's page.
     /// Most open it within seconds of ordering, and so short a postponement is not worth an update.
-    public void postponeRequestsToPay(List<PaymentPageOpened> payments) {
+    public void postponePaymentRequests(List<PaymentPageOpened> payments) {
         if (payments.isEmpty()) {
             return;
         }
@@ -133,7 +133,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING')
                           and due_at < paying.until - interval '15 seconds'
                         """
-                                .formatted(REQUESTS_TO_PAY))
+                                .formatted(PAYMENT_REQUEST_KINDS))
                 .param("orders", texts(payments, PaymentPageOpened::orderId))
                 .param(
                         "times",
@@ -252,7 +252,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     }
 
     /// Deletes the reminder about this cause, if it is older than this version and still waits.
-    /// Unlike [#settle], this leaves room for another reminder about the same cause.
+    /// Unlike [#cancelReminders], this leaves room for another reminder about the same cause.
     public void deleteReminder(String cause, long version) {
         jdbc.sql(
                         """

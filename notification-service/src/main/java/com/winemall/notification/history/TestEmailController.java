@@ -76,7 +76,7 @@ class TestEmailController {
     EmailTest sendEmail(Caller caller, @Valid @RequestBody NewTestEmail body) {
         var id = emails.newId();
         var to = new Addressee.Address(body.address(), RequestedLanguage.of(body.language()));
-        emails.write(
+        emails.enqueue(
                 List.of(new Email(id, CAUSE + "/" + id, null, to, new StaffEmail.TestEmail())));
         log.atInfo()
                 .addKeyValue("callerId", caller.id())

@@ -57,7 +57,7 @@ class InvoiceListener extends EmailListener<InvoiceIssued> {
                 unsent.encloseInConfirmations(
                         invoices.stream().filter(it -> it.corrects() == null).toList(), now);
         var fallback = new Email.Schedule(now.plus(FALLBACK_DELAY), null);
-        emails.write(
+        emails.enqueue(
                 invoices.stream()
                         .map(it -> email(it, enclosed.contains(it.invoiceId()) ? fallback : null))
                         .toList());

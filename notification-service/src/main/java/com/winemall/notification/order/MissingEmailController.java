@@ -24,6 +24,6 @@ class MissingEmailController implements MissingEmailApi {
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void write(List<RepublishedEvent> events) {
-        transaction.executeWithoutResult(_ -> progress.writeMissing(events));
+        transaction.executeWithoutResult(_ -> progress.enqueueMissing(events));
     }
 }

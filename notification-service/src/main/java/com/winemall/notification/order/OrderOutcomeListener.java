@@ -83,16 +83,16 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
 
     /// Webhooks share this consumer, because one of their own would cost each order CPU time.
     @Override
-    public List<Outgoing> onPoll(List<Received<OrderOutcome>> poll) {
-        locks.lockOrders(poll.stream().map(it -> it.message().orderId()));
-        webhooks.storeOutcomes(poll);
-        return super.onPoll(poll);
+    public List<Outgoing> onPoll(List<Received<OrderOutcome>> messages) {
+        locks.lockOrders(messages.stream().map(it -> it.message().orderId()));
+        webhooks.storeOutcomes(messages);
+        return super.onPoll(messages);
     }
 
     @Override
     protected void handle(List<OrderOutcome> outcomes) {
         var deadlines = missedDeadlines(outcomes);
-        List<Email> toWrite = new ArrayList<>();
+        List<Email> toEnqueue = new ArrayList<>();
         Map<EmailId, OrderCanceled> outOfStock = new HashMap<>();
         Map<EmailId, OrderId> paymentRequests = new HashMap<>();
         Set<String> settled = new HashSet<>();
@@ -108,10 +108,10 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
                                     ? it.writtenAt(clock.instant())
                                     : content,
                             scheduleOf(outcome));
-            toWrite.add(email);
+            toEnqueue.add(email);
             if (outcome instanceof OrderCompleted completed) {
                 paymentRequests.put(email.id(), completed.orderId());
-                reminder(completed).ifPresent(toWrite::add);
+                reminder(completed).ifPresent(toEnqueue::add);
             } else if (outcome instanceof OrderCanceled canceled
                     && content instanceof OrderEmail.OutOfStock) {
                 // An order that was out of stock never had a reminder, so its cause need not be
@@ -121,15 +121,15 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
                 settled.add(email.cause());
             }
         }
-        var written = emails.write(toWrite);
-        winners.track(toWrite.stream().filter(it -> written.contains(it.id())).toList());
+        var written = emails.enqueue(toEnqueue);
+        winners.track(toEnqueue.stream().filter(it -> written.contains(it.id())).toList());
         outOfStock.keySet().retainAll(written);
         paymentRequests.keySet().retainAll(written);
         // The order of these calls avoids a deadlock: restocks also lock products before
         // subscriptions.
         notices.outOfStock(outOfStock.values());
         notices.ordered(only(OrderCompleted.class, outcomes), Set.copyOf(paymentRequests.values()));
-        reminders.settle(settled);
+        reminders.cancelReminders(settled);
     }
 
     /// A customer at a checkout gets the payment request only after abandoning it. All other emails

@@ -80,31 +80,31 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
 
     /// Webhooks share this consumer, because one of their own would cost each order CPU time.
     @Override
-    public List<Outgoing> onPoll(List<Received<OrderEvent>> poll) {
-        lockOrdersOf(poll.stream().map(Received::message));
-        webhooks.storeEvents(poll);
-        return super.onPoll(poll);
+    public List<Outgoing> onPoll(List<Received<OrderEvent>> messages) {
+        lockOrdersOf(messages.stream().map(Received::message));
+        webhooks.storeEvents(messages);
+        return super.onPoll(messages);
     }
 
     @Override
     protected void handle(List<OrderEvent> events) {
-        settle(events);
-        reminders.unsettle(owing(events));
-        var notReady = events.stream().filter(OrderProgressListener::endsReadiness).toList();
-        notReady.forEach(
+        cancelObsoleteReminders(events);
+        reminders.allowRemindersAgain(ordersWithBalanceDue(events));
+        var invalidations = events.stream().filter(OrderProgressListener::invalidatesPickupCode).toList();
+        invalidations.forEach(
                 it -> reminders.deleteReminder(OrderEmailCauses.pickupCauseOf(it), it.version()));
-        emails.write(
+        emails.enqueue(
                 Stream.concat(
                                 events.stream()
-                                        .filter(it -> !isWithdrawn(it, notReady))
-                                        .flatMap(this::emails),
+                                        .filter(it -> !hasInvalidPickupCode(it, invalidations))
+                                        .flatMap(this::emailsFor),
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
         only(OrderEvent.StoreMoved.class, events)
                 .forEach(it -> reminders.moveReminder(OrderEmailCauses.pickupCauseOf(it), it));
         replaceReminders(only(OrderEvent.PaymentMethodChosen.class, events));
         only(OrderEvent.PaymentRequestRevised.class, events).forEach(reminders::reviseAmount);
-        reminders.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
+        reminders.postponePaymentRequests(only(OrderEvent.PaymentPageOpened.class, events));
         reminders.extendPayments(only(OrderEvent.PaymentExtended.class, events));
         reminders.extendPickups(
                 only(OrderEvent.OrderReady.class, events).stream()
@@ -114,11 +114,11 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
 
     /// Enqueues the customers' emails for events that never arrived, and applies these events to
     /// the reminders.
-    void writeMissing(List<RepublishedEvent> republished) {
+    void enqueueMissing(List<RepublishedEvent> republished) {
         var events = republished.stream().map(RepublishedEvent::event).toList();
         lockOrdersOf(events.stream());
-        settle(events);
-        emails.write(
+        cancelObsoleteReminders(events);
+        emails.enqueue(
                 republished.stream()
                         .flatMap(it -> toCustomer(it.event(), OrderEmailCauses.causeOf(it)))
                         .toList());
@@ -129,8 +129,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private void lockOrdersOf(Stream<OrderEvent> events) {
         locks.lockOrders(
                 events.flatMap(event ->
-                        event instanceof OrderEvent.MoneyRecorded money && money.movedTo() != null
-                                ? Stream.of(event.orderId(), money.movedTo())
+                        event instanceof OrderEvent.MoneyRecorded payment && payment.movedTo() != null
+                                ? Stream.of(event.orderId(), payment.movedTo())
                                 : Stream.of(event.orderId())));
     }
 
@@ -144,13 +144,13 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                                         OrderEvent::orderId,
                                         it -> it,
                                         (a, b) -> a.version() > b.version() ? a : b));
-        reminders.withdrawRequestsToPay(latest.keySet());
+        reminders.cancelPaymentRequests(latest.keySet());
         latest.forEach(
                 (order, choice) -> reminders.deleteReminder(order.toString(), choice.version()));
-        emails.write(latest.values().stream().flatMap(this::reminderToPay).toList());
+        emails.enqueue(latest.values().stream().flatMap(this::offlinePaymentReminder).toList());
     }
 
-    private Stream<Email> reminderToPay(OrderEvent.PaymentMethodChosen choice) {
+    private Stream<Email> offlinePaymentReminder(OrderEvent.PaymentMethodChosen choice) {
         return Email.Schedule.ofOfflinePaymentReminder(
                 choice.paymentDueAt(), currentSettings.get().zone(), clock.instant())
                 .map(schedule ->
@@ -173,45 +173,45 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                 schedule);
     }
 
-    private static boolean endsReadiness(OrderEvent event) {
+    private static boolean invalidatesPickupCode(OrderEvent event) {
         return event instanceof OrderEvent.ReadinessWithdrawn
                 || event instanceof OrderEvent.AddressChanged;
     }
 
     /// Returns whether the event has a pick-up code that a later event of the same poll has made
     /// invalid.
-    private static boolean isWithdrawn(OrderEvent event, List<OrderEvent> notReady) {
+    private static boolean hasInvalidPickupCode(OrderEvent event, List<OrderEvent> invalidations) {
         return event instanceof OrderEvent.OrderReady
-                && notReady.stream()
+                && invalidations.stream()
                         .anyMatch(it ->
                                 it.orderId().equals(event.orderId())
                                         && it.version() > event.version());
     }
 
-    private void settle(List<OrderEvent> events) {
-        reminders.settle(
+    private void cancelObsoleteReminders(List<OrderEvent> events) {
+        reminders.cancelReminders(
                 events.stream()
-                        .flatMap(OrderProgressListener::settled)
+                        .flatMap(OrderProgressListener::causesOfObsoleteReminders)
                         .collect(Collectors.toSet()));
     }
 
     /// Returns the orders that have a balance due after all these events.
-    private static Set<OrderId> owing(List<OrderEvent> events) {
-        Set<OrderId> owing = new HashSet<>();
+    private static Set<OrderId> ordersWithBalanceDue(List<OrderEvent> events) {
+        Set<OrderId> ordersWithBalanceDue = new HashSet<>();
         for (var event : events) {
-            if (event instanceof OrderEvent.MoneyRecorded money && money.missing() > 0) {
-                owing.add(event.orderId());
+            if (event instanceof OrderEvent.MoneyRecorded payment && payment.missing() > 0) {
+                ordersWithBalanceDue.add(event.orderId());
             } else if (OrderEmailCauses.endsReminder(event)) {
-                owing.remove(event.orderId());
+                ordersWithBalanceDue.remove(event.orderId());
             }
         }
-        return owing;
+        return ordersWithBalanceDue;
     }
 
-    static Stream<String> settled(OrderEvent event) {
+    static Stream<String> causesOfObsoleteReminders(OrderEvent event) {
         // The payment was moved to a new order, so its customer must not be asked to pay it.
-        if (event instanceof OrderEvent.MoneyRecorded money && money.movedTo() != null) {
-            return Stream.of(money.movedTo().toString());
+        if (event instanceof OrderEvent.MoneyRecorded payment && payment.movedTo() != null) {
+            return Stream.of(payment.movedTo().toString());
         }
         if (!OrderEmailCauses.endsReminder(event)) {
             return Stream.of();
@@ -223,7 +223,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                 : Stream.of(order);
     }
 
-    private Stream<Email> emails(OrderEvent event) {
+    private Stream<Email> emailsFor(OrderEvent event) {
         var forMerchant = OrderEmailFactory.forMerchant(event);
         if (forMerchant != null) {
             var address = currentSettings.get().merchant().email();

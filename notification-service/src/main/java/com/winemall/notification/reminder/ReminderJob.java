@@ -103,7 +103,7 @@ public class ReminderJob {
 
     private void write(ReminderPlan plan, List<FeaturedWine> wines, List<PlannedReminder> due) {
         var written =
-                emails.write(
+                emails.enqueue(
                         due.stream().map(it -> plan.email(emails.newId(), it, wines)).toList());
         if (!written.isEmpty()) {
             log.atInfo()
@@ -160,7 +160,7 @@ public class ReminderJob {
             Optional<ReminderPlan> plan,
             EmailContent cancellation,
             Set<CustomerId> reached) {
-        emails.write(
+        emails.enqueue(
                 reminders.subscribers(release.id(), release.wines()).stream()
                         .filter(it -> it.requested() || reached.contains(it.id()))
                         .filter(it -> plan.isEmpty() || plan.get().isCancelledFor(it))

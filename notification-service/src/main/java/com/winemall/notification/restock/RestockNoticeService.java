@@ -88,7 +88,7 @@ public class RestockNoticeService {
         do {
             var after = customers.isEmpty() ? null : customers.getLast();
             customers = subscriptions.notify(restock, after, BATCH_MAX, settings.emailsMax());
-            emails.write(customers.stream().map(customer -> email(restock, customer)).toList());
+            emails.enqueue(customers.stream().map(customer -> email(restock, customer)).toList());
             count += customers.size();
         } while (customers.size() == BATCH_MAX);
         log.atInfo()
@@ -115,7 +115,7 @@ public class RestockNoticeService {
                 losses.stream()
                         .filter(loss -> loss.isRestockedBy(last.get(loss.productId()), now))
                         .collect(Collectors.toSet());
-        emails.write(
+        emails.enqueue(
                 subscriptions.subscribe(losses, restocked).stream()
                         .map(loss ->
                                 email(

@@ -265,7 +265,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     }
 
     /// Like [#startSending], but waits if the email is locked.
-    boolean startSendingAlone(ClaimedEmail email) {
+    boolean startSendingWaitingForLock(ClaimedEmail email) {
         return !updateStarted(List.of(email), WAIT_IF_LOCKED).isEmpty();
     }
 
@@ -333,7 +333,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     }
 
     /// Like [#finish], but waits if the email is locked.
-    boolean finishAlone(Attempt attempt) {
+    boolean finishWaitingForLock(Attempt attempt) {
         return !updateFinished(List.of(attempt), WAIT_IF_LOCKED).isEmpty();
     }
 

@@ -40,36 +40,36 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final EmailClaimRepository emails;
-    private final EmailWriter writer;
-    private final List<AttachmentClient> files;
+    private final EmailRenderer renderer;
+    private final List<AttachmentClient> attachmentClients;
     private final EmailGateway gateway;
     private final BounceListener bounces;
-    private final GroupCommit<ClaimedEmail, Boolean> starts;
-    private final GroupCommit<Attempt, Boolean> results;
+    private final GroupCommit<ClaimedEmail, Boolean> sendStartCommitter;
+    private final GroupCommit<Attempt, Boolean> resultCommitter;
     private final EmailMetrics metrics;
     private final Backoff backoff;
     private final RetryTemplate retries;
 
     EmailDeliveryJob(
             EmailClaimRepository emails,
-            EmailWriter writer,
-            List<AttachmentClient> files,
+            EmailRenderer renderer,
+            List<AttachmentClient> attachmentClients,
             EmailGateway gateway,
             BounceListener bounces,
-            GroupCommit<ClaimedEmail, Boolean> starts,
-            GroupCommit<Attempt, Boolean> results,
+            GroupCommit<ClaimedEmail, Boolean> sendStartCommitter,
+            GroupCommit<Attempt, Boolean> resultCommitter,
             EmailSettings settings,
             EmailMetrics metrics,
             Clock clock,
             Backoff backoff) {
         super("emails", REQUESTS_MAX, settings.lease(), clock);
         this.emails = emails;
-        this.writer = writer;
-        this.files = files;
+        this.renderer = renderer;
+        this.attachmentClients = attachmentClients;
         this.gateway = gateway;
         this.bounces = bounces;
-        this.starts = starts;
-        this.results = results;
+        this.sendStartCommitter = sendStartCommitter;
+        this.resultCommitter = resultCommitter;
         this.metrics = metrics;
         this.backoff = backoff;
         this.retries =
@@ -130,7 +130,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         }
         try {
             var complete = rendered;
-            for (var client : files) {
+            for (var client : attachmentClients) {
                 complete = complete.with(client.of(email));
             }
             send(email, complete);
@@ -141,7 +141,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
     private void send(ClaimedEmail email, RenderedEmail rendered) {
         // The group commit skips a locked row, so the fallback waits for the lock.
-        if (starts.commit(email) || emails.startSendingAlone(email)) {
+        if (sendStartCommitter.commit(email) || emails.startSendingWaitingForLock(email)) {
             finish(email, rendered, metrics.timed(() -> gateway.send(rendered)));
         } else {
             logged(email, Level.WARN)
@@ -151,7 +151,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
     private @Nullable RenderedEmail render(ClaimedEmail email) {
         try {
-            return writer.write(email);
+            return renderer.render(email);
         } catch (RuntimeException e) {
             logged(email, Level.ERROR).setCause(e).log("email could not be rendered");
             return null;
@@ -197,7 +197,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         if (attempt.result() instanceof SendResult.Bounced(var reason)) {
             bounces.bounced(attempt.email().id(), attempt.email().recipient().address(), reason);
         }
-        return results.commit(attempt) || emails.finishAlone(attempt);
+        return resultCommitter.commit(attempt) || emails.finishWaitingForLock(attempt);
     }
 
     private Attempt attempt(

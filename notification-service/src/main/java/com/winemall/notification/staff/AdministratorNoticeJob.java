@@ -136,7 +136,7 @@ public class AdministratorNoticeJob implements PollingJob {
     private void write(PendingNotice waiting, List<CustomerId> administrators) {
         var notice = JSON.readValue(waiting.content(), waiting.kind().contentType());
         var former = Optional.ofNullable(waiting.formerAdministrator()).map(CustomerId::new);
-        emails.write(
+        emails.enqueue(
                 Stream.concat(administrators.stream(), former.stream())
                         .distinct()
                         .map(Addressee.Customer::new)

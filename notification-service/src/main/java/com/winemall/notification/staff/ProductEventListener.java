@@ -28,7 +28,7 @@ class ProductEventListener extends EmailListener<ProductEvent> {
 
     @Override
     protected void handle(List<ProductEvent> events) {
-        emails.write(events.stream().flatMap(this::emails).toList());
+        emails.enqueue(events.stream().flatMap(this::emails).toList());
     }
 
     private Stream<Email> emails(ProductEvent event) {

@@ -27,7 +27,7 @@ class CouponEmailListener extends EmailListener<CouponEvent> {
 
     @Override
     protected void handle(List<CouponEvent> events) {
-        emails.write(events.stream().flatMap(this::emails).toList());
+        emails.enqueue(events.stream().flatMap(this::emails).toList());
     }
 
     /// The cause contains the version: a coupon that is returned and assigned again is a new one.

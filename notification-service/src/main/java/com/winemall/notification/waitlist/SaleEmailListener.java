@@ -33,7 +33,7 @@ class SaleEmailListener extends EmailListener<SaleNotice> {
 
     @Override
     protected void handle(List<SaleNotice> notices) {
-        emails.write(notices.stream().map(this::email).toList());
+        emails.enqueue(notices.stream().map(this::email).toList());
     }
 
     private static List<OfferEmail.Share> shares(List<SaleNotice.OfferedShare> shares) {

@@ -27,19 +27,19 @@ public class OrderWebhookPublisher {
         this.deliveries = deliveries;
     }
 
-    public void storeOutcomes(List<Received<OrderOutcome>> poll) {
+    public void storeOutcomes(List<Received<OrderOutcome>> messages) {
         if (endpoints.isAnyActive()) {
             deliveries.store(
-                    poll.stream()
+                    messages.stream()
                             .flatMap(it -> Stream.ofNullable(of(it.message(), it.time())))
                             .toList());
         }
     }
 
-    public void storeEvents(List<Received<OrderEvent>> poll) {
+    public void storeEvents(List<Received<OrderEvent>> messages) {
         if (endpoints.isAnyActive()) {
             deliveries.store(
-                    poll.stream()
+                    messages.stream()
                             .flatMap(it -> Stream.ofNullable(of(it.message(), it.time())))
                             .toList());
         }

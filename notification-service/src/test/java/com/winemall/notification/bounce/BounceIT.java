@@ -264,16 +264,16 @@ class BounceIT {
     void a_message_delivered_concurrently_is_handled_once() throws InterruptedException {
         var words = SNS.signed(notification(bounce("Permanent", address, UUID.randomUUID())));
         var gate = new CyclicBarrier(10);
-        Callable<Integer> say =
+        Callable<Integer> post =
                 () -> {
                     gate.await();
-                    return say(words).returnResult(String.class).getStatus().value();
+                    return postNotification(words).returnResult(String.class).getStatus().value();
                 };
 
         List<Integer> statuses;
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             statuses =
-                    threads.invokeAll(Collections.nCopies(10, say)).stream()
+                    threads.invokeAll(Collections.nCopies(10, post)).stream()
                             .map(Future::resultNow)
                             .toList();
         }
@@ -367,7 +367,7 @@ class BounceIT {
 
     private Email write() {
         var email = SomeEmails.emailTo(customer);
-        transaction.executeWithoutResult(_ -> emails.write(List.of(email)));
+        transaction.executeWithoutResult(_ -> emails.enqueue(List.of(email)));
         return email;
     }
 
@@ -413,7 +413,7 @@ class BounceIT {
     }
 
     /// Posts a message as SNS does, with the content type of plain text.
-    private RestTestClient.ResponseSpec say(String words) {
+    private RestTestClient.ResponseSpec postNotification(String words) {
         return http.post()
                 .uri("/api/ses/notifications")
                 .header("Content-Type", "text/plain; charset=UTF-8")
@@ -422,7 +422,7 @@ class BounceIT {
     }
 
     private void is(int status, String code, String words) {
-        expect(say(words), status, code);
+        expect(postNotification(words), status, code);
     }
 
     private void isRejected(int status, String code, Map<String, String> fields) {

@@ -86,7 +86,7 @@ public final class EmailDatabase {
     }
 
     public void write(List<Email> toWrite) {
-        transaction.executeWithoutResult(_ -> emails.write(toWrite));
+        transaction.executeWithoutResult(_ -> emails.enqueue(toWrite));
     }
 
     public EmailSummary summary(Email email) {

@@ -30,7 +30,7 @@ class EmailTest {
 
     @ParameterizedTest
     @CsvSource({"300, 120", "100, 50", "20, 10"})
-    void a_customer_who_walks_away_is_asked_to_pay_while_half_of_the_time_is_left(
+    void a_customer_who_abandons_the_checkout_is_asked_to_pay_while_half_of_the_time_is_left(
             int left, int afterCheckout) {
         var now = at("02T15:00");
         var deadline = now.plusSeconds(left);

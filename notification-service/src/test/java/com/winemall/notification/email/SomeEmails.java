@@ -99,20 +99,20 @@ public final class SomeEmails {
     }
 
     /// A reminder of an order of its own.
-    public static Email reminder(CustomerId customer, Instant dueAt, Instant worthlessAt) {
+    public static Email reminder(CustomerId customer, Instant dueAt, Instant expiresAt) {
         return reminderOf(
-                UuidCreator.getTimeOrderedEpoch().toString(), customer, dueAt, worthlessAt);
+                UuidCreator.getTimeOrderedEpoch().toString(), customer, dueAt, expiresAt);
     }
 
     public static Email reminderOf(
-            String cause, CustomerId customer, Instant dueAt, Instant worthlessAt) {
+            String cause, CustomerId customer, Instant dueAt, Instant expiresAt) {
         return new Email(
                 new EmailId(UuidCreator.getTimeOrderedEpoch()),
                 cause,
                 new Email.Source("saga", 1),
                 new Addressee.Customer(customer),
-                new OrderEmail.PaymentReminder(ORDER, worthlessAt),
-                new Email.Schedule(dueAt, worthlessAt));
+                new OrderEmail.PaymentReminder(ORDER, expiresAt),
+                new Email.Schedule(dueAt, expiresAt));
     }
 
     public static CustomerId newCustomer() {

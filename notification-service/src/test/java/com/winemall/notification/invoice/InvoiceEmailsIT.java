@@ -232,7 +232,7 @@ class InvoiceEmailsIT {
         var paid = new OrderEmail.OrderPaid(order, 1, new Amount(90_000), now, contract);
         var to = new Addressee.Customer(customer);
         var tomorrow = new Email.Schedule(now.plus(Duration.ofDays(1)), null);
-        emailRepository.write(
+        emailRepository.enqueue(
                 List.of(
                         new Email(
                                 emailRepository.newId(),

@@ -127,7 +127,7 @@ class ReminderPlanTest {
     }
 
     @Test
-    void a_vip_who_asks_after_the_first_tier_has_opened_is_reminded_of_the_next() {
+    void a_vip_who_subscribes_after_the_first_tier_has_opened_is_reminded_of_the_next() {
         var latecomer = new Subscriber(VIP.id(), minutes(1), Grade.VIP, Set.of(), true, null, null);
         var release = release(new Opening(Grade.VIP, null, NOON, false), forAll(minutes(60)));
 

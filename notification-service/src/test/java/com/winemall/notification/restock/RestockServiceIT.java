@@ -151,7 +151,7 @@ class RestockServiceIT {
                 new AdSuspensionRequested(wine, 2, LocalizedText.of("Barolo"), adManager, now);
         var resumed =
                 new AdResumptionRequested(wine, 6, LocalizedText.of("Barolo"), adManager, now);
-        var unheard = new ReplenishmentId(jane.value());
+        var otherReplenishment = new ReplenishmentId(jane.value());
 
         for (int i = 0; i < 3; i++) {
             PRODUCTS.send("failed", failed);
@@ -162,7 +162,7 @@ class RestockServiceIT {
                 new ReplenishmentFailed(
                         wine,
                         8,
-                        unheard,
+                        otherReplenishment,
                         LocalizedText.of("Barolo"),
                         60,
                         10,
@@ -213,7 +213,7 @@ class RestockServiceIT {
     }
 
     @Test
-    void a_customer_who_opted_out_of_marketing_gets_only_a_notice_that_they_ask_for() {
+    void a_customer_who_opted_out_of_marketing_gets_only_a_notice_that_they_subscribe_to() {
         register(jane, "en");
         publishRestock();
         var optOut = new MarketingDecision(false, TestClock.now(), false, "token");
@@ -315,9 +315,9 @@ class RestockServiceIT {
     }
 
     @Test
-    void without_the_setting_only_customers_who_ask_get_a_notice(
+    void without_the_setting_only_customers_who_subscribe_get_a_notice(
             @Autowired UnsentEmailRepository unsentEmails, @Autowired EmailLockRepository locks) {
-        var askedOnly =
+        var optInOnly =
                 new RestockNoticeService(
                         restockSubscriptions,
                         emails,
@@ -327,7 +327,7 @@ class RestockServiceIT {
                         locks);
 
         transaction.executeWithoutResult(
-                _ -> askedOnly.outOfStock(List.of(lost(jane, newOrder(), TestClock.now()))));
+                _ -> optInOnly.outOfStock(List.of(lost(jane, newOrder(), TestClock.now()))));
 
         assertThat(subscriptions()).isZero();
     }
@@ -532,7 +532,7 @@ class RestockServiceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"ko", "en"})
-    void an_unsubscribe_link_ends_notices_until_the_customer_asks_for_them_again(String locale) {
+    void an_unsubscribe_link_ends_notices_until_the_customer_subscribes_again(String locale) {
         register(jane, locale);
         var link = linkIn(publishRestock());
         boolean korean = locale.equals("ko");
@@ -752,7 +752,7 @@ class RestockServiceIT {
     }
 
     @Test
-    void a_winner_who_walks_away_or_has_a_day_to_pay_is_asked_to_pay() {
+    void a_winner_who_abandons_the_checkout_or_has_a_day_to_pay_is_asked_to_pay() {
         register(jane, "en");
 
         OUTCOMES.send(won(newOrder(), TestClock.now().plusSeconds(300)));

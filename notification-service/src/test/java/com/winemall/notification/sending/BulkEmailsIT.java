@@ -172,7 +172,7 @@ class BulkEmailsIT {
         writeEmails(customer, 15);
         database.write(List.of(email(customer, paid)));
 
-        var sent = claim(50).stream().map(TestEmails.WRITER::write).toList();
+        var sent = claim(50).stream().map(TestEmails.RENDERER::render).toList();
 
         assertThat(sent)
                 .hasSize(EmailQuotaLimiter.UNCONFIRMED_MAX + 1)

@@ -48,11 +48,11 @@ class EmailDeliveryJobIT {
         var settings = settings(Map.of("per-second", "50"));
         database.write(emails(100));
 
-        long began = System.nanoTime();
+        long start = System.nanoTime();
         var first = claim(settings, 15);
         var second = claim(settings, 100);
         var third = claim(settings, 100);
-        long tookMillis = Duration.ofNanos(System.nanoTime() - began).toMillis();
+        long tookMillis = Duration.ofNanos(System.nanoTime() - start).toMillis();
 
         assertThat(first)
                 .extracting(email -> email.sendIn().toMillis())
@@ -85,7 +85,7 @@ class EmailDeliveryJobIT {
     @Tag("nightly")
     void no_email_is_sent_earlier_than_the_configured_rate_allows() {
         database.write(emails(100));
-        long began = System.nanoTime();
+        long start = System.nanoTime();
 
         try (var _ = TestSender.start(database, gateway, settings(Map.of("per-second", "50")))) {
             await().until(() -> database.count(EmailStatus.SENT) == 100);
@@ -94,7 +94,7 @@ class EmailDeliveryJobIT {
         var times = gateway.received().stream().mapToLong(Received::nanoTime).sorted().toArray();
         // Slots are 20 ms apart, and unused ones are not saved up for a burst.
         for (int i = 0; i < times.length; i++) {
-            assertThat(Duration.ofNanos(times[i] - began))
+            assertThat(Duration.ofNanos(times[i] - start))
                     .isGreaterThan(Duration.ofMillis(20L * (i - 1)));
         }
     }
@@ -406,13 +406,13 @@ class EmailDeliveryJobIT {
         var gate = new CountDownLatch(1);
         var emails = emails(3);
         database.write(emails);
-        EmailWriter writer =
+        EmailRenderer renderer =
                 claimed -> {
                     open(gate);
-                    return TestEmails.WRITER.write(claimed);
+                    return TestEmails.RENDERER.render(claimed);
                 };
 
-        try (var _ = TestSender.start(database, writer, gateway, settings(Map.of()));
+        try (var _ = TestSender.start(database, renderer, gateway, settings(Map.of()));
                 var consumer = new OpenTransaction(database.transaction)) {
             await().until(() -> database.count(EmailStatus.SENDING) == 3);
             consumer.run(() -> database.emails.addFeedback(emails.get(1).id(), "locked"));
@@ -523,15 +523,15 @@ class EmailDeliveryJobIT {
         var broken = emailTo(database.customer("ko"));
         var email = emailTo(database.customer("en"));
         database.write(List.of(broken, email));
-        EmailWriter writer =
+        EmailRenderer renderer =
                 claimed -> {
                     if (claimed.id().equals(broken.id())) {
                         throw new IllegalStateException("no such variable");
                     }
-                    return TestEmails.WRITER.write(claimed);
+                    return TestEmails.RENDERER.render(claimed);
                 };
 
-        try (var _ = TestSender.start(database, writer, gateway, settings)) {
+        try (var _ = TestSender.start(database, renderer, gateway, settings)) {
             await().until(() -> database.summary(email).status() == EmailStatus.SENT);
             await().until(() -> database.summary(broken).status() == EmailStatus.FAILED);
         }

@@ -125,7 +125,7 @@ class EmailRepositoryIT {
     void waiting_emails_are_counted_by_kind_with_the_age_of_the_oldest() {
         var customer = database.customer("ko");
         var age = Duration.ofSeconds(90);
-        long began = System.nanoTime();
+        long start = System.nanoTime();
         database.write(List.of(emailTo(customer), emailTo(customer), emailTo(newCustomer())));
         TestClock.RUNNING.advance(age);
 
@@ -134,7 +134,7 @@ class EmailRepositoryIT {
         assertThat(waiting).containsOnlyKeys(EmailKind.PAYMENT_REQUEST);
         assertThat(waiting.get(EmailKind.PAYMENT_REQUEST).emails()).isEqualTo(2);
         assertThat(waiting.get(EmailKind.PAYMENT_REQUEST).oldestAge())
-                .isBetween(age, age.plusNanos(System.nanoTime() - began));
+                .isBetween(age, age.plusNanos(System.nanoTime() - start));
         assertThat(database.count(EmailStatus.WAITING_FOR_ADDRESS)).isEqualTo(1);
     }
 
@@ -317,16 +317,16 @@ class EmailRepositoryIT {
     void a_claimed_email_can_be_withdrawn_until_the_call_starts() {
         var customer = database.customer("ko");
         var claimedOnly = SomeEmails.reminderOf("claimed", customer, in(-1), in(120));
-        var handed = SomeEmails.reminderOf("handed", customer, in(-1), in(120));
-        database.write(List.of(claimedOnly, handed));
+        var submitted = SomeEmails.reminderOf("handed", customer, in(-1), in(120));
+        database.write(List.of(claimedOnly, submitted));
         var claimed = claim();
-        startSending(only(claimed, handed));
+        startSending(only(claimed, submitted));
 
         settle("claimed", "handed");
 
         assertThat(startSending(only(claimed, claimedOnly))).isEmpty();
         assertThat(database.summary(claimedOnly).status()).isEqualTo(EmailStatus.WITHDRAWN);
-        assertThat(database.summary(handed).status()).isEqualTo(EmailStatus.SENDING);
+        assertThat(database.summary(submitted).status()).isEqualTo(EmailStatus.SENDING);
     }
 
     @Test
@@ -464,8 +464,8 @@ class EmailRepositoryIT {
         var again = about("order", 1, to);
         var other = about("another", 1, to);
 
-        assertThat(emails.write(List.of(first))).containsExactly(first.id());
-        assertThat(emails.write(List.of(again, other))).containsExactly(other.id());
+        assertThat(emails.enqueue(List.of(first))).containsExactly(first.id());
+        assertThat(emails.enqueue(List.of(again, other))).containsExactly(other.id());
     }
 
     @Test
@@ -494,7 +494,7 @@ class EmailRepositoryIT {
     }
 
     private int settle(String... causes) {
-        return database.transaction.execute(_ -> database.reminders.settle(Set.of(causes)));
+        return database.transaction.execute(_ -> database.reminders.cancelReminders(Set.of(causes)));
     }
 
     private static List<ClaimedEmail> only(List<ClaimedEmail> claimed, Email email) {

@@ -179,7 +179,7 @@ class OutdatedEmailsIT {
     }
 
     @Test
-    void a_pick_up_code_that_is_reported_after_the_hand_over_of_its_order_is_withdrawn() {
+    void a_pick_up_code_that_is_reported_after_the_handover_of_its_order_is_withdrawn() {
         var otherOrder = ready(new OrderId(UUID.randomUUID()));
         database.write(List.of(collected));
         finish(claim(), new SendResult.Sent("1"));
@@ -191,7 +191,7 @@ class OutdatedEmailsIT {
     }
 
     @Test
-    void a_hand_over_waits_while_the_pick_up_code_is_being_sent() {
+    void a_handover_waits_while_the_pick_up_code_is_being_sent() {
         database.write(List.of(ready));
         var inFlight = claim();
         database.write(List.of(collected));

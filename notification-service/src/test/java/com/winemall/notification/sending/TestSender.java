@@ -39,7 +39,7 @@ final class TestSender implements AutoCloseable {
     private TestSender(
             EmailDatabase database,
             EmailClaimRepository emails,
-            EmailWriter writer,
+            EmailRenderer renderer,
             EmailGateway gateway,
             EmailSettings settings) {
         var metrics = new EmailMetrics(meters);
@@ -49,7 +49,7 @@ final class TestSender implements AutoCloseable {
         emailDeliveryJob =
                 new EmailDeliveryJob(
                         emails,
-                        writer,
+                        renderer,
                         List.of(),
                         gateway,
                         (_, address, _) -> bounced.add(address),
@@ -82,15 +82,15 @@ final class TestSender implements AutoCloseable {
             EmailClaimRepository emails,
             EmailGateway gateway,
             EmailSettings settings) {
-        return new TestSender(database, emails, TestEmails.WRITER, gateway, settings);
+        return new TestSender(database, emails, TestEmails.RENDERER, gateway, settings);
     }
 
     static TestSender start(
             EmailDatabase database,
-            EmailWriter writer,
+            EmailRenderer renderer,
             EmailGateway gateway,
             EmailSettings settings) {
-        return new TestSender(database, claims(database, settings), writer, gateway, settings);
+        return new TestSender(database, claims(database, settings), renderer, gateway, settings);
     }
 
     static EmailClaimRepository claims(EmailDatabase database, EmailSettings settings) {

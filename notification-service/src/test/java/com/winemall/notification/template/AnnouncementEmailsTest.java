@@ -78,8 +78,8 @@ class AnnouncementEmailsTest {
                     BAROLO);
 
     private ShopSettings settings = TestSettings.KOREAN_SHOP;
-    private final MustacheEmailWriter writer =
-            new MustacheEmailWriter(
+    private final MustacheEmailRenderer renderer =
+            new MustacheEmailRenderer(
                     TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())));
 
     @ParameterizedTest
@@ -221,7 +221,7 @@ class AnnouncementEmailsTest {
             Language language) {
         var sent = write(RELEASE, language).text();
 
-        assertThat(writer.preview(RELEASE, language).text())
+        assertThat(renderer.preview(RELEASE, language).text())
                 .contains("○○○")
                 .isEqualTo(
                         sent.replaceFirst("Jane", "○○○").replace(UNSUBSCRIBE, SHOP + "/notices"));
@@ -366,7 +366,7 @@ class AnnouncementEmailsTest {
     }
 
     private RenderedEmail write(EmailContent content, Language language) {
-        return writer.write(
+        return renderer.render(
                 SomeEmails.claimed(
                         content,
                         new Recipient("jane@example.com", "Jane", language, "a-token", false)));

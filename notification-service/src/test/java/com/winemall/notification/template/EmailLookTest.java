@@ -27,8 +27,8 @@ class EmailLookTest {
 
     private ShopSettings settings = TestSettings.KOREAN_SHOP;
 
-    private final MustacheEmailWriter writer =
-            new MustacheEmailWriter(
+    private final MustacheEmailRenderer renderer =
+            new MustacheEmailRenderer(
                     TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())));
 
     @ParameterizedTest
@@ -82,7 +82,7 @@ class EmailLookTest {
     }
 
     private RenderedEmail write(Language language) {
-        return writer.write(
+        return renderer.render(
                 SomeEmails.claimed(
                         new AccountEmail.PasswordReset("a-token"),
                         new Recipient("jane@example.com", "Jane", language)));

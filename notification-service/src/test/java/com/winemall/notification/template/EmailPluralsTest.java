@@ -60,7 +60,7 @@ class EmailPluralsTest {
             throws ReflectiveOperationException {
         var recipient = new Recipient("ada@b.example", "Ada", language);
         var email =
-                TestEmails.WRITER.write(claimed(kind, samples.of(kind.contentType()), recipient));
+                TestEmails.RENDERER.render(claimed(kind, samples.of(kind.contentType()), recipient));
         return email.subject() + "\n" + email.text();
     }
 }

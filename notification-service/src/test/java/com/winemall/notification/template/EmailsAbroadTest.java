@@ -55,8 +55,8 @@ class EmailsAbroadTest {
                                     Currency.getInstance("EUR"),
                                     14));
 
-    private static final MustacheEmailWriter WRITER =
-            new MustacheEmailWriter(
+    private static final MustacheEmailRenderer RENDERER =
+            new MustacheEmailRenderer(
                     TestSettings.SHOP,
                     () -> FRENCH_SHOP,
                     TestLinks.of(TestSettings.with(Map.of())));
@@ -108,7 +108,7 @@ class EmailsAbroadTest {
     }
 
     private RenderedEmail write(EmailKind kind, EmailContent content, Language language) {
-        return WRITER.write(
+        return RENDERER.render(
                 claimed(kind, content, new Recipient("ada@b.example", "Ada", language)));
     }
 }

@@ -38,8 +38,8 @@ class OfflinePaymentEmailsTest {
                             Duration.ofDays(3),
                             Duration.ofDays(2),
                             new BankAccount("Hana", "987-654", "Cellar Ltd")));
-    private static final MustacheEmailWriter WRITER =
-            new MustacheEmailWriter(
+    private static final MustacheEmailRenderer RENDERER =
+            new MustacheEmailRenderer(
                     TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())));
 
     @Test
@@ -50,9 +50,9 @@ class OfflinePaymentEmailsTest {
         var reminder = new OrderEmail.OfflinePaymentReminder(ORDER, true, DUE, null, TOTAL);
 
         for (var language : Languages.all()) {
-            assertThat(WRITER.preview(instructions, language).text())
+            assertThat(RENDERER.preview(instructions, language).text())
                     .contains("Hana", "987-654", "Cellar Ltd", "2026");
-            assertThat(WRITER.preview(reminder, language).text()).contains("987-654", "2026");
+            assertThat(RENDERER.preview(reminder, language).text()).contains("987-654", "2026");
         }
         assertThat(inEnglish(instructions)).contains("Amount due: ₩90,000", "Reference: 0000 CAFE");
     }
@@ -74,7 +74,7 @@ class OfflinePaymentEmailsTest {
                                         LocalizedText.of("Chablis"), new Amount(45_000), 2, null)));
 
         for (var language : Languages.all()) {
-            assertThat(WRITER.preview(instructions, language).text())
+            assertThat(RENDERER.preview(instructions, language).text())
                     .contains("012345", "Haeundae", "Busan", "12-20", "2 × Chablis")
                     .doesNotContain("987-654");
         }
@@ -128,15 +128,15 @@ class OfflinePaymentEmailsTest {
         var moved =
                 new OrderEmail.PaymentRequestRevised(
                         ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, account);
-        var dearer =
+        var moreExpensive =
                 new OrderEmail.PaymentRequestRevised(
                         ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, null);
 
         for (var language : Languages.all()) {
-            assertThat(WRITER.preview(moved, language).text())
+            assertThat(RENDERER.preview(moved, language).text())
                     .contains("111-222", "2026", "0000 CAFE")
                     .doesNotContain("987-654");
-            assertThat(WRITER.preview(dearer, language).text()).contains("987-654", "2026");
+            assertThat(RENDERER.preview(moreExpensive, language).text()).contains("987-654", "2026");
         }
         assertThat(inEnglish(moved))
                 .contains("Our bank account has changed", "Amount due: ₩90,000");
@@ -177,6 +177,6 @@ class OfflinePaymentEmailsTest {
     }
 
     private static String inEnglish(EmailContent content) {
-        return WRITER.preview(content, Language.ENGLISH).text();
+        return RENDERER.preview(content, Language.ENGLISH).text();
     }
 }

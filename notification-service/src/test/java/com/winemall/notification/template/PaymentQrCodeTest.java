@@ -59,8 +59,8 @@ class PaymentQrCodeTest {
                                     Duration.ofDays(3),
                                     Duration.ofDays(2),
                                     new BankAccount("La Banque", IBAN, "Cœur de Léon")));
-    private static final MustacheEmailWriter WRITER =
-            new MustacheEmailWriter(
+    private static final MustacheEmailRenderer RENDERER =
+            new MustacheEmailRenderer(
                     TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())));
 
     @Test
@@ -131,7 +131,7 @@ class PaymentQrCodeTest {
     }
 
     private static RenderedEmail write(EmailContent content, Language language) {
-        return WRITER.write(claimed(content, new Recipient("ada@b.example", "Ada", language)));
+        return RENDERER.render(claimed(content, new Recipient("ada@b.example", "Ada", language)));
     }
 
     /// Returns the lines of the code that the email shows.

@@ -1,14 +1,14 @@
 package com.winemall.notification.template;
 
 import com.winemall.notification.email.TestSettings;
-import com.winemall.notification.sending.EmailWriter;
+import com.winemall.notification.sending.EmailRenderer;
 import java.util.Map;
 
 /// Access to the real templates from other packages.
 public final class TestEmails {
 
-    public static final EmailWriter WRITER =
-            new MustacheEmailWriter(
+    public static final EmailRenderer RENDERER =
+            new MustacheEmailRenderer(
                     TestSettings.SHOP,
                     () -> TestSettings.KOREAN_SHOP,
                     TestLinks.of(TestSettings.with(Map.of())));

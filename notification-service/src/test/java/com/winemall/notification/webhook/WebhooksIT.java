@@ -349,7 +349,7 @@ class WebhooksIT {
     }
 
     @Test
-    void a_call_that_times_out_gives_its_connection_back() {
+    void a_call_that_times_out_releases_its_connection() {
         for (int i = 0; i <= WebhookEndpointRepository.MAX; i++) {
             assertThat(post(client, "/slow", 30)).isEqualTo(Result.TIMED_OUT);
         }

@@ -142,7 +142,7 @@ class AuditFindingRepository {
                 .list();
     }
 
-    OrderFindings doubts(Set<NoticedDataLoss> audited) {
+    OrderFindings orderFindings(Set<NoticedDataLoss> audited) {
         var unresolved = unresolved();
         return new OrderFindings(
                 orders(unresolved, Finding::holdsOrder),

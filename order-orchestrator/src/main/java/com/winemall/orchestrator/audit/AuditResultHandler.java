@@ -54,7 +54,7 @@ class AuditResultHandler {
                         : Set.of();
         try {
             clients.withToken(OrderFindingsApi.class, ShopService.ORDERS, authorization)
-                    .replace(findings.doubts(audited));
+                    .replace(findings.orderFindings(audited));
         } catch (RestClientException e) {
             log.atWarn()
                     .setCause(e)

@@ -65,7 +65,7 @@ record OrderRule(
                     new OrderRule(
                             AuditRule.BOOKINGS_MATCH_OWED,
                             Set.of(FactSource.BALANCES),
-                            (facts, _) -> wrongBalance(facts)));
+                            (facts, _) -> balanceMismatch(facts)));
 
     private static @Nullable String disagreement(Facts facts) {
         var order = facts.order();
@@ -126,13 +126,13 @@ record OrderRule(
     }
 
     /// A hold that is about to expire does not count: the order will time out.
-    private static @Nullable String payableWithoutStock(Facts facts, Instant soon) {
+    private static @Nullable String payableWithoutStock(Facts facts, Instant horizon) {
         var saga = facts.saga();
         return saga != null
                         && saga.state() == SagaState.ORDER_COMPLETED
                         && facts.hold() == null
                         && saga.heldUntil() != null
-                        && saga.heldUntil().isAfter(soon)
+                        && saga.heldUntil().isAfter(horizon)
                 ? facts.orderId() + " is accepted, but holds no stock"
                 : null;
     }
@@ -184,11 +184,11 @@ record OrderRule(
 
     /// notification-service checks that emails are sent. Orders unchanged for 30 days are skipped,
     /// because their emails are eventually deleted.
-    private static @Nullable String customerWithoutEmail(Facts facts, Instant soon) {
+    private static @Nullable String customerWithoutEmail(Facts facts, Instant horizon) {
         var order = facts.order();
         if (order == null
                 || order.expectedEmails().isEmpty()
-                || order.since().isBefore(soon.minus(Duration.ofDays(30)))) {
+                || order.since().isBefore(horizon.minus(Duration.ofDays(30)))) {
             return null;
         }
         var emails = facts.emails();
@@ -207,7 +207,7 @@ record OrderRule(
                 : null;
     }
 
-    private static @Nullable String wrongBalance(Facts facts) {
+    private static @Nullable String balanceMismatch(Facts facts) {
         var balance = facts.balance();
         return balance != null && balance.booked() - balance.unbooked() != balance.owed()
                 ? "%s has bookings of %d, further refunds of %d, and owes %d"

@@ -148,7 +148,7 @@ public final class Decider {
                     transition.rejected(reply, reason, shortages, null);
             // The coupon was valid when the order was backordered. The order continues without it,
             // and the customer decides whether to pay the full price.
-            case CouponRejected _ when saga.hasWaitedForUnits() -> {
+            case CouponRejected _ when saga.wasBackorderedOrWaitlisted() -> {
                 transition.stepEnded(pending.step());
                 transition.completed(reply);
             }

@@ -56,7 +56,7 @@ public final class PlaceOrderSaga {
 
     /// The coupon of an order that may be backordered is checked first, so that an invalid one
     /// fails fast instead of after days of waiting.
-    private static boolean mayWaitWithCoupon(OrderPlaced order) {
+    private static boolean hasCouponAndAllowsBackorder(OrderPlaced order) {
         return order.promoCode() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER;
     }
 
@@ -66,7 +66,7 @@ public final class PlaceOrderSaga {
     private List<Stage> stages() {
         return List.of(
                 Step.named(CHECK_COUPON, CHECK, COUPONS)
-                        .when(saga -> mayWaitWithCoupon(saga.order()))
+                        .when(saga -> hasCouponAndAllowsBackorder(saga.order()))
                         .sends(PlaceOrderSaga::checkCoupon, SagaState.CHECK_COUPON)
                         .compensatedBy(PlaceOrderSaga::returnCoupon, SagaState.ROLLBACK_COUPON),
                 Step.named(CHECK_STOCK, COMPENSATABLE, PRODUCTS)
@@ -104,16 +104,16 @@ public final class PlaceOrderSaga {
     }
 
     private static CheckCoupon checkCoupon(Saga saga, CommandId id) {
-        return new CheckCoupon(id, saga.orderId(), saga.order().customerId(), couponOf(saga));
+        return new CheckCoupon(id, saga.orderId(), saga.order().customerId(), promoCodeOf(saga));
     }
 
     private static RedeemCoupon redeemCoupon(Saga saga, CommandId id) {
         return new RedeemCoupon(
-                id, saga.orderId(), saga.order().customerId(), couponOf(saga), saga.subtotal());
+                id, saga.orderId(), saga.order().customerId(), promoCodeOf(saga), saga.subtotal());
     }
 
     private static ReturnCoupon returnCoupon(Saga saga, CommandId id) {
-        return new ReturnCoupon(id, saga.orderId(), couponOf(saga));
+        return new ReturnCoupon(id, saga.orderId(), promoCodeOf(saga));
     }
 
     private static CommitStock commitStock(Saga saga, CommandId id) {
@@ -137,7 +137,7 @@ public final class PlaceOrderSaga {
                 saga.subtotal(),
                 saga.discount(),
                 saga.total(),
-                saga.hasWaitedForUnits(),
+                saga.wasBackorderedOrWaitlisted(),
                 Objects.requireNonNull(saga.paymentDueAt()),
                 saga.promoCodeMinimum(),
                 saga.order().saleId(),
@@ -160,10 +160,10 @@ public final class PlaceOrderSaga {
                 cancellation.note(),
                 cancellation.at(),
                 cancellation.message(),
-                saga.order().replacesBottles() ? true : null);
+                saga.order().replacesEarlierOrder() ? true : null);
     }
 
-    private static PromoCode couponOf(Saga saga) {
+    private static PromoCode promoCodeOf(Saga saga) {
         return Objects.requireNonNull(
                 saga.order().promoCode(), "an order without a coupon has no such step");
     }

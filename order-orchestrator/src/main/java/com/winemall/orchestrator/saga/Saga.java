@@ -144,13 +144,13 @@ public record Saga(
 
     /// Whether the customer had to wait for the units, either as a backorder or on the waitlist of
     /// a sale. The wait on a waitlist ends before the order is placed.
-    public boolean hasWaitedForUnits() {
+    public boolean wasBackorderedOrWaitlisted() {
         return (reservation != null && reservation.fromBackorder())
                 || (order.saleId() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER);
     }
 
     public Duration paymentWindow() {
-        return hasWaitedForUnits() ? order.unattendedPaymentWindow() : order.paymentWindow();
+        return wasBackorderedOrWaitlisted() ? order.unattendedPaymentWindow() : order.paymentWindow();
     }
 
     /// The payment deadline if the window begins now.

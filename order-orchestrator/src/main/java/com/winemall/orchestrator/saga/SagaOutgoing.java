@@ -20,10 +20,10 @@ public final class SagaOutgoing {
     /// Returns the outgoing messages for one Kafka poll. Each continues the trace of the message
     /// that caused it.
     public static List<Outgoing> of(
-            List<? extends Received<?>> poll, List<Optional<Decision>> decisions) {
+            List<? extends Received<?>> messages, List<Optional<Decision>> decisions) {
         List<Outgoing> outgoing = new ArrayList<>();
-        for (int i = 0; i < poll.size(); i++) {
-            var cause = poll.get(i);
+        for (int i = 0; i < messages.size(); i++) {
+            var cause = messages.get(i);
             decisions
                     .get(i)
                     .ifPresent(decision ->

@@ -61,12 +61,12 @@ class AlertsTest {
                         .toList();
 
         for (var rule : rules()) {
-            var asked =
+            var queriedMetrics =
                     METRIC.matcher((String) rule.get("expr"))
                             .results()
                             .map(MatchResult::group)
                             .collect(Collectors.toSet());
-            assertThat(asked).isNotEmpty().allMatch(name -> registry.scrape().contains(name));
+            assertThat(queriedMetrics).isNotEmpty().allMatch(name -> registry.scrape().contains(name));
             var runbook = (String) ((Map<?, ?>) rule.get("annotations")).get("runbook_url");
             assertThat(headings).contains(runbook.substring(runbook.indexOf('#') + 1));
         }

@@ -128,27 +128,27 @@ final class FakeServices implements AutoCloseable {
         return List.copyOf(audited);
     }
 
-    void knows(OrderFact order) {
+    void stubFact(OrderFact order) {
         put("/orders/audit/orders", order);
     }
 
-    void knows(Balance balance) {
+    void stubFact(Balance balance) {
         put("/orders/audit/balances", balance);
     }
 
-    void knows(LiveHold hold) {
+    void stubFact(LiveHold hold) {
         put("/products/audit/live-holds", hold);
     }
 
-    void knows(LiveRedemption redemption) {
+    void stubFact(LiveRedemption redemption) {
         put("/coupons/audit/live-redemptions", redemption);
     }
 
-    void knows(OrderEmails emails) {
+    void stubFact(OrderEmails emails) {
         put("/notifications/audit/order-emails", emails);
     }
 
-    void knows(FactList list, ReadModelAudit.Items items) {
+    void stubFact(FactList list, ReadModelAudit.Items items) {
         lists.get(pathOf(list)).put(items.id().toString(), items);
     }
 
@@ -160,11 +160,11 @@ final class FakeServices implements AutoCloseable {
         return pathOf(list.service()) + "/audit/" + list.name();
     }
 
-    void knows(SaleAudit.Sale sale) {
+    void stubFact(SaleAudit.Sale sale) {
         lists.get("/orders/audit/sales").put(sale.saleId().toString(), sale);
     }
 
-    void knows(SaleAudit.Units units) {
+    void stubFact(SaleAudit.Units units) {
         lists.get("/products/audit/sale-units").put(units.saleId().toString(), units);
     }
 
@@ -232,9 +232,9 @@ final class FakeServices implements AutoCloseable {
     }
 
     private void respond(HttpExchange exchange, byte[] body) throws IOException {
-        var shown = exchange.getRequestHeaders().getFirst("Authorization");
-        if (shown != null) {
-            authorizations.add(shown);
+        var authorization = exchange.getRequestHeaders().getFirst("Authorization");
+        if (authorization != null) {
+            authorizations.add(authorization);
         }
         try (exchange) {
             exchange.getResponseHeaders().set("Content-Type", "application/json");

@@ -67,7 +67,7 @@ class FindingsIT {
     }
 
     @Test
-    void a_violation_that_comes_back_is_a_new_finding() {
+    void a_violation_that_recurs_is_a_new_finding() {
         post("/acknowledgement", Map.of("reason", "Counted by hand")).expectStatus().isOk();
         var first = finding().id();
 
@@ -111,13 +111,13 @@ class FindingsIT {
 
     @Test
     void an_order_is_held_until_its_finding_is_acknowledged() {
-        assertThat(findings.doubts(Set.of()).held()).contains(new OrderId(old));
-        assertThat(findings.doubts(Set.of()).accepted()).isEmpty();
+        assertThat(findings.orderFindings(Set.of()).held()).contains(new OrderId(old));
+        assertThat(findings.orderFindings(Set.of()).accepted()).isEmpty();
 
         post("/acknowledgement", Map.of("reason", "Counted by hand")).expectStatus().isOk();
 
-        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
-        assertThat(findings.doubts(Set.of()).accepted()).containsExactly(new OrderId(old));
+        assertThat(findings.orderFindings(Set.of()).held()).doesNotContain(new OrderId(old));
+        assertThat(findings.orderFindings(Set.of()).accepted()).containsExactly(new OrderId(old));
     }
 
     @ParameterizedTest
@@ -130,7 +130,7 @@ class FindingsIT {
                 List.of(Check.of(rule, List.of(new Violation(order, "has no email")))));
 
         assertThat(findings.unresolved()).extracting(Finding::subject).contains(order);
-        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(order));
+        assertThat(findings.orderFindings(Set.of()).held()).doesNotContain(new OrderId(order));
     }
 
     @Test
@@ -148,20 +148,20 @@ class FindingsIT {
         findings.record(everything(), List.of(json.treeToValue(sent, Check.class)));
 
         assertThat(finding().id()).isEqualTo(first);
-        assertThat(findings.doubts(Set.of()).held())
+        assertThat(findings.orderFindings(Set.of()).held())
                 .contains(new OrderId(old))
                 .doesNotContain(new OrderId(mentioned));
 
         audit();
 
-        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
+        assertThat(findings.orderFindings(Set.of()).held()).doesNotContain(new OrderId(old));
     }
 
     @Test
     void a_rule_that_was_removed_holds_no_order() {
         jdbc.sql("update audit_finding set rule = 'REMOVED' where subject = ?").param(old).update();
 
-        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
+        assertThat(findings.orderFindings(Set.of()).held()).doesNotContain(new OrderId(old));
         assertThat(findings.list(Finding.Status.OPEN, 0, 1_000))
                 .hasSize((int) findings.count(Finding.Status.OPEN))
                 .noneMatch(it -> it.subject().equals(old));
@@ -175,9 +175,9 @@ class FindingsIT {
 
         findings.record(slow, List.of(Check.of(RULE, List.of())));
 
-        assertThat(findings.doubts(Set.of()).held()).contains(new OrderId(old));
+        assertThat(findings.orderFindings(Set.of()).held()).contains(new OrderId(old));
         audit();
-        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
+        assertThat(findings.orderFindings(Set.of()).held()).doesNotContain(new OrderId(old));
     }
 
     private AuditScope everything() {

@@ -106,7 +106,7 @@ class ScheduledAuditJobIT {
     void of_many_instances_one_runs_the_audit_with_its_own_token() throws Exception {
         var schedule = schedule(INTERVAL);
         var gate = new CyclicBarrier(10);
-        Callable<Void> look =
+        Callable<Void> poll =
                 () -> {
                     gate.await();
                     schedule.runIfDue();
@@ -114,8 +114,8 @@ class ScheduledAuditJobIT {
                 };
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var looked : threads.invokeAll(Collections.nCopies(10, look))) {
-                looked.get();
+            for (var future : threads.invokeAll(Collections.nCopies(10, poll))) {
+                future.get();
             }
         }
 

@@ -90,24 +90,24 @@ class ShopAuditIT {
         var delivered = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var backordered = mall.bringTo(SagaState.AWAIT_STOCK, mall.anOrderThatWaits());
         var ended = ended();
-        services.knows(orderIs(accepted, "NOTPAYED"));
-        services.knows(orderIs(beingPaid, "PAYING"));
-        services.knows(orderIs(paying, "PAYING"));
-        services.knows(orderIs(paid, "PREPARING"));
-        services.knows(orderIs(delivered, "DELIVERED"));
-        services.knows(orderIs(backordered, "BACKORDERED"));
-        services.knows(orderIs(ended, "STOCK_OUT"));
-        services.knows(hold(accepted, "HELD"));
-        services.knows(hold(beingPaid, "HELD"));
-        services.knows(hold(paying, "COMMITTED"));
-        services.knows(hold(paid, "COMMITTED"));
-        services.knows(hold(delivered, "COMMITTED"));
-        services.knows(hold(backordered, "BACKORDERED"));
-        services.knows(redemption(paid));
-        services.knows(emailsOf(accepted, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
-        services.knows(emailsOf(paid, "PAYMENT_REQUEST", "ORDER_PAID"));
-        services.knows(emailsOf(delivered, "ORDER_SHIPPED"));
-        services.knows(emailsOf(ended, "OUT_OF_STOCK"));
+        services.stubFact(orderIs(accepted, "NOTPAYED"));
+        services.stubFact(orderIs(beingPaid, "PAYING"));
+        services.stubFact(orderIs(paying, "PAYING"));
+        services.stubFact(orderIs(paid, "PREPARING"));
+        services.stubFact(orderIs(delivered, "DELIVERED"));
+        services.stubFact(orderIs(backordered, "BACKORDERED"));
+        services.stubFact(orderIs(ended, "STOCK_OUT"));
+        services.stubFact(hold(accepted, "HELD"));
+        services.stubFact(hold(beingPaid, "HELD"));
+        services.stubFact(hold(paying, "COMMITTED"));
+        services.stubFact(hold(paid, "COMMITTED"));
+        services.stubFact(hold(delivered, "COMMITTED"));
+        services.stubFact(hold(backordered, "BACKORDERED"));
+        services.stubFact(redemption(paid));
+        services.stubFact(emailsOf(accepted, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
+        services.stubFact(emailsOf(paid, "PAYMENT_REQUEST", "ORDER_PAID"));
+        services.stubFact(emailsOf(delivered, "ORDER_SHIPPED"));
+        services.stubFact(emailsOf(ended, "OUT_OF_STOCK"));
         clock.advance(GRACE.plusMillis(1));
 
         // Each list has several pages.
@@ -120,8 +120,8 @@ class ShopAuditIT {
     void bookings_that_differ_from_what_is_owed_are_found_and_a_refund_in_progress_is_not() {
         var refunding = UUID.randomUUID();
         var wrong = UUID.randomUUID();
-        services.knows(new Balance(refunding, 200_000, 60_000, 140_000, clock.instant()));
-        services.knows(new Balance(wrong, 143_000, 0, 140_000, clock.instant()));
+        services.stubFact(new Balance(refunding, 200_000, 60_000, 140_000, clock.instant()));
+        services.stubFact(new Balance(wrong, 143_000, 0, 140_000, clock.instant()));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(AuditRule.BOOKINGS_MATCH_OWED).detail())
@@ -144,7 +144,7 @@ class ShopAuditIT {
         var closing = sale("OPEN", null, 0, 0);
         services.beforeResponse(path -> {
             if (path.contains("/sale-units")) {
-                services.knows(new SaleAudit.Sale(closing, closing, "CLOSED", 10, null, 1));
+                services.stubFact(new SaleAudit.Sale(closing, closing, "CLOSED", 10, null, 1));
             }
         });
 
@@ -160,17 +160,17 @@ class ShopAuditIT {
     /// A sale of ten units, and what the stock has for it.
     private UUID sale(String status, @Nullable Integer available, int allotted, int earmarked) {
         var id = UUID.randomUUID();
-        services.knows(new SaleAudit.Sale(id, id, status, 10, available, 1));
-        services.knows(new SaleAudit.Units(id, id, allotted, earmarked));
+        services.stubFact(new SaleAudit.Sale(id, id, status, 10, available, 1));
+        services.stubFact(new SaleAudit.Units(id, id, allotted, earmarked));
         return id;
     }
 
     @Test
     void orders_and_sagas_that_disagree() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
-        services.knows(orderIs(order, "NOTPAYED"));
+        services.stubFact(orderIs(order, "NOTPAYED"));
         var withoutEmail = mall.anOrder();
-        services.knows(orderIs(withoutEmail, "PENDING"));
+        services.stubFact(orderIs(withoutEmail, "PENDING"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(ORDER_MATCHES_SAGA).detail())
@@ -182,8 +182,8 @@ class ShopAuditIT {
     @ValueSource(strings = {"HELD", "BACKORDERED", "COMMITTED"})
     void an_ended_order_that_holds_stock(String state) {
         var order = ended();
-        services.knows(orderIs(order, "STOCK_OUT"));
-        services.knows(hold(order, state));
+        services.stubFact(orderIs(order, "STOCK_OUT"));
+        services.stubFact(hold(order, state));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(ENDED_ORDER_HAS_NO_STOCK).detail())
@@ -194,9 +194,9 @@ class ShopAuditIT {
     void an_ended_or_unknown_order_that_uses_a_coupon() {
         var order = ended();
         var unknown = mall.anOrder();
-        services.knows(orderIs(order, "STOCK_OUT"));
-        services.knows(redemption(order));
-        services.knows(redemption(unknown));
+        services.stubFact(orderIs(order, "STOCK_OUT"));
+        services.stubFact(redemption(order));
+        services.stubFact(redemption(unknown));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(ENDED_ORDER_HAS_NO_COUPON).detail())
@@ -207,7 +207,7 @@ class ShopAuditIT {
     @Test
     void a_payable_order_without_stock_until_its_hold_would_have_expired() {
         var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
-        services.knows(orderIs(order, "NOTPAYED"));
+        services.stubFact(orderIs(order, "NOTPAYED"));
         clock.advance(GRACE.plusMillis(1));
         var before = check(PAYABLE_ORDER_HAS_STOCK);
 
@@ -222,11 +222,11 @@ class ShopAuditIT {
         var without = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var held = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var early = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
-        services.knows(orderIs(without, "PREPARING"));
-        services.knows(orderIs(held, "SHIPPING"));
-        services.knows(hold(held, "HELD"));
-        services.knows(orderIs(early, "DELIVERED"));
-        services.knows(hold(early, "COMMITTED"));
+        services.stubFact(orderIs(without, "PREPARING"));
+        services.stubFact(orderIs(held, "SHIPPING"));
+        services.stubFact(hold(held, "HELD"));
+        services.stubFact(orderIs(early, "DELIVERED"));
+        services.stubFact(hold(early, "COMMITTED"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(PAID_ORDER_HAS_STOCK).detail())
@@ -239,8 +239,8 @@ class ShopAuditIT {
     void an_order_with_fewer_bottles_than_its_stock() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var fact = orderIs(order, "DELIVERED");
-        services.knows(new OrderFact(fact.orderId(), fact.status(), null, 1, fact.since(), false));
-        services.knows(hold(order, "COMMITTED"));
+        services.stubFact(new OrderFact(fact.orderId(), fact.status(), null, 1, fact.since(), false));
+        services.stubFact(hold(order, "COMMITTED"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(ORDER_MATCHES_HOLD).detail())
@@ -251,9 +251,9 @@ class ShopAuditIT {
     void committed_stock_of_an_unpaid_or_unknown_order() {
         var unpaid = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         var unknown = mall.anOrder();
-        services.knows(orderIs(unpaid, "NOTPAYED"));
-        services.knows(hold(unpaid, "COMMITTED"));
-        services.knows(hold(unknown, "COMMITTED"));
+        services.stubFact(orderIs(unpaid, "NOTPAYED"));
+        services.stubFact(hold(unpaid, "COMMITTED"));
+        services.stubFact(hold(unknown, "COMMITTED"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(COMMITTED_STOCK_IS_PAID).detail())
@@ -266,11 +266,11 @@ class ShopAuditIT {
         var accepted = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         var paid = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var ended = ended();
-        services.knows(orderIs(accepted, "NOTPAYED"));
-        services.knows(orderIs(paid, "PREPARING"));
-        services.knows(emailsOf(paid, "PAYMENT_REQUEST"));
-        services.knows(orderIs(ended, "STOCK_OUT"));
-        services.knows(emailsOf(ended, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
+        services.stubFact(orderIs(accepted, "NOTPAYED"));
+        services.stubFact(orderIs(paid, "PREPARING"));
+        services.stubFact(emailsOf(paid, "PAYMENT_REQUEST"));
+        services.stubFact(orderIs(ended, "STOCK_OUT"));
+        services.stubFact(emailsOf(ended, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(OUTCOME_HAS_EMAIL).detail())
@@ -284,8 +284,8 @@ class ShopAuditIT {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var id = order.orderId().value();
         var copied = ReadModelRule.EMAILS.id();
-        services.knows(orderIs(order, "PREPARING"));
-        services.knows(
+        services.stubFact(orderIs(order, "PREPARING"));
+        services.stubFact(
                 ReadModelRule.EMAILS.source(),
                 new Items(id, Set.of("ORDER_PAID"), null, clock.instant()));
 
@@ -308,15 +308,15 @@ class ShopAuditIT {
         var due = Set.of("ORDER_PAID", "ORDER_READY 2");
         for (var id : ids) {
             var since = id.equals(ids.get(1)) ? clock.instant() : old;
-            services.knows(rule.source(), new Items(id, due, null, since));
-            services.knows(
+            services.stubFact(rule.source(), new Items(id, due, null, since));
+            services.stubFact(
                     rule.readModel(),
                     new Items(id, Set.of("ORDER_PAID", "ORDER_READY 1"), null, null));
         }
-        services.knows(rule.readModel(), new Items(ids.get(2), due, null, null));
+        services.stubFact(rule.readModel(), new Items(ids.get(2), due, null, null));
         services.beforeResponse(path -> {
             if (path.contains("/due-emails?ids=")) {
-                services.knows(rule.readModel(), new Items(ids.get(3), due, null, null));
+                services.stubFact(rule.readModel(), new Items(ids.get(3), due, null, null));
             }
         });
 
@@ -328,7 +328,7 @@ class ShopAuditIT {
     void an_order_whose_emails_may_have_been_deleted_needs_none() {
         var order = ended();
         var longAgo = clock.instant().minus(Duration.ofDays(31));
-        services.knows(
+        services.stubFact(
                 new OrderFact(order.orderId().value(), "STOCK_OUT", null, 2, longAgo, false));
         clock.advance(GRACE.plusMillis(1));
 
@@ -339,8 +339,8 @@ class ShopAuditIT {
     void a_saga_or_an_email_without_an_order() {
         var lost = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         var settled = ended();
-        services.knows(emailsOf(lost, "PAYMENT_REQUEST"));
-        services.knows(emailsOf(settled, "PAYMENT_REQUEST", "ORDER_CANCELED"));
+        services.stubFact(emailsOf(lost, "PAYMENT_REQUEST"));
+        services.stubFact(emailsOf(settled, "PAYMENT_REQUEST", "ORDER_CANCELED"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(ORDER_MATCHES_SAGA).detail())
@@ -352,12 +352,12 @@ class ShopAuditIT {
     @Test
     void a_finding_stays_while_its_order_changes() {
         var order = ended();
-        services.knows(orderIs(order, "STOCK_OUT"));
-        services.knows(hold(order, "HELD"));
+        services.stubFact(orderIs(order, "STOCK_OUT"));
+        services.stubFact(hold(order, "HELD"));
         clock.advance(GRACE.plusMillis(1));
         straysFoundIn(auditCheckpointRepository.everything());
 
-        services.knows(orderIs(order, "STOCK_OUT"));
+        services.stubFact(orderIs(order, "STOCK_OUT"));
 
         assertThat(straysFoundIn(auditCheckpointRepository.everything()))
                 .containsExactly(order.orderId().value());
@@ -367,8 +367,8 @@ class ShopAuditIT {
     void a_recent_change_is_ignored() {
         var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         clock.advance(GRACE.plusMillis(1));
-        services.knows(orderIs(order, "TIMEOUT"));
-        services.knows(hold(order, "COMMITTED"));
+        services.stubFact(orderIs(order, "TIMEOUT"));
+        services.stubFact(hold(order, "COMMITTED"));
 
         assertThat(audit(5_000)).allMatch(Check::holds);
     }
@@ -377,15 +377,15 @@ class ShopAuditIT {
     void a_change_between_two_readings_is_ignored() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var fact = orderIs(order, "PREPARING");
-        services.knows(fact);
-        services.knows(hold(order, "COMMITTED"));
-        services.knows(emailsOf(order, "ORDER_PAID"));
+        services.stubFact(fact);
+        services.stubFact(hold(order, "COMMITTED"));
+        services.stubFact(emailsOf(order, "ORDER_PAID"));
         clock.advance(GRACE.plusMillis(1));
         // The order is cancelled after its row was read.
         services.beforeResponse(path -> {
             if (path.contains("/live-holds") && path.contains("limit=5000")) {
                 services.losesHold(fact);
-                services.knows(orderIs(order, "CANCELLED"));
+                services.stubFact(orderIs(order, "CANCELLED"));
             }
         });
 
@@ -395,8 +395,8 @@ class ShopAuditIT {
     @Test
     void a_service_that_does_not_respond_fails_only_the_checks_that_need_it() {
         var order = ended();
-        services.knows(orderIs(order, "STOCK_OUT"));
-        services.knows(redemption(order));
+        services.stubFact(orderIs(order, "STOCK_OUT"));
+        services.stubFact(redemption(order));
         services.dies("/products/audit/live-holds");
         services.dies("/products/audit/checks");
         clock.advance(GRACE.plusMillis(1));
@@ -436,7 +436,7 @@ class ShopAuditIT {
     @Test
     void many_offenders_are_counted_and_the_first_are_named() {
         for (int i = 0; i < 110; i++) {
-            services.knows(orderIs(mall.anOrder(), "PENDING"));
+            services.stubFact(orderIs(mall.anOrder(), "PENDING"));
         }
         clock.advance(GRACE.plusMillis(1));
 
@@ -458,7 +458,7 @@ class ShopAuditIT {
     }
 
     @Test
-    void a_finding_stays_until_a_run_has_seen_it_mended() {
+    void a_finding_stays_until_a_run_has_seen_it_fixed() {
         var id = strayHold();
         straysFoundIn(auditCheckpointRepository.everything());
         var finding = findingAbout(id).id();
@@ -515,13 +515,13 @@ class ShopAuditIT {
     void after_a_data_loss_a_paid_order_is_named_although_staff_keep_changing_it() {
         var order = ended();
         var id = order.orderId().value();
-        services.knows(
+        services.stubFact(
                 ReadModelRule.SHIPMENTS.readModel(),
                 new ReadModelAudit.Items(id, Set.of("SENT"), null, null));
         services.beforeResponse(_ -> {
             clock.advance(Duration.ofMillis(1));
-            services.knows(orderIs(order, "PREPARING"));
-            services.knows(
+            services.stubFact(orderIs(order, "PREPARING"));
+            services.stubFact(
                     ReadModelRule.SHIPMENTS.source(),
                     new ReadModelAudit.Items(id, Set.of("IN_SHOP"), null, clock.instant()));
         });
@@ -612,7 +612,7 @@ class ShopAuditIT {
     /// A hold of an order that does not exist, which breaks a rule.
     private UUID strayHold() {
         var id = UUID.randomUUID();
-        services.knows(new LiveHold(id, "HELD", 2, clock.instant().minusSeconds(60)));
+        services.stubFact(new LiveHold(id, "HELD", 2, clock.instant().minusSeconds(60)));
         return id;
     }
 }

@@ -64,11 +64,11 @@ class DeadLettersControllerTest {
     @Test
     void filters_are_passed_to_all_services() {
         products.add("other", START);
-        var wanted = orders.add("order.outcomes", START);
+        var expected = orders.add("order.outcomes", START);
 
         var response = search("order.outcomes", new Paging(0, 5, null));
 
-        assertThat(response.content()).containsExactly(wanted);
+        assertThat(response.content()).containsExactly(expected);
     }
 
     @Test

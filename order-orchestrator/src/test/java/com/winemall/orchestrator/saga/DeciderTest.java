@@ -525,11 +525,11 @@ class DeciderTest {
                 reply(
                         committing,
                         new StockLost(command(order, "commit-stock", "forward"), order.orderId()));
-        var couponBack = reply(lost.saga(), couponReturned(order));
-        var ended = reply(couponBack.saga(), released(order));
+        var afterCouponReturn = reply(lost.saga(), couponReturned(order));
+        var ended = reply(afterCouponReturn.saga(), released(order));
 
         assertThat(only(lost)).isInstanceOf(ReturnCoupon.class);
-        assertThat(only(couponBack)).isInstanceOf(ReleaseStock.class);
+        assertThat(only(afterCouponReturn)).isInstanceOf(ReleaseStock.class);
         assertThat(outcome(ended, OrderCanceled.class).reason()).isEqualTo(CancelReason.STOCK_LOST);
     }
 
@@ -572,11 +572,11 @@ class DeciderTest {
                 event(
                         completed(order),
                         new PaymentTimedOut(order.orderId(), 2, NOON.plus(PAYMENT_WINDOW)));
-        var couponBack = reply(timedOut.saga(), couponReturned(order));
-        var ended = reply(couponBack.saga(), released(order));
+        var afterCouponReturn = reply(timedOut.saga(), couponReturned(order));
+        var ended = reply(afterCouponReturn.saga(), released(order));
 
         assertThat(only(timedOut)).isInstanceOf(ReturnCoupon.class);
-        assertThat(only(couponBack)).isInstanceOf(ReleaseStock.class);
+        assertThat(only(afterCouponReturn)).isInstanceOf(ReleaseStock.class);
         assertThat(outcome(ended, OrderCanceled.class).reason())
                 .isEqualTo(CancelReason.PAYMENT_TIMEOUT);
         assertThat(ended.saga().startedSteps()).isEmpty();
@@ -946,13 +946,13 @@ class DeciderTest {
         var order = anOrderWithCoupon();
         var paused = operator(started(order), OperatorAction.PAUSE).saga();
 
-        var heard = reply(paused, reserved(order, HELD_UNTIL));
+        var afterReply = reply(paused, reserved(order, HELD_UNTIL));
         now = NOON.plusSeconds(30);
-        var notDue = due(heard.saga());
-        var resumed = operator(heard.saga(), OperatorAction.RESUME);
+        var notDue = due(afterReply.saga());
+        var resumed = operator(afterReply.saga(), OperatorAction.RESUME);
 
-        assertThat(heard.saga().state()).isEqualTo(SagaState.APPLY_COUPON);
-        assertThat(heard.messages()).isEmpty();
+        assertThat(afterReply.saga().state()).isEqualTo(SagaState.APPLY_COUPON);
+        assertThat(afterReply.messages()).isEmpty();
         assertThat(notDue.messages()).isEmpty();
         assertThat(only(resumed)).isInstanceOf(RedeemCoupon.class);
         assertThat(resumed.saga().pending().attempts()).isEqualTo(1);

@@ -224,7 +224,7 @@ class PlaceOrderIT {
         var order = mall.bringTo(SagaState.COMMIT_STOCK, mall.anOrderWithCoupon());
 
         mall.reply(lost(order));
-        giveBack(order, List.of(ReturnCoupon.class, ReleaseStock.class));
+        confirmCompensations(order, List.of(ReturnCoupon.class, ReleaseStock.class));
 
         assertThat(mall.awaitOutcome(order, OrderCanceled.class).reason())
                 .isEqualTo(CancelReason.STOCK_LOST);
@@ -235,7 +235,7 @@ class PlaceOrderIT {
         var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrderWithCoupon());
 
         mall.publish(mall.timedOut(order));
-        giveBack(order, List.of(ReturnCoupon.class, ReleaseStock.class));
+        confirmCompensations(order, List.of(ReturnCoupon.class, ReleaseStock.class));
 
         assertThat(mall.awaitOutcome(order, OrderCanceled.class).reason())
                 .isEqualTo(CancelReason.PAYMENT_TIMEOUT);
@@ -303,7 +303,7 @@ class PlaceOrderIT {
                                 : mall.anOrderWithCoupon());
 
         mall.publish(mall.cancelRequest(order));
-        giveBack(order, undoing);
+        confirmCompensations(order, undoing);
 
         var canceled = mall.awaitOutcome(order, OrderCanceled.class);
         assertThat(canceled.reason()).isEqualTo(CancelReason.CUSTOMER_REQUEST);
@@ -382,7 +382,7 @@ class PlaceOrderIT {
 
         // Less than half of the payment window would be left.
         clock.advance(Duration.ofSeconds(60 + 150).plusMillis(1));
-        giveBack(order, List.of(ReturnCoupon.class, ReleaseStock.class));
+        confirmCompensations(order, List.of(ReturnCoupon.class, ReleaseStock.class));
 
         var canceled = mall.awaitOutcome(order, OrderCanceled.class);
         assertThat(canceled.reason()).isEqualTo(CancelReason.OVERDUE);
@@ -488,7 +488,7 @@ class PlaceOrderIT {
     // Helpers.
 
     /// Confirms the compensation of each step, in exactly this order.
-    private void giveBack(OrderPlaced order, List<Class<? extends Message>> undoing) {
+    private void confirmCompensations(OrderPlaced order, List<Class<? extends Message>> undoing) {
         for (var undo : undoing) {
             mall.awaitCommand(order, undo);
             assertThat(mall.outcomes(order)).noneMatch(OrderCanceled.class::isInstance);

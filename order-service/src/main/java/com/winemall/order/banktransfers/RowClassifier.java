@@ -148,8 +148,8 @@ final class RowClassifier {
         return new StatementQuestion(
                 id,
                 subject,
-                StatementLine.tidy(column, VALUE_LENGTH_MAX),
-                StatementLine.tidy(value, VALUE_LENGTH_MAX),
+                StatementLine.normalize(column, VALUE_LENGTH_MAX),
+                StatementLine.normalize(value, VALUE_LENGTH_MAX),
                 1,
                 isRequired,
                 answer == null ? presumed : answer,

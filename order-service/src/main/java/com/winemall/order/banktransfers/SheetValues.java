@@ -73,7 +73,7 @@ record SheetValues(Currency shopCurrency, String country) {
     }
 
     /// Returns the symbol or the code in the cell of an amount, or an empty text.
-    static String currencyBeside(String amount) {
+    static String currencyIn(String amount) {
         return CURRENCY.matcher(Normalizer.normalize(amount, Normalizer.Form.NFKC))
                 .results()
                 .map(MatchResult::group)

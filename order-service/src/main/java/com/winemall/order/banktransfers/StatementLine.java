@@ -34,9 +34,9 @@ record StatementLine(
     private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
 
     StatementLine {
-        payer = tidy(payer, NAME_LENGTH_MAX);
-        remittance = tidy(remittance, TEXT_LENGTH_MAX);
-        bankReference = bankReference == null ? null : tidy(bankReference, NAME_LENGTH_MAX);
+        payer = normalize(payer, NAME_LENGTH_MAX);
+        remittance = normalize(remittance, TEXT_LENGTH_MAX);
+        bankReference = bankReference == null ? null : normalize(bankReference, NAME_LENGTH_MAX);
     }
 
     /// Korean banks have no field for a reference, so customers add it to their name.
@@ -92,7 +92,7 @@ record StatementLine(
         return HexFormat.of().formatHex(Sha256.of(plain));
     }
 
-    static String tidy(String text, int lengthMax) {
+    static String normalize(String text, int lengthMax) {
         var line = SPACES.matcher(text).replaceAll(" ").strip();
         return line.codePointCount(0, line.length()) <= lengthMax
                 ? line

@@ -296,7 +296,7 @@ final class StatementSheet {
     private Optional<Currency> currencyOf(MappedFile.Row row) {
         var name =
                 row.get(CURRENCY).isEmpty()
-                        ? SheetValues.currencyBeside(row.get(AMOUNT) + " " + row.get(DEBIT_AMOUNT))
+                        ? SheetValues.currencyIn(row.get(AMOUNT) + " " + row.get(DEBIT_AMOUNT))
                         : row.get(CURRENCY);
         return name.isEmpty() ? Optional.of(usualCurrency) : values.currency(name);
     }

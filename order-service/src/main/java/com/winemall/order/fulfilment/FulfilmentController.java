@@ -44,17 +44,17 @@ class FulfilmentController {
     private static final Logger log = LoggerFactory.getLogger(FulfilmentController.class);
 
     private final OrderChangeService orderChanges;
-    private final CheckoutGroupCommitter checkouts;
+    private final CheckoutGroupCommitter groupCommitter;
     private final Supplier<OrderSettings> settings;
     private final CurrentSettings shopSettings;
 
     FulfilmentController(
             OrderChangeService orderChanges,
-            CheckoutGroupCommitter checkouts,
+            CheckoutGroupCommitter groupCommitter,
             Supplier<OrderSettings> settings,
             CurrentSettings shopSettings) {
         this.orderChanges = orderChanges;
-        this.checkouts = checkouts;
+        this.groupCommitter = groupCommitter;
         this.settings = settings;
         this.shopSettings = shopSettings;
     }
@@ -119,7 +119,7 @@ class FulfilmentController {
         var requested =
                 body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
         var outcome =
-                checkouts.change(
+                groupCommitter.change(
                         new OrderId(id), caller.id(), it -> it.fulfilment().choose(requested));
         return OrderView.of(orderOrThrow(id, outcome));
     }

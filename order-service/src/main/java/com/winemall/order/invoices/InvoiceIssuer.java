@@ -10,7 +10,7 @@ import com.winemall.order.invoices.document.InvoiceRenderer;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import com.winemall.order.shop.ShippingStop;
+import com.winemall.order.shop.DataLossShippingGate;
 import com.winemall.order.shop.UserClient;
 import com.winemall.settings.Invoicing;
 import com.winemall.settings.Messages;
@@ -48,7 +48,7 @@ class InvoiceIssuer {
     private final InvoiceNumberRepository numbers;
     private final OrderRepository orders;
     private final UserClient users;
-    private final ShippingStop stop;
+    private final DataLossShippingGate stop;
     private final DataLossService dataLosses;
     private final Supplier<PaymentMode> mode;
     private final Outbox outbox;
@@ -63,7 +63,7 @@ class InvoiceIssuer {
             InvoiceNumberRepository numbers,
             OrderRepository orders,
             UserClient users,
-            ShippingStop stop,
+            DataLossShippingGate stop,
             DataLossService dataLosses,
             Supplier<PaymentMode> mode,
             Outbox outbox,
@@ -111,7 +111,7 @@ class InvoiceIssuer {
         boolean isIssued =
                 transaction.execute(status -> {
                     tasks.lockOrder(id);
-                    if (!stop.isInForce() && issue(id, shop, addressee)) {
+                    if (!stop.isShippingStopped() && issue(id, shop, addressee)) {
                         return true;
                     }
                     status.setRollbackOnly();

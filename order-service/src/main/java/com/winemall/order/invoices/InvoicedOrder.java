@@ -79,13 +79,13 @@ public record InvoicedOrder(
     static List<Booking> withoutDocument(List<Booking> bookings, List<IssuedDocument> issued) {
         List<@Nullable String> names = new ArrayList<>();
         issued.forEach(it -> names.add(it.booking()));
-        List<Booking> lacking = new ArrayList<>();
+        List<Booking> undocumented = new ArrayList<>();
         for (var booking : bookings) {
             if (booking.amount() != 0 && !names.remove(IssuedDocument.nameOf(booking))) {
-                lacking.add(booking);
+                undocumented.add(booking);
             }
         }
-        return lacking;
+        return undocumented;
     }
 
     /// An order whose invoices are all credited has nothing left to correct.
@@ -153,8 +153,8 @@ public record InvoicedOrder(
             var earlier = mainInvoice(all).orElse(null);
             boolean isMain = kind == Invoice.Kind.INVOICE && IssuedDocument.chargesAll(reason);
             boolean replaces = isMain && reason != Invoice.Reason.PAYMENT;
-            var followed = isMain ? null : earlier;
-            var language = followed == null ? order.language() : followed.content().language();
+            var predecessor = isMain ? null : earlier;
+            var language = predecessor == null ? order.language() : predecessor.content().language();
             var content =
                     new Invoice(
                             kind,
@@ -168,7 +168,7 @@ public record InvoicedOrder(
                             language,
                             shop.region().currency(),
                             seller(),
-                            followed == null ? order.buyer() : followed.content().buyer(),
+                            predecessor == null ? order.buyer() : predecessor.content().buyer(),
                             order.delivery(),
                             booking.orderId().number(),
                             new Invoice.Payment(booking.method(), dayOfMoney(reason, booking)),
@@ -189,7 +189,7 @@ public record InvoicedOrder(
                             reason == Invoice.Reason.BUYER_CHANGE
                                     ? null
                                     : IssuedDocument.nameOf(booking),
-                            followed == null ? order.buyerChangedAt() : followed.buyerChangedAt(),
+                            predecessor == null ? order.buyerChangedAt() : predecessor.buyerChangedAt(),
                             content));
         }
 

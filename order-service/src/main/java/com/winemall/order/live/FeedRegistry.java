@@ -75,7 +75,7 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     }
 
     @Override
-    public void changedElsewhere(OrderId id, CustomerId customer, long version) {
+    public void changedOnOtherInstance(OrderId id, CustomerId customer, long version) {
         if (!feedsOf(customer).isEmpty()) {
             reader.request(id);
         }

@@ -12,7 +12,7 @@ public interface OrderChangeListener {
     void changed(Order order);
 
     /// Another instance has changed the order; its new state is in the database.
-    void changedElsewhere(OrderId id, CustomerId customer, long version);
+    void changedOnOtherInstance(OrderId id, CustomerId customer, long version);
 
     /// Changes may have been missed.
     void resync();

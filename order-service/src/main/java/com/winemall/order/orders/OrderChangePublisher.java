@@ -60,7 +60,7 @@ class OrderChangePublisher implements ChannelListener {
         var id = new OrderId(UUID.fromString(fields[0]));
         var customer = new CustomerId(UUID.fromString(fields[1]));
         long version = Long.parseLong(fields[2]);
-        listeners.forEach(listener -> listener.changedElsewhere(id, customer, version));
+        listeners.forEach(listener -> listener.changedOnOtherInstance(id, customer, version));
     }
 
     @Override

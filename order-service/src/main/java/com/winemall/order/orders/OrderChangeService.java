@@ -10,7 +10,7 @@ import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.order.shop.ShippingStop;
+import com.winemall.order.shop.DataLossShippingGate;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
@@ -44,7 +44,7 @@ public class OrderChangeService {
 
     private static final Logger log = LoggerFactory.getLogger(OrderChangeService.class);
 
-    private final ShippingStop shippingStop;
+    private final DataLossShippingGate shippingGate;
     private final OrderRepository orders;
     private final OrderChildRepository<PaymentExtension> extensions;
     private final OrderChildRepository<Adjustment> adjustments;
@@ -63,7 +63,7 @@ public class OrderChangeService {
     private final Clock clock;
 
     OrderChangeService(
-            ShippingStop shippingStop,
+            DataLossShippingGate shippingGate,
             OrderRepository orders,
             OrderChildRepository<PaymentExtension> extensions,
             OrderChildRepository<Adjustment> adjustments,
@@ -80,7 +80,7 @@ public class OrderChangeService {
             SeparationOfDuties duties,
             IdGenerator ids,
             Clock clock) {
-        this.shippingStop = shippingStop;
+        this.shippingGate = shippingGate;
         this.orders = orders;
         this.extensions = extensions;
         this.adjustments = adjustments;
@@ -186,7 +186,7 @@ public class OrderChangeService {
                         orders::findAll,
                         calendar::closedDays,
                         calendar.publicHolidays(),
-                        shippingStop::isInForce,
+                        shippingGate::isShippingStopped,
                         transfers::withUndecidedTransfer);
         return new OrderBatch(clock.instant(), settings.get(), ids::next, locked, sources);
     }
@@ -197,7 +197,7 @@ public class OrderChangeService {
         extensions.store(batch.changedExtensions());
         adjustments.store(batch.changedAdjustments());
         refunds.store(batch.changedRefunds());
-        refunds.book(batch.returnedMoney());
+        refunds.addLedgerEntries(batch.refundLedgerEntries());
         disputes.store(batch.changedDisputes());
         withdrawals.store(batch.changedWithdrawals());
         outbox.add(messages(batch));
@@ -210,7 +210,7 @@ public class OrderChangeService {
     private void notifyListeners(OrderBatch batch) {
         // This comes before the listeners' slower work, because requests on this instance are
         // waiting for the notification.
-        changes.publish(batch.visiblyChangedOrders());
+        changes.publish(batch.ordersToNotifyAbout());
         listeners.get().forEach(listener -> listener.stored(batch));
         AfterCommit.run(() -> log(batch));
     }
@@ -220,7 +220,7 @@ public class OrderChangeService {
     private static List<Outgoing> messages(OrderBatch batch) {
         List<Outgoing> messages = new ArrayList<>();
         for (var event :
-                Stream.concat(batch.events().stream(), batch.updates().stream()).toList()) {
+                Stream.concat(batch.events().stream(), batch.orderUpdatedEvents().stream()).toList()) {
             var id =
                     event.orderId()
                             + "/"

@@ -72,7 +72,7 @@ public class OrderWatcherRegistry implements OrderChangeListener {
     }
 
     @Override
-    public void changedElsewhere(OrderId id, CustomerId customer, long version) {
+    public void changedOnOtherInstance(OrderId id, CustomerId customer, long version) {
         recheck(id);
     }
 

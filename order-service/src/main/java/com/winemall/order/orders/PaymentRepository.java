@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Stored payments. These methods read and lease them without locking their orders.
-public interface PaymentRepository extends PaymentSteps.Attempts {
+public interface PaymentRepository extends PaymentSteps.StoredPayments {
 
     /// Leases payments that are due, skipping those that another transaction has locked.
     List<Payment> lease(Instant now, Instant until, int max);

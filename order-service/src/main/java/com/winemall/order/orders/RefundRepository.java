@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public interface RefundRepository extends OrderChildRepository<Refund> {
 
     /// Adds entries to the ledger, in the transaction that stores their refunds or disputes.
-    void book(List<ReturnedMoney> entries);
+    void addLedgerEntries(List<ReturnedMoney> entries);
 
     Optional<Refund> find(UUID id);
 

@@ -36,8 +36,8 @@ public class SagaOutcomeListener implements PollListener<OrderOutcome> {
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<OrderOutcome>> poll) {
-        handle(poll.stream().map(Received::message).toList());
+    public List<Outgoing> onPoll(List<Received<OrderOutcome>> messages) {
+        handle(messages.stream().map(Received::message).toList());
         return List.of();
     }
 

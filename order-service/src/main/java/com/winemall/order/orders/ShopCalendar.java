@@ -21,7 +21,7 @@ public class ShopCalendar {
 
     public ClosedDays closedDays() {
         return new ClosedDays(
-                holidays.begun().stream()
+                holidays.startedHolidays().stream()
                         .map(it -> new ClosedDays.Period(it.from(), it.until()))
                         .toList());
     }

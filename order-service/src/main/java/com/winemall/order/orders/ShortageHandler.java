@@ -29,9 +29,9 @@ public class ShortageHandler {
                 batch -> {
                     // This is read under the locks of the orders, because another instance may have
                     // a report about another of their wines.
-                    var lacking = shortOrders.all();
+                    var shortOrderIds = shortOrders.all();
                     batch.all()
-                            .forEach(it -> it.holds().setShort(lacking.contains(it.order().id())));
+                            .forEach(it -> it.holds().setShort(shortOrderIds.contains(it.order().id())));
                 });
     }
 }

@@ -51,7 +51,7 @@ class MissingProvider implements PaymentProvider {
     }
 
     @Override
-    public Release release(Charge charge) {
+    public VoidResponse voidAuthorization(Charge charge) {
         return new Unknown(REASON);
     }
 
@@ -72,7 +72,7 @@ class MissingProvider implements PaymentProvider {
     }
 
     @Override
-    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
+    public ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body) {
         return new Unknown(REASON);
     }
 }

@@ -10,7 +10,7 @@ import com.winemall.order.orders.core.payments.PayOrder.Outcome;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class PayOrderHandler {
 
-    private final CheckoutGroupCommitter checkouts;
+    private final CheckoutGroupCommitter groupCommitter;
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
     private final PaymentJob paymentJob;
@@ -45,7 +45,7 @@ public class PayOrderHandler {
     private final Bulkhead bulkhead;
 
     PayOrderHandler(
-            CheckoutGroupCommitter checkouts,
+            CheckoutGroupCommitter groupCommitter,
             OrderWatcherRegistry watchers,
             ResponseTimeoutPolicy timeouts,
             PaymentJob paymentJob,
@@ -54,7 +54,7 @@ public class PayOrderHandler {
             TermsVersionResolver termsVersions,
             BulkheadRegistry bulkheads,
             Clock clock) {
-        this.checkouts = checkouts;
+        this.groupCommitter = groupCommitter;
         this.watchers = watchers;
         this.timeouts = timeouts;
         this.paymentJob = paymentJob;
@@ -81,7 +81,7 @@ public class PayOrderHandler {
         }
         try (var permit = new Permit()) {
             var terms = termsVersions.resolve(null);
-            return checkouts
+            return groupCommitter
                     .change(
                             command.orderId(),
                             command.customerId(),
@@ -112,7 +112,7 @@ public class PayOrderHandler {
         }
         try (var watch =
                 watchers.watch(attempt.order(), order -> order.status() != OrderStatus.PAYING)) {
-            var response = paymentJob.steps().pay(payment);
+            var response = paymentJob.steps().authorizeOrRecover(payment);
             var order = responseHandler.handle(payment, response).orElse(attempt.order());
             // The wait for the capture uses neither the provider nor a database connection.
             permit.release();
@@ -122,9 +122,9 @@ public class PayOrderHandler {
                 case ActionRequired(var url) ->
                         order.status() == OrderStatus.NOTPAYED
                                 ? new Outcome.ActionRequired(order, url)
-                                : new Outcome.WindowClosed(order);
+                                : new Outcome.DeadlinePassed(order);
                 case NotProcessed _ -> new Outcome.Unavailable(order);
-                case Authorized _, Charged _ ->
+                case Authorized _, AutoCaptured _ ->
                         new Outcome.Accepted(watch.await(captureWait, order));
                 // PaymentJob queries the provider again later.
                 case Unknown _ -> new Outcome.Accepted(order);

@@ -21,26 +21,26 @@ class PaymentResponseHandler {
 
     private static final Logger log = LoggerFactory.getLogger(PaymentResponseHandler.class);
 
-    private final CheckoutGroupCommitter checkouts;
+    private final CheckoutGroupCommitter groupCommitter;
     private final MeterRegistry meters;
 
-    PaymentResponseHandler(CheckoutGroupCommitter checkouts, MeterRegistry meters) {
-        this.checkouts = checkouts;
+    PaymentResponseHandler(CheckoutGroupCommitter groupCommitter, MeterRegistry meters) {
+        this.groupCommitter = groupCommitter;
         this.meters = meters;
     }
 
-    /// @param snapshot the payment as it was when the provider was called
+    /// @param paymentAtRequest the payment as it was when the provider was called
     /// @return the order after the commit; empty if the response came too late to apply
     /// @throws GroupCommit.OverloadedException if too many are waiting; the payment is due again
     ///   when its lease ends
-    Optional<Order> handle(Payment snapshot, ProviderResponse response) {
-        return checkouts.applyResponse(snapshot.orderId(), it -> apply(it, snapshot, response));
+    Optional<Order> handle(Payment paymentAtRequest, ProviderResponse response) {
+        return groupCommitter.applyResponse(paymentAtRequest.orderId(), it -> apply(it, paymentAtRequest, response));
     }
 
-    private Optional<Order> apply(LockedOrder locked, Payment snapshot, ProviderResponse response) {
-        if (!locked.payment().applyResponse(snapshot, response)) {
+    private Optional<Order> apply(LockedOrder locked, Payment paymentAtRequest, ProviderResponse response) {
+        if (!locked.payment().applyResponse(paymentAtRequest, response)) {
             log.atInfo()
-                    .addKeyValue("orderId", snapshot.orderId())
+                    .addKeyValue("orderId", paymentAtRequest.orderId())
                     .addKeyValue("response", response)
                     .log("stale payment result ignored");
             return Optional.empty();
@@ -55,9 +55,9 @@ class PaymentResponseHandler {
                         || response instanceof CaptureRejected
                         || response instanceof Rejected;
         (needsAttention ? log.atWarn() : log.atInfo())
-                .addKeyValue("orderId", snapshot.orderId())
-                .addKeyValue("attempt", snapshot.attempt())
-                .addKeyValue("status", snapshot.status())
+                .addKeyValue("orderId", paymentAtRequest.orderId())
+                .addKeyValue("attempt", paymentAtRequest.attempt())
+                .addKeyValue("status", paymentAtRequest.status())
                 .addKeyValue("response", response)
                 .log("payment result received");
         return Optional.of(locked.order());

@@ -64,8 +64,8 @@ class FirstComePoolService implements ReleasePoolService {
     }
 
     @Override
-    public int taken(SaleId release) {
-        return Math.toIntExact(pools.taken(release.value()));
+    public int takenUnits(SaleId release) {
+        return Math.toIntExact(pools.takenUnits(release.value()));
     }
 
     @Override

@@ -47,7 +47,7 @@ public class DataLossGate extends LoadedAtStart {
     }
 
     /// @throws ProblemException `SELLING_STOPPED`
-    public void requireSelling() {
+    public void requireNoDataLoss() {
         if (isSellingStopped()) {
             throw new ProblemException(
                     CommonProblem.SELLING_STOPPED,
@@ -57,7 +57,7 @@ public class DataLossGate extends LoadedAtStart {
 
     /// @throws ProblemException `SELLING_STOPPED` while the database of coupons has an open data
     ///   loss
-    public void requireCoupons() {
+    public void requireNoCouponDataLoss() {
         if (hasOpenLoss(COUPONS)) {
             throw new ProblemException(
                     CommonProblem.SELLING_STOPPED,

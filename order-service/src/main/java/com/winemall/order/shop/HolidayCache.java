@@ -71,7 +71,7 @@ public class HolidayCache implements ChannelListener {
 
     /// Returns the holidays of the last year that have begun, the earliest first. One that was
     /// ended early is listed as long as it lasted.
-    public List<HolidayPeriod> begun() {
+    public List<HolidayPeriod> startedHolidays() {
         if (!isLoaded) {
             resync();
         }

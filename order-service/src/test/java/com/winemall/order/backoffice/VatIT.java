@@ -374,13 +374,13 @@ class VatIT {
     /// Returns these columns of each row.
     private List<String> sheet(String path, String name, int... columns) throws IOException {
         var file = shop.admin.with("Accept", XlsxWriter.TYPE).get(path + aroundToday()).expect(200);
-        var shown = new DataFormatter(Locale.US);
+        var formatter = new DataFormatter(Locale.US);
         List<String> rows = new ArrayList<>();
         try (var workbook = new XSSFWorkbook(new ByteArrayInputStream(file.response().body()))) {
             for (var row : workbook.getSheet(name)) {
                 var cells = new StringJoiner("|");
                 for (int column : columns) {
-                    cells.add(shown.formatCellValue(row.getCell(column)));
+                    cells.add(formatter.formatCellValue(row.getCell(column)));
                 }
                 rows.add(cells.toString());
             }

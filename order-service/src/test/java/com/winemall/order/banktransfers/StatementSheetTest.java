@@ -98,7 +98,7 @@ class StatementSheetTest {
     }
 
     @Test
-    void a_value_that_the_merchant_calls_a_reversal_takes_a_credit_back() {
+    void a_value_that_the_merchant_calls_a_reversal_reverses_a_credit() {
         var file = "Date;Description;Amount;Type\n2027-01-05;Kim;69;IN\n2027-01-06;Kim;69;UNDO";
 
         assertThat(described(read("DE", file, "=CREDIT", "IN=BOOKED", "UNDO=REVERSAL")))

@@ -22,7 +22,7 @@ import com.winemall.order.TestResponse;
 import com.winemall.order.orders.OrderLimitPolicy;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PlaceOrder.Outcome;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.starter.settings.SettingsReadModel;
@@ -173,7 +173,7 @@ class OfflinePaymentIT {
                         .map(OffsetDateTime::toInstant)
                         .orElseGet(TestClock::now));
 
-        await().until(() -> provider.booksOf(order).money() == Money.RETURNED);
+        await().until(() -> provider.booksOf(order).status() == IntentStatus.RETURNED);
         assertThat(shop.get(order).text("status")).isEqualTo("PREPARING");
     }
 

@@ -73,7 +73,7 @@ class PickupIT {
         var event = saga.await(order, OrderReady.class);
         assertThat(event.code()).isEqualTo(code).matches("\\d{6}");
         assertThat(event.storeName().en()).isEqualTo(store.at("/name/en").asString());
-        assertThat(readyUnder(code)).contains(order.toString());
+        assertThat(readyOrdersWithCode(code)).contains(order.toString());
 
         assertThat(collect(order, code, false).expect(400).invalidField())
                 .isEqualTo("identityChecked");
@@ -83,7 +83,7 @@ class PickupIT {
         assertThat(collected.text("status")).isEqualTo("COLLECTED");
         assertThat(collected.text("/pickup/handedOverBy")).isNotEmpty();
         assertThat(shop.get(order).has("pickupCode")).isFalse();
-        assertThat(readyUnder(code)).doesNotContain(order.toString());
+        assertThat(readyOrdersWithCode(code)).doesNotContain(order.toString());
         saga.await(order, OrderCollected.class);
 
         customer.post(order, "cancellation").assertProblem(409, "NOT_CANCELLABLE");
@@ -108,7 +108,7 @@ class PickupIT {
     @Test
     void staff_cannot_try_all_codes() {
         for (int i = 0; i < FindReadyOrdersHandler.CODES_MAX; i++) {
-            readyUnder("%06d".formatted(i));
+            readyOrdersWithCode("%06d".formatted(i));
         }
 
         staff.get("/api/pickups?code=1").assertProblem(429, "TOO_MANY_REQUESTS");
@@ -311,10 +311,10 @@ class PickupIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"readiness", "collection", "packing", "shipment", "delivery"})
-    void customers_cannot_hand_orders_to_themselves(String what) {
+    void customers_cannot_hand_orders_to_themselves(String action) {
         var order = shop.placed();
 
-        customer.post(order, what, "{}").expect(403);
+        customer.post(order, action, "{}").expect(403);
     }
 
     @ParameterizedTest
@@ -358,7 +358,7 @@ class PickupIT {
     }
 
     /// The ids of the orders that staff find by a code.
-    private List<String> readyUnder(String code) {
+    private List<String> readyOrdersWithCode(String code) {
         return staff.get("/api/pickups?code=" + code)
                 .expect(200)
                 .body()

@@ -22,7 +22,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.ShippingStop;
+import com.winemall.order.shop.DataLossShippingGate;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
@@ -109,7 +109,7 @@ class InvoiceIT {
     @Test
     void a_payment_gets_an_invoice_and_its_refund_a_credit_note() {
         var earlier = shop.paid();
-        turn(true);
+        setInvoicing(true);
         try (var topic = TestTopic.open(Topics.ORDER_INVOICES)) {
             var order = shop.paid();
             shop.refund(earlier, 1_000).expect(201);
@@ -134,7 +134,7 @@ class InvoiceIT {
 
     @Test
     void only_the_customer_support_and_accounting_read_a_document() {
-        turn(true);
+        setInvoicing(true);
         var order = shop.paid();
         var id = awaitDocuments(order, 1).text("/invoices/0/id");
         var pdf = "/api/invoices/" + id + "/pdf";
@@ -160,9 +160,9 @@ class InvoiceIT {
     @Test
     void after_invoices_are_turned_off_only_an_invoiced_order_gets_a_document(
             @Autowired InMemoryPaymentProvider provider) {
-        turn(true);
+        setInvoicing(true);
         var invoiced = shop.paid();
-        turn(false);
+        setInvoicing(false);
         var later = shop.paid();
 
         provider.dispute(
@@ -182,7 +182,7 @@ class InvoiceIT {
 
     @Test
     void a_customer_can_correct_the_address_twice_and_staff_at_any_time() {
-        turn(true);
+        setInvoicing(true);
         var order = shop.paymentRequested();
         var given = putAddress(shop.customer, order, "Bistro A").expect(200);
         assertThat(given.text("/billingAddress/vatNumber")).isEqualTo("FR40303265045");
@@ -208,7 +208,7 @@ class InvoiceIT {
 
     @Test
     void the_event_of_a_new_invoice_names_the_one_that_it_replaces() {
-        turn(true);
+        setInvoicing(true);
         try (var topic = TestTopic.open(Topics.ORDER_INVOICES)) {
             var order = shop.paid();
             awaitDocuments(order, 1);
@@ -227,7 +227,7 @@ class InvoiceIT {
 
     @Test
     void a_reinstated_order_has_the_billing_address_of_the_lapsed_one() {
-        turn(true);
+        setInvoicing(true);
         var lapsed = shop.paymentRequested();
         putAddress(shop.customer, lapsed, "Bistro").expect(200);
         job.stop();
@@ -254,7 +254,7 @@ class InvoiceIT {
 
     @Test
     void a_failure_stops_no_parcel_is_shown_and_leaves_no_gap() {
-        turn(true);
+        setInvoicing(true);
         users.setUnavailable(true);
         var order = shop.delivered();
 
@@ -281,7 +281,7 @@ class InvoiceIT {
 
     @Test
     void several_issuers_number_each_document_once() {
-        turn(true);
+        setInvoicing(true);
         job.stop();
         List<OrderId> orders;
         try {
@@ -326,7 +326,7 @@ class InvoiceIT {
     ///
     /// @return whether the first attempt of each succeeded
     private List<Boolean> issueTwoWhile(Runnable lock) {
-        turn(true);
+        setInvoicing(true);
         job.stop();
         List<OrderId> orders;
         List<Boolean> results;
@@ -369,8 +369,8 @@ class InvoiceIT {
 
     @Test
     void a_data_loss_stops_documents_until_its_audit_and_begins_a_new_series(
-            @Autowired ShippingStop stop) {
-        turn(true);
+            @Autowired DataLossShippingGate stop) {
+        setInvoicing(true);
         var order = shop.paid();
         awaitDocuments(order, 1);
         List<String> series = new ArrayList<>();
@@ -403,7 +403,7 @@ class InvoiceIT {
 
     @Test
     void the_database_rejects_to_change_a_document_and_the_audit_finds_one_that_is_gone() {
-        turn(true);
+        setInvoicing(true);
         var first = shop.paid();
         awaitDocuments(first, 1);
         var second = shop.paid();
@@ -435,26 +435,26 @@ class InvoiceIT {
     @Test
     void a_former_customers_document_stays_for_its_years_and_is_then_erased(
             @Autowired InvoiceRetention retention) {
-        turn(true);
+        setInvoicing(true);
         var order = shop.paymentRequested();
         putAddress(shop.customer, order, "Bistro").expect(200);
         shop.deliver(shop.pay(order));
         var pdf = "/api/invoices/%s/pdf".formatted(awaitDocuments(order, 1).text("/invoices/0/id"));
         awaitNothingToDo(order);
         var tooLate = Duration.ofDays(366 * 11);
-        tidy(retention, tooLate);
+        purge(retention, tooLate);
         shop.admin.get(pdf).expect(200);
 
         try (var userEvents = TestTopic.open(Topics.USER_EVENTS)) {
             userEvents.send(new CustomerDeleted(shop.customer.id(), 3, TestClock.now()));
         }
         await().until(() -> {
-            tidy(retention, Duration.ofDays(365 * 10));
+            purge(retention, Duration.ofDays(365 * 10));
             return !shop.get(order, "/invoices").has("billingAddress");
         });
         shop.admin.get(pdf).expect(200);
 
-        tidy(retention, tooLate);
+        purge(retention, tooLate);
 
         shop.admin.get(pdf).assertProblem(404, "INVOICE_NOT_FOUND");
         var left = shop.get(order, "/invoices");
@@ -465,7 +465,7 @@ class InvoiceIT {
 
     @Test
     void accounting_pages_through_a_month_and_downloads_it() throws IOException {
-        turn(true);
+        setInvoicing(true);
         var order = shop.paid();
         shop.refund(order, 5_000).expect(201);
         var month = awaitDocuments(order, 2).text("/invoices/1/date").substring(0, 7);
@@ -496,7 +496,7 @@ class InvoiceIT {
     void a_trial_has_its_own_series_which_the_live_shop_does_not_list(
             @Autowired TrialSwitch trial) {
         trial.set(true);
-        turn(true);
+        setInvoicing(true);
         var order = shop.paymentRequested();
         var delivery =
                 """
@@ -518,7 +518,7 @@ class InvoiceIT {
     @Test
     void an_instance_that_is_still_in_trial_mode_leaves_the_work_of_the_live_shop(
             @Autowired TrialSwitch trial) {
-        turn(true);
+        setInvoicing(true);
         job.stop();
         OrderId order;
         try {
@@ -551,9 +551,9 @@ class InvoiceIT {
 
         assertThat(save("{\"enabled\":true}").expect(400).invalidField())
                 .isEqualTo("value.vatNumber");
-        for (var wrong : List.of("a/b", "TEST-", "-A")) {
+        for (var invalid : List.of("a/b", "TEST-", "-A")) {
             assertThat(
-                            save("{\"enabled\":false,\"prefix\":\"%s\"}".formatted(wrong))
+                            save("{\"enabled\":false,\"prefix\":\"%s\"}".formatted(invalid))
                                     .invalidField())
                     .isEqualTo("value.prefix");
         }
@@ -565,7 +565,7 @@ class InvoiceIT {
                 .assertProblem(409, "BILLING_ADDRESS_FIXED");
     }
 
-    private void turn(boolean on) {
+    private void setInvoicing(boolean on) {
         save("{\"enabled\":%s,\"prefix\":\"%s\"}".formatted(on, prefix)).expect(200);
     }
 
@@ -636,7 +636,7 @@ class InvoiceIT {
     }
 
     /// The clock is not advanced by years, because all tests share it.
-    private void tidy(InvoiceRetention retention, Duration later) {
+    private void purge(InvoiceRetention retention, Duration later) {
         new HousekeepingJob(List.of(), jdbc, Clock.offset(TestClock.RUNNING, later))
                 .purge(retention);
     }

@@ -47,7 +47,7 @@ class InvoicedOrderTest {
             new Invoice.Buyer("Jane", "Bistro", null, null, "FR40303265045");
 
     private ShopSettings shop = InitialSettings.of(Map.of());
-    private final Invoicing invoicing = turned(turned(shop.invoices(), true, ON), false, OFF);
+    private final Invoicing invoicing = withEnabled(withEnabled(shop.invoices(), true, ON), false, OFF);
     private final List<Booking> bookings = new ArrayList<>();
     private final List<IssuedDocument> issued = new ArrayList<>();
     private final AtomicInteger numbers = new AtomicInteger();
@@ -124,7 +124,7 @@ class InvoicedOrderTest {
     }
 
     @Test
-    void a_refund_that_came_back_is_charged_again_and_later_credits_name_the_main_invoice() {
+    void a_refund_that_failed_later_is_charged_again_and_later_credits_name_the_main_invoice() {
         book(Kind.PAYMENT, ON, 3);
         book(Kind.REFUND, ON.plusSeconds(1), -1);
         book(Kind.REFUND, ON.plusSeconds(2), 1);
@@ -186,7 +186,7 @@ class InvoicedOrderTest {
                 .containsExactly("KR", "KR", "AT");
     }
 
-    private static Invoicing turned(Invoicing before, boolean on, Instant at) {
+    private static Invoicing withEnabled(Invoicing before, boolean on, Instant at) {
         return SectionBuilder.from(before).set("enabled", on).build().savedAt(at);
     }
 

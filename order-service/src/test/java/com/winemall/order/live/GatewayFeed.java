@@ -38,7 +38,7 @@ public final class GatewayFeed implements AutoCloseable {
         this.socket =
                 BROWSER.newWebSocketBuilder()
                         .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
-                        .buildAsync(address, new Hearing())
+                        .buildAsync(address, new FrameCollector())
                         .join();
     }
 
@@ -95,7 +95,7 @@ public final class GatewayFeed implements AutoCloseable {
         socket.abort();
     }
 
-    private final class Hearing implements WebSocket.Listener {
+    private final class FrameCollector implements WebSocket.Listener {
 
         private final Map<String, Long> versions = new HashMap<>();
         private final StringBuilder text = new StringBuilder();

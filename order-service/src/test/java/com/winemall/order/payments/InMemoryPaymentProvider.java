@@ -42,11 +42,11 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     private boolean chargesAtOnce;
 
     /// The provider's state of one order.
-    public record Books(Money money, int attempt, long authorized, long captured, long returned) {
+    public record Books(IntentStatus status, int attempt, long authorized, long captured, long returned) {
 
-        static final Books EMPTY = new Books(Money.NONE, 0, 0, 0, 0);
+        static final Books EMPTY = new Books(IntentStatus.NONE, 0, 0, 0, 0);
 
-        Books with(Money now, long capturedNow, long returnedNow) {
+        Books with(IntentStatus now, long capturedNow, long returnedNow) {
             return new Books(now, attempt, authorized, capturedNow, returnedNow);
         }
     }
@@ -112,12 +112,12 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
 
     private Authorization authorizeOnce(Charge charge, PaymentToken token) {
         var books = booksOf(charge.orderId());
-        return switch (books.money()) {
+        return switch (books.status()) {
             case RETURNED, CAPTURED -> new Declined("closed");
             case AUTHORIZED -> new Authorized(REFERENCE);
             case NONE -> {
                 if (token.value().equals("tok_declined")) {
-                    put(charge.orderId(), new Books(Money.NONE, charge.attempt(), 0, 0, 0));
+                    put(charge.orderId(), new Books(IntentStatus.NONE, charge.attempt(), 0, 0, 0));
                     yield new Declined("CARD_DECLINED");
                 }
                 if (token.value().equals("tok_action")) {
@@ -133,9 +133,9 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         put(
                 charge.orderId(),
                 chargesAtOnce
-                        ? new Books(Money.CAPTURED, charge.attempt(), amount, amount, 0)
-                        : new Books(Money.AUTHORIZED, charge.attempt(), amount, 0, 0));
-        return chargesAtOnce ? new Charged(REFERENCE) : new Authorized(REFERENCE);
+                        ? new Books(IntentStatus.CAPTURED, charge.attempt(), amount, amount, 0)
+                        : new Books(IntentStatus.AUTHORIZED, charge.attempt(), amount, 0, 0));
+        return chargesAtOnce ? new AutoCaptured(REFERENCE) : new Authorized(REFERENCE);
     }
 
     private void put(OrderId order, Books books) {
@@ -150,30 +150,30 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
             return new Unknown("down");
         }
         var books = booksOf(charge.orderId());
-        return switch (books.money()) {
+        return switch (books.status()) {
             case CAPTURED -> new Captured();
             case NONE, RETURNED -> new CaptureRejected("nothing is set aside");
             case AUTHORIZED -> {
                 put(
                         charge.orderId(),
-                        books.with(Money.CAPTURED, books.captured() + charge.amount(), 0));
+                        books.with(IntentStatus.CAPTURED, books.captured() + charge.amount(), 0));
                 yield new Captured();
             }
         };
     }
 
     @Override
-    public synchronized Release release(Charge charge) {
+    public synchronized VoidResponse voidAuthorization(Charge charge) {
         calls.add(charge.key("void"));
         if (down) {
             return new Unknown("down");
         }
         var books = booksOf(charge.orderId());
-        return switch (books.money()) {
+        return switch (books.status()) {
             case CAPTURED -> new AlreadyCaptured();
             case NONE, AUTHORIZED, RETURNED -> {
-                put(charge.orderId(), books.with(Money.RETURNED, 0, books.authorized()));
-                yield new Released();
+                put(charge.orderId(), books.with(IntentStatus.RETURNED, 0, books.authorized()));
+                yield new Voided();
             }
         };
     }
@@ -201,7 +201,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         put(
                 order,
                 books.with(
-                        returned == books.captured() ? Money.RETURNED : Money.CAPTURED,
+                        returned == books.captured() ? IntentStatus.RETURNED : IntentStatus.CAPTURED,
                         books.captured(),
                         returned));
     }
@@ -247,7 +247,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
 
     /// A confirmation that was given up takes the money after all.
     public synchronized void chargeLate(OrderId order, long amount) {
-        put(order, new Books(Money.CAPTURED, 1, amount, amount, 0));
+        put(order, new Books(IntentStatus.CAPTURED, 1, amount, amount, 0));
     }
 
     /// Moves the last change of a payment to this time in the ledger.
@@ -258,7 +258,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     /// Staff refund a payment at the provider's own pages.
     public synchronized void refundByHand(OrderId order) {
         var books = booksOf(order);
-        put(order, books.with(Money.RETURNED, books.captured(), books.captured()));
+        put(order, books.with(IntentStatus.RETURNED, books.captured(), books.captured()));
     }
 
     @Override
@@ -280,14 +280,14 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         var books = booksOf(order);
         return new LedgerEntry(
                 order,
-                books.money(),
+                books.status(),
                 books.authorized(),
                 books.returned(),
                 modes.getOrDefault(order, WON));
     }
 
     @Override
-    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
+    public ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body) {
         if (!"good".equals(headers.get("webhook-signature"))) {
             return new BadSignature();
         }
@@ -309,7 +309,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         return books == null
                 ? new IntentNotFound()
                 : new Intent(
-                        books.money(),
+                        books.status(),
                         books.attempt(),
                         REFERENCE,
                         books.authorized(),

@@ -32,7 +32,7 @@ import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.InMemoryPaymentProvider.Books;
 import com.winemall.starter.messaging.outbox.ResendWatermark;
@@ -115,7 +115,7 @@ class PaymentIT {
         shop.pay(order);
 
         assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
+                .isEqualTo(new Books(IntentStatus.CAPTURED, 1, TOTAL, TOTAL, 0));
     }
 
     @Test
@@ -191,7 +191,7 @@ class PaymentIT {
         var order = shop.paymentRequested();
         var response = shop.startPaying(order, customer);
         var authorized = saga.await(order, PaymentAuthorized.class);
-        assertThat(provider.booksOf(order).money()).isEqualTo(Money.AUTHORIZED);
+        assertThat(provider.booksOf(order).status()).isEqualTo(IntentStatus.AUTHORIZED);
         assertThat(authorized.version()).isGreaterThan(2);
 
         saga.commitStock(order);
@@ -199,7 +199,7 @@ class PaymentIT {
         response.join().expect(200);
         assertThat(response.join().text("status")).isEqualTo("PREPARING");
         assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
+                .isEqualTo(new Books(IntentStatus.CAPTURED, 1, TOTAL, TOTAL, 0));
         var paid = saga.await(order, OrderPaid.class);
         assertThat(paid.units()).isEqualTo(3);
         assertThat(paid.total()).isEqualTo(TOTAL);
@@ -306,12 +306,12 @@ class PaymentIT {
 
         var refunded = saga.await(order, OrderRefunded.class);
         assertThat(refunded.amount()).isEqualTo(TOTAL);
-        assertThat(provider.booksOf(order).money()).isEqualTo(Money.RETURNED);
+        assertThat(provider.booksOf(order).status()).isEqualTo(IntentStatus.RETURNED);
     }
 
     @ParameterizedTest
     @CsvSource({"KRW, true", "EUR, false"})
-    void a_test_payment_or_another_currency_pays_no_order_and_goes_back(
+    void a_test_payment_or_another_currency_pays_no_order_and_is_refunded(
             String currency, boolean test) {
         var order = shop.paymentRequested();
         customer.pay(order, "tok_declined");
@@ -325,7 +325,7 @@ class PaymentIT {
         assertThat(status(order)).isEqualTo("NOTPAYED");
         customer.post(order, "cancellation");
         saga.await(order, OrderRefunded.class);
-        assertThat(provider.booksOf(order).money()).isEqualTo(Money.RETURNED);
+        assertThat(provider.booksOf(order).status()).isEqualTo(IntentStatus.RETURNED);
     }
 
     @Test
@@ -351,7 +351,7 @@ class PaymentIT {
         assertThat(status(order)).isEqualTo("NOTPAYED");
         shop.pay(order);
         assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.CAPTURED, 2, TOTAL, TOTAL, 0));
+                .isEqualTo(new Books(IntentStatus.CAPTURED, 2, TOTAL, TOTAL, 0));
     }
 
     @Test
@@ -407,11 +407,11 @@ class PaymentIT {
                     LockSupport.parkNanos(timeUntil(due.plusMillis(i % 41 - 20)).toNanos());
                     return customer.pay(placed.get(i), "tok_ok").status();
                 };
-        var answers = inBackground(() -> atOnce(count, payment));
-        commitStockUntilDone(answers, placed);
+        var statuses = inBackground(() -> atOnce(count, payment));
+        commitStockUntilDone(statuses, placed);
 
         // Requests may get 503 from a busy database; the orders continue all the same.
-        assertThat(answers.join()).isSubsetOf(200, 202, 410, 503);
+        assertThat(statuses.join()).isSubsetOf(200, 202, 410, 503);
         for (var order : placed) {
             var expected = status(order).equals("PREPARING") ? TOTAL : 0;
             assertThat(provider.booksOf(order).captured()).as("%s", order).isEqualTo(expected);
@@ -494,7 +494,7 @@ class PaymentIT {
         assertThat(paying.join().status()).isIn(200, 409);
         saga.await(order, OrderRefunded.class);
         assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.RETURNED, 1, TOTAL, TOTAL, TOTAL));
+                .isEqualTo(new Books(IntentStatus.RETURNED, 1, TOTAL, TOTAL, TOTAL));
     }
 
     // Releases and refunds.
@@ -510,7 +510,7 @@ class PaymentIT {
         assertThat(status(order)).isEqualTo("CANCELLED");
         await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
         assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.RETURNED, 1, TOTAL, 0, TOTAL));
+                .isEqualTo(new Books(IntentStatus.RETURNED, 1, TOTAL, 0, TOTAL));
     }
 
     @Test
@@ -544,13 +544,13 @@ class PaymentIT {
     void a_payment_continues_after_a_crash_before_the_authorisation(String card) {
         var order = shop.paymentRequested();
 
-        leftBehind(order, "AUTHORIZING", card);
+        insertAbandonedPayment(order, "AUTHORIZING", card);
 
         saga.awaitAfterRetry(order, PaymentAuthorized.class);
         saga.commitStock(order);
         customer.awaitStatus(order, "PREPARING");
         assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
+                .isEqualTo(new Books(IntentStatus.CAPTURED, 1, TOTAL, TOTAL, 0));
     }
 
     @Test
@@ -607,7 +607,7 @@ class PaymentIT {
                 .contains(AuditRule.PAYMENT_MATCHES_TOTAL.name(), cheated.toString());
         assertThat(broken.get(1))
                 .contains(AuditRule.PAYMENT_MATCHES_PROVIDER.name(), unknown.orderId().toString());
-        provider.release(unknown);
+        provider.voidAuthorization(unknown);
         jdbc.sql("update payment set amount = :total where order_id = :id")
                 .param("total", TOTAL)
                 .param("id", cheated.value())
@@ -638,7 +638,7 @@ class PaymentIT {
 
         assertThat(differences()).contains(unknown.orderId() + " UNKNOWN_HERE");
 
-        provider.release(unknown);
+        provider.voidAuthorization(unknown);
         assertThat(differences()).doesNotContain(unknown.orderId().toString());
         customer.get("/api/payments/differences").expect(403);
     }
@@ -683,7 +683,7 @@ class PaymentIT {
     @Test
     void an_invalid_payment_changes_nothing() {
         var order = shop.paymentRequested();
-        for (var wrong :
+        for (var invalid :
                 List.of(
                         "{}",
                         "{\"method\":\"CARD\"}",
@@ -694,7 +694,7 @@ class PaymentIT {
                         "{\"method\":0,\"token\":\"tok_ok\"}",
                         "garbage",
                         "[]")) {
-            assertThat(customer.post(order, "payment", wrong).status()).as(wrong).isEqualTo(400);
+            assertThat(customer.post(order, "payment", invalid).status()).as(invalid).isEqualTo(400);
         }
         var stranger = shop.newCustomer();
         stranger.pay(order, "tok_ok").expect(404);
@@ -716,7 +716,7 @@ class PaymentIT {
     // Helpers.
 
     /// The rows of a payment whose instance has crashed.
-    private void leftBehind(OrderId order, String status, String card) {
+    private void insertAbandonedPayment(OrderId order, String status, String card) {
         jdbc.sql(
                         """
                         with paying as (

@@ -147,8 +147,8 @@ class AllocationIT {
         rest.expect(201);
         assertThat(take(park, 1, "stranger").code()).isEqualTo("INELIGIBLE");
         assertThat(placed(kim).saleId()).isEqualTo(id);
-        assertThat(own(kim).path("taken").asInt()).isEqualTo(3);
-        assertThat(own(kim).path("orders").findValuesAsString("paid"))
+        assertThat(ownAllocation(kim).path("taken").asInt()).isEqualTo(3);
+        assertThat(ownAllocation(kim).path("orders").findValuesAsString("paid"))
                 .containsExactly("true", "false");
         assertThat(as(park).get("/api/allocations/me").body()).isEmpty();
         assertThat(as(kim).get(sale("/entries/me")).text("orderId"))
@@ -195,8 +195,8 @@ class AllocationIT {
                 .map(it -> it.productId())
                 .containsExactly(merchant.wine, white);
         assertThat(as(kim).get("/api/allocations/me").body()).hasSize(1);
-        assertThat(own(kim).path("items").findValuesAsString("taken")).containsExactly("1", "2");
-        assertThat(own(kim).path("items").findValuesAsString("requested"))
+        assertThat(ownAllocation(kim).path("items").findValuesAsString("taken")).containsExactly("1", "2");
+        assertThat(ownAllocation(kim).path("items").findValuesAsString("requested"))
                 .containsExactly("0", "2");
         assertThat(csv("PUT", "", file).expect(200).at("items").findValuesAsString("listed"))
                 .containsExactly("2", "4");
@@ -413,10 +413,10 @@ class AllocationIT {
                 .extracting(SaleNotice::customerId)
                 .containsExactlyInAnyOrder(kim.id(), lee.id());
         assertThat(take(lee, 2, "late").code()).isEqualTo("SALE_CLOSED");
-        assertThat(give(park, 1).code()).isEqualTo("WRONG_STATUS");
+        assertThat(grant(park, 1).code()).isEqualTo("WRONG_STATUS");
         assertThat(merchant.view(id).text("cancellationMessage")).isEqualTo("Corked.");
-        assertThat(own(lee).path("cancellationMessage").asString()).isEqualTo("Corked.");
-        assertThat(own(lee).path("status").asString()).isEqualTo("CLOSED");
+        assertThat(ownAllocation(lee).path("cancellationMessage").asString()).isEqualTo("Corked.");
+        assertThat(ownAllocation(lee).path("status").asString()).isEqualTo("CLOSED");
         shop.saga.cancel(paid, CancelReason.OPERATOR);
         awaitStatus("CLOSED");
         assertThat(log()).doesNotContain("GRANTED");
@@ -599,14 +599,14 @@ class AllocationIT {
     }
 
     @Test
-    void staff_give_the_leftover_by_hand_and_then_put_it_on_sale() {
+    void staff_grant_the_leftover_manually_and_then_put_it_on_sale() {
         plan(4, ",\"leftover\":{\"to\":\"STAFF\"}");
         list(kim, 3);
-        assertThat(give(lee, 2).code()).as("the share is not free yet").isEqualTo("OVER_ALLOCATED");
+        assertThat(grant(lee, 2).code()).as("the share is not free yet").isEqualTo("OVER_ALLOCATED");
         merchant.command(id, "close");
         awaitStatus("KEPT");
 
-        pay(give(lee, 2).expect(201).orderId(), lee, 2);
+        pay(grant(lee, 2).expect(201).orderId(), lee, 2);
         awaitStatus("KEPT");
         var file = admin.with("Accept", "text/csv").get(sale("/allocations")).content();
         assertThat(warehouse.isReturned(id)).isFalse();
@@ -614,7 +614,7 @@ class AllocationIT {
 
         assertThat(file).contains("\"%s\",\"Lee\",0,0,\"false\",0,0,2,2".formatted(lee.email()));
         awaitStatus("CLOSED");
-        assertThat(give(lee, 1).code()).isEqualTo("WRONG_STATUS");
+        assertThat(grant(lee, 1).code()).isEqualTo("WRONG_STATUS");
     }
 
     @Test
@@ -622,8 +622,8 @@ class AllocationIT {
         var start = TestClock.now().plus(Duration.ofDays(9));
         var release =
                 merchant.created(SalePlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
-        var unknown = plan(4, restFor(UUID.randomUUID()));
-        plan(4, restFor(release));
+        var unknown = plan(4, leftoverTo(UUID.randomUUID()));
+        plan(4, leftoverTo(release));
         warehouse.passesOn(4, 14);
 
         merchant.command(id, "close");
@@ -796,7 +796,7 @@ class AllocationIT {
     @Test
     void a_release_that_is_to_get_the_leftover_is_deleted_only_after_the_allocation() {
         var release = merchant.created(SalePlanJson.plan());
-        plan(5, restFor(release));
+        plan(5, leftoverTo(release));
 
         assertThat(merchant.delete(release).code()).isEqualTo("SALE_IS_TARGET_RELEASE");
         merchant.delete(id).expect(204);
@@ -829,7 +829,7 @@ class AllocationIT {
         return response;
     }
 
-    private static String restFor(Object release) {
+    private static String leftoverTo(Object release) {
         return ",\"leftover\":{\"to\":\"RELEASE\",\"targetReleaseId\":\"%s\"}".formatted(release);
     }
 
@@ -859,11 +859,11 @@ class AllocationIT {
         return as(user).put(sale("/allocation-requests/me"), "{\"quantity\":" + quantity + "}");
     }
 
-    private TestResponse give(User user, int quantity) {
+    private TestResponse grant(User user, int quantity) {
         return admin.post(sale("/allocations/grants"), share(user, quantity));
     }
 
-    private JsonNode own(User user) {
+    private JsonNode ownAllocation(User user) {
         return as(user).get("/api/allocations/me").body().path(0);
     }
 

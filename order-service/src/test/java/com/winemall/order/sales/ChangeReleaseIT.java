@@ -322,7 +322,7 @@ class ChangeReleaseIT {
         awaitAsTimePasses().until(() -> !warehouse.allotments(sale).isEmpty());
 
         merchant.delete(sale).expect(204);
-        warehouse.repeats(warehouse.allotments(sale));
+        warehouse.replyAgain(warehouse.allotments(sale));
         warehouse.silent(false);
 
         merchant.awaitStored(sale, "CLOSED");

@@ -18,7 +18,7 @@ import java.util.spi.ToolProvider;
 /// Runs the verifier with which customers check the admission log of a sale.
 final class LogVerifier {
 
-    private static final Path PROGRAM = Path.of("..", "docs", "reference", "VerifyAdmissions.java");
+    private static final Path SOURCE_FILE = Path.of("..", "docs", "reference", "VerifyAdmissions.java");
     private static final long TIMEOUT_SECONDS = 60;
 
     private final Path directory;
@@ -42,7 +42,7 @@ final class LogVerifier {
                         "--class-path=" + directory,
                         "-d",
                         directory.toString(),
-                        PROGRAM.toString());
+                        SOURCE_FILE.toString());
         assertThat(status).as("exit status of javac").isZero();
     }
 

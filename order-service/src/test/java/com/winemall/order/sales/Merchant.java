@@ -44,9 +44,9 @@ final class Merchant implements AutoCloseable {
         return sale;
     }
 
-    /// @param what such as `open` or `pause`
-    TestResponse command(SaleId sale, String what) {
-        return admin.post("/api/sales/" + sale + "/" + what);
+    /// @param action such as `open` or `pause`
+    TestResponse command(SaleId sale, String action) {
+        return admin.post("/api/sales/" + sale + "/" + action);
     }
 
     TestResponse change(SaleId sale, String body) {

@@ -353,14 +353,14 @@ class PaymentMethodsIT {
                                         + "&until="
                                         + today)
                         .expect(200);
-        var shown = new DataFormatter(Locale.US);
+        var formatter = new DataFormatter(Locale.US);
         List<String> rows = new ArrayList<>();
         try (var workbook = new XSSFWorkbook(new ByteArrayInputStream(file.response().body()))) {
             for (var row : workbook.getSheet(sheet)) {
-                if (shown.formatCellValue(row.getCell(2)).equals(order.number())) {
+                if (formatter.formatCellValue(row.getCell(2)).equals(order.number())) {
                     rows.add(
                             IntStream.of(columns)
-                                    .mapToObj(it -> shown.formatCellValue(row.getCell(it)))
+                                    .mapToObj(it -> formatter.formatCellValue(row.getCell(it)))
                                     .collect(Collectors.joining("|")));
                 }
             }

@@ -133,7 +133,7 @@ class ReleaseSaleIT {
         var sale = merchant.opened(plan().quantity(100));
         var customers = Stream.generate(this::newGuest).limit(400).toList();
 
-        var responses = rush(customers, sale, 2);
+        var responses = enterConcurrently(customers, sale, 2);
 
         var admitted = responses.stream().filter(response -> response.status() == 201).toList();
         assertThat(admitted.stream().map(response -> response.number("number")))
@@ -373,9 +373,9 @@ class ReleaseSaleIT {
         enter(sale, next);
 
         var users = open(Topics.USER_EVENTS);
-        var left = new CustomerDeleted(gone.id(), 2, TestClock.now());
-        users.send(left);
-        users.send(left);
+        var deleted = new CustomerDeleted(gone.id(), 2, TestClock.now());
+        users.send(deleted);
+        users.send(deleted);
         await().untilAsserted(() -> assertThat(me(sale, next).number("position")).isEqualTo(1));
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
 
@@ -828,10 +828,10 @@ class ReleaseSaleIT {
         warehouse.silent(true);
         timeouts.shorten();
 
-        var unanswered = merchant.command(sale, "open");
+        var unavailable = merchant.command(sale, "open");
 
-        unanswered.expect(503);
-        assertThat(unanswered.header("Retry-After")).isNotEmpty();
+        unavailable.expect(503);
+        assertThat(unavailable.header("Retry-After")).isNotEmpty();
         warehouse.silent(false);
         merchant.awaitStatus(sale, "OPEN");
         assertThat(warehouse.allotments(sale).stream().distinct()).hasSize(1);
@@ -935,7 +935,7 @@ class ReleaseSaleIT {
     @Test
     void a_cancellation_that_fails_halfway_goes_on_where_it_stopped() {
         var sale = merchant.opened(plan().quantity(120));
-        rush(Stream.generate(this::newGuest).limit(120).toList(), sale, 1);
+        enterConcurrently(Stream.generate(this::newGuest).limit(120).toList(), sale, 1);
         // Until the sale is settled, steps notify no customer, and none of them would fail.
         merchant.command(sale, "close");
         merchant.awaitStored(sale, "SETTLED");
@@ -1011,7 +1011,7 @@ class ReleaseSaleIT {
         assertThat(rejected.number("available")).isEqualTo(4);
         assertThat(merchant.view(sale).text("endsAt")).isNotEqualTo(end);
         var grown = merchant.change(sale, more.formatted(4, end));
-        warehouse.repeats(warehouse.allotments(sale));
+        warehouse.replyAgain(warehouse.allotments(sale));
 
         assertThat(grown.number("quantity")).isEqualTo(4);
         assertThat(grown.text("endsAt")).isEqualTo(end);
@@ -1290,18 +1290,18 @@ class ReleaseSaleIT {
                         "{'paymentWindow':'PT0S'}",
                         "{'paymentWindow':'P31D'}",
                         "{'paymentWindow':'a day'}");
-        for (var wrong : invalidFields) {
+        for (var invalid : invalidFields) {
             var body = JSON.createObjectNode();
-            if (!wrong.equals("{}")) {
+            if (!invalid.equals("{}")) {
                 body.setAll((ObjectNode) JSON.readTree(plan().json()));
-                JSON.readTree(wrong.replace('\'', '"'))
+                JSON.readTree(invalid.replace('\'', '"'))
                         .properties()
                         .forEach(field -> body.set(field.getKey(), field.getValue()));
             }
 
             var response = admin.post("/api/sales", body.toString());
 
-            assertThat(response.status()).as(wrong).isEqualTo(400);
+            assertThat(response.status()).as(invalid).isEqualTo(400);
             assertThat(response.code()).isEqualTo("INVALID_REQUEST");
             assertThat(response.invalidField()).isNotEmpty();
         }
@@ -1365,8 +1365,8 @@ class ReleaseSaleIT {
                     .as(path)
                     .isEqualTo("SALE_NOT_FOUND");
         }
-        for (var what : List.of("open", "close", "pause", "resume")) {
-            assertThat(merchant.command(nowhere, what).code()).as(what).isEqualTo("SALE_NOT_FOUND");
+        for (var action : List.of("open", "close", "pause", "resume")) {
+            assertThat(merchant.command(nowhere, action).code()).as(action).isEqualTo("SALE_NOT_FOUND");
         }
     }
 
@@ -1377,8 +1377,8 @@ class ReleaseSaleIT {
 
         guest.post("/api/sales", plan().json()).expect(403);
         visitor.post("/api/sales", plan().json()).expect(401);
-        for (var what : List.of("open", "close", "pause", "resume")) {
-            guest.post("/api/sales/" + sale + "/" + what).expect(403);
+        for (var action : List.of("open", "close", "pause", "resume")) {
+            guest.post("/api/sales/" + sale + "/" + action).expect(403);
         }
         guest.get("/api/sales/" + sale + "/audit").expect(403);
         assertThat(visitor.get("/api/sales/" + sale + "/statistics").number("requests")).isZero();
@@ -1516,7 +1516,7 @@ class ReleaseSaleIT {
     }
 
     /// Each guest enters so many times, in any order.
-    private List<TestResponse> rush(List<Client> customers, SaleId sale, int each) {
+    private List<TestResponse> enterConcurrently(List<Client> customers, SaleId sale, int each) {
         // Concurrent requests that a machine with few cores can handle.
         var places = new Semaphore(400);
         List<Client> arrivals = new ArrayList<>();

@@ -190,7 +190,7 @@ class ReplicatedPostgresIT {
                 Set.of(id),
                 batch -> {
                     batch.get(id).apply(Shop.completed(id, 0, 0, Duration.ofHours(1)));
-                    assertThat(batch.visiblyChangedOrders()).hasSize(1);
+                    assertThat(batch.ordersToNotifyAbout()).hasSize(1);
                     beforeCommit.run();
                 });
         return id;

@@ -105,7 +105,7 @@ class StaffInSalesIT {
     }
 
     @Test
-    void an_exclusion_has_a_reason_and_its_customer_is_notified_while_it_can_be_taken_back() {
+    void an_exclusion_has_a_reason_and_its_customer_is_notified_while_it_can_be_revoked() {
         var ballot = merchant.opened(plan().ballot(false).withReview());
         enter(ballot, shop.customer).expect(202);
         var exclusion = exclusion(ballot, shop.customer);

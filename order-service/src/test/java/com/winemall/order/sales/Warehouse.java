@@ -43,7 +43,7 @@ final class Warehouse implements AutoCloseable {
 
     private volatile boolean closed;
     private volatile boolean silent;
-    private volatile int rest;
+    private volatile int leftoverUnits;
     private volatile int unitsOfTarget;
 
     Warehouse() {
@@ -66,13 +66,13 @@ final class Warehouse implements AutoCloseable {
     }
 
     /// Replies to these commands once more.
-    void repeats(List<AllotStock> asked) {
-        asked.forEach(this::reply);
+    void replyAgain(List<AllotStock> allotCommands) {
+        allotCommands.forEach(this::reply);
     }
 
     /// @param inAll what the other sale has with these units
     void passesOn(int units, int inAll) {
-        rest = units;
+        leftoverUnits = units;
         unitsOfTarget = inAll;
     }
 
@@ -133,7 +133,7 @@ final class Warehouse implements AutoCloseable {
                             new AllotmentReturned(
                                     it.commandId(),
                                     it.saleId(),
-                                    rest,
+                                    leftoverUnits,
                                     it.targetReleaseId() == null ? null : unitsOfTarget));
             default -> {}
         }

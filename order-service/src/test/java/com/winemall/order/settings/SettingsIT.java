@@ -191,11 +191,11 @@ class SettingsIT {
         try (var topic = TestTopic.open(Topics.ORDER_SETTINGS)) {
             jdbc.sql("select record_data_loss()").query().singleRow();
 
-            var renewed = topic.await(it -> it.version() > lost);
-            assertThat(readModel.read(renewed.document()).delivery().cost()).isEqualTo(4_100);
+            var republished = topic.await(it -> it.version() > lost);
+            assertThat(readModel.read(republished.document()).delivery().cost()).isEqualTo(4_100);
             awaitAsTimePasses().until(() -> readModel.get().delivery().cost() == 4_100);
             assertThat(save("delivery", costing(4_300)).number("/settings/version"))
-                    .isGreaterThan(renewed.version());
+                    .isGreaterThan(republished.version());
         } finally {
             jdbc.sql("delete from database_data_loss").update();
             awaitAsTimePasses().until(() -> !gate.isSellingStopped());
@@ -281,8 +281,8 @@ class SettingsIT {
         ":12, :2, prices",
         "6000, 99, prices"
     })
-    void an_invalid_zone_is_rejected(String right, String wrong, String field) {
-        assertThat(save("delivery", ZONES.replace(right, wrong)).invalidField())
+    void an_invalid_zone_is_rejected(String valid, String invalid, String field) {
+        assertThat(save("delivery", ZONES.replace(valid, invalid)).invalidField())
                 .isEqualTo("value.zones[1]." + field);
     }
 

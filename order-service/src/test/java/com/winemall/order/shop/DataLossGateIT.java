@@ -48,13 +48,13 @@ class DataLossGateIT {
     private static final String ORDER = linesOf(new OrderLine(BAROLO, 1));
 
     @AutoClose private final Shop shop;
-    private final ShippingStop stop;
+    private final DataLossShippingGate stop;
     private final JdbcClient jdbc;
     private final DataLossGate gate;
     private final List<ServerClock> clocks;
 
     DataLossGateIT(
-            ShippingStop stop,
+            DataLossShippingGate stop,
             @LocalServerPort int port,
             JdbcClient jdbc,
             DataLossGate gate,
@@ -118,7 +118,7 @@ class DataLossGateIT {
         var withCoupon = ",\"promoCode\":\"SPRING\"";
         try {
             publish("coupon-service", true);
-            awaitAsTimePasses().untilAsserted(() -> assertThatThrownBy(gate::requireCoupons));
+            awaitAsTimePasses().untilAsserted(() -> assertThatThrownBy(gate::requireNoCouponDataLoss));
             assertThat(shop.order(withCoupon).code()).isEqualTo("SELLING_STOPPED");
             shop.customer.post("/api/orders", ORDER).expect(202);
 
@@ -225,7 +225,7 @@ class DataLossGateIT {
                 "product-service",
                 false,
                 TestClock.now().minusSeconds(60).truncatedTo(ChronoUnit.MICROS));
-        awaitAsTimePasses().until(stop::isInForce);
+        awaitAsTimePasses().until(stop::isShippingStopped);
         var early = ship(order);
         finishAudit(timing());
 

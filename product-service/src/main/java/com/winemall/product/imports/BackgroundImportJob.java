@@ -314,7 +314,7 @@ class BackgroundImportJob implements PollingJob {
                                 List.of(json.readValue(row.getString("steps"), ImportStep[].class)))
                         .single();
         var heldBack = job.asDrafts() ? ImportStep.publishedAmong(batch) : Set.<ProductId>of();
-        var steps = ImportStep.holdingBack(batch, heldBack);
+        var steps = ImportStep.withDrafts(batch, heldBack);
         var stored = writer.store(steps, job.wines());
         imported.add(job.id(), stored, heldBack);
         jdbc.sql(
@@ -345,7 +345,7 @@ class BackgroundImportJob implements PollingJob {
                         .map(it -> ImportStep.change(it.getKey(), published))
                         .toList(),
                 job.wines());
-        if (!imported.holdsBack(job.id())) {
+        if (!imported.hasHeldBackWines(job.id())) {
             end(job, job.finalStatus());
         }
     }

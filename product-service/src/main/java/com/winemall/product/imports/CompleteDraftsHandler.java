@@ -94,7 +94,7 @@ class CompleteDraftsHandler {
     private int store(@Nullable UUID importId, List<IncompleteWine> wines, boolean publish) {
         var steps = wines.stream().map(IncompleteWine::step).toList();
         var heldBack = publish ? Set.<ProductId>of() : ImportStep.publishedAmong(steps);
-        var stored = writer.store(ImportStep.holdingBack(steps, heldBack), steps.size());
+        var stored = writer.store(ImportStep.withDrafts(steps, heldBack), steps.size());
         incompleteWineRepository.delete(stored.created());
         photos.add(
                 importId,

@@ -338,7 +338,7 @@ class ImportController {
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/jobs/{id}/kept-wines")
     List<KeptWine> kept(@PathVariable UUID id) {
-        return imported.kept(one(id).id());
+        return imported.keptWines(one(id).id());
     }
 
     /// A misspelt `priceFactor` or `forSale` would put wines on sale at the wrong price.

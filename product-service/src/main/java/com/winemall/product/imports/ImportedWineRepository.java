@@ -92,7 +92,7 @@ class ImportedWineRepository {
                         .list());
     }
 
-    boolean holdsBack(UUID importId) {
+    boolean hasHeldBackWines(UUID importId) {
         return jdbc.sql(
                         "select exists (select from product_import_wine where import_id = :importId and held_back)")
                 .param("importId", importId)
@@ -195,7 +195,7 @@ class ImportedWineRepository {
                 .update();
     }
 
-    List<KeptWine> kept(UUID importId) {
+    List<KeptWine> keptWines(UUID importId) {
         return jdbc.sql(
                         """
                         select id, title ->> 'en' as title, kept_because as reason,

@@ -87,7 +87,7 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         }
         probes.add(new Probe(Comparison.DESCRIPTION, word, Closeness.DESCRIBED, 5));
         if (PhoneticKey.isKorean(word)) {
-            for (var sound : PhoneticKey.soundsBegun(word)) {
+            for (var sound : PhoneticKey.prefixKeys(word)) {
                 var closeness =
                         sound.length() < SIGNIFICANT_LENGTH_MIN
                                 ? Closeness.BEGINS_ALIKE

@@ -25,10 +25,10 @@ class ProductSearchRepository {
 
     private static final Map<String, Sorting> SORTINGS =
             Stream.of(
-                            Sorting.bothWays("name", "p.sort_name"),
+                            Sorting.bothDirections("name", "p.sort_name"),
                             Sorting.byTranslatedNames(),
-                            Sorting.bothWays("price", "p.price"),
-                            Sorting.bothWays("available", FREE_UNITS),
+                            Sorting.bothDirections("price", "p.price"),
+                            Sorting.bothDirections("available", FREE_UNITS),
                             Map.of(
                                     // Products without a vintage come last.
                                     "vintage",
@@ -139,7 +139,7 @@ class ProductSearchRepository {
     /// The id decides between equal products, so that the order is the same on each page.
     private record Sorting(String key, boolean descending) {
 
-        static Map<String, Sorting> bothWays(String name, String key) {
+        static Map<String, Sorting> bothDirections(String name, String key) {
             return Map.of(name, new Sorting(key, false), "-" + name, new Sorting(key, true));
         }
 
@@ -149,7 +149,7 @@ class ProductSearchRepository {
                 var key =
                         "coalesce(p.sort_names ->> '%s', p.sort_name) collate \"C\""
                                 .formatted(language.code());
-                sortings.putAll(bothWays(language.field("name"), key));
+                sortings.putAll(bothDirections(language.field("name"), key));
             }
             return sortings;
         }

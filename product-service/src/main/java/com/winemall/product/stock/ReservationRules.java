@@ -60,10 +60,10 @@ final class ReservationRules {
             reject(command, requested, CancelReason.STOCK_OUT);
         } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && requested.size() == 1) {
             // A new backorder triggers a reorder only if no units are left for sale.
-            insufficient.stream().filter(stock -> stock.available() == 0).forEach(Stock::markShort);
+            insufficient.stream().filter(stock -> stock.available() == 0).forEach(Stock::markForReorder);
             addBackorder(command, requested);
         } else {
-            insufficient.forEach(Stock::markShort);
+            insufficient.forEach(Stock::markForReorder);
             reject(command, requested, CancelReason.STOCK_OUT);
         }
     }
@@ -82,13 +82,13 @@ final class ReservationRules {
     private void holdAll(ReserveStock command, Map<ProductId, Integer> requested) {
         var expiresAt = now.plus(command.holdFor());
         requested.forEach((productId, quantity) -> {
-            long unitPrice = take(command, stock(productId), quantity);
+            long unitPrice = holdUnits(command, stock(productId), quantity);
             holds.put(newHold(command, productId, quantity, unitPrice, new State.Held(expiresAt)));
         });
     }
 
     /// @return the unit price, in minor units
-    private long take(ReserveStock command, Stock stock, int quantity) {
+    private long holdUnits(ReserveStock command, Stock stock, int quantity) {
         var sale = command.saleOf(stock.productId());
         if (sale != null) {
             return allotments.draw(sale, quantity);
@@ -104,7 +104,7 @@ final class ReservationRules {
     /// Returns the units available to this order, from general stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
         var sale = command.saleOf(productId);
-        return sale == null ? stock(productId).unclaimed() : allotments.remaining(sale, productId);
+        return sale == null ? stock(productId).reservableUnits() : allotments.remaining(sale, productId);
     }
 
     private void addBackorder(ReserveStock command, Map<ProductId, Integer> requested) {

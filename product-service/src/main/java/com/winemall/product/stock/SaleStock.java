@@ -85,7 +85,7 @@ final class SaleStock {
                 command.quantity() < previouslyRequested
                         ? Math.min(previousUnits, command.quantity())
                         : previousUnits;
-        int added = Math.clamp((long) command.quantity() - retained, 0, stock.unclaimed());
+        int added = Math.clamp((long) command.quantity() - retained, 0, stock.reservableUnits());
         if (added > 0) {
             stock.hold(added);
         }
@@ -114,7 +114,7 @@ final class SaleStock {
         var open = allotments.open(command.saleId());
         int granted = open == null ? 0 : open.units().granted();
         int earmarked = earmarked(command.saleId(), command.productId());
-        int available = granted + earmarked + (stock == null ? 0 : stock.unclaimed());
+        int available = granted + earmarked + (stock == null ? 0 : stock.reservableUnits());
         if (stock == null || available < command.quantity()) {
             return allotments.reject(command, available);
         }

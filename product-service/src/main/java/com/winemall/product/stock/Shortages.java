@@ -68,7 +68,7 @@ final class Shortages {
     /// Takes the units of a loss from those on hand, and then from paid orders, and books it.
     PosSaleSources take(Stock stock, StockMovement loss) {
         var onHand = takeOnHand(stock, -loss.quantity());
-        var paid = lacking(stock, stock.missing(), onHand.unknown());
+        var paid = distributeShortage(stock, stock.missing(), onHand.unknown());
         int unknown = onHand.unknown() - sum(paid);
         if (unknown > 0) {
             movements.add(
@@ -104,9 +104,9 @@ final class Shortages {
                 "",
                 WRITTEN_OFF);
         book(stock, takeOnHand(stock, stock.missing()).unknown() - stock.missing());
-        var lacking = lacking(stock, 0, stock.missing());
-        writeOffDeficit(stock, stock.missing() - sum(lacking), StockMovement.FOUND, NOT_IN_LEDGER);
-        notifyIfChanged(stock, lacking.stream().map(FromOrder::orderId).toList());
+        var shortages = distributeShortage(stock, 0, stock.missing());
+        writeOffDeficit(stock, stock.missing() - sum(shortages), StockMovement.FOUND, NOT_IN_LEDGER);
+        notifyIfChanged(stock, shortages.stream().map(FromOrder::orderId).toList());
     }
 
     private PosSaleSources takeOnHand(Stock stock, int units) {
@@ -116,14 +116,14 @@ final class Shortages {
     /// Spreads missing units over the paid orders.
     ///
     /// @param earlier the number of units that these orders lack already
-    private List<FromOrder> lacking(Stock stock, int earlier, int units) {
+    private List<FromOrder> distributeShortage(Stock stock, int earlier, int units) {
         List<FromOrder> orders = new ArrayList<>();
         int start = 0;
         for (var hold : unsent.getOrDefault(stock.productId(), List.of())) {
             int end = start + hold.paidUnits();
-            int lacks = Math.min(end, earlier + units) - Math.max(start, earlier);
-            if (lacks > 0) {
-                orders.add(new FromOrder(hold.orderId(), lacks));
+            int missing = Math.min(end, earlier + units) - Math.max(start, earlier);
+            if (missing > 0) {
+                orders.add(new FromOrder(hold.orderId(), missing));
             }
             start = end;
         }

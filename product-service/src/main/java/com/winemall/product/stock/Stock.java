@@ -131,11 +131,11 @@ public final class Stock {
     /// Units that a new order can have. Units that were free when the backorder queue began stay
     /// for sale. Units that arrive later are kept for the first backorder until it has enough.
     public int available() {
-        return forSale ? unclaimed() : 0;
+        return forSale ? reservableUnits() : 0;
     }
 
     /// Like [#available], but ignores whether the product is for sale.
-    int unclaimed() {
+    int reservableUnits() {
         return waiting > 0 ? Math.min(openUnits, free()) : free();
     }
 
@@ -204,7 +204,7 @@ public final class Stock {
     public record Tolerance(long freeMin, long freeMax) {}
 
     /// Records that a reservation requested more units than there are.
-    void markShort() {
+    void markForReorder() {
         isShort = true;
     }
 

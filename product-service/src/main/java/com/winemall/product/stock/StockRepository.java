@@ -61,8 +61,8 @@ public interface StockRepository {
     /// Stores and returns the positions of backorders that have moved up.
     List<Hold> updatePositions(int max);
 
-    /// @param soon the time up to which holds count as expiring
-    Holds holds(Instant now, Instant soon);
+    /// @param horizon the time up to which holds count as expiring
+    Holds holds(Instant now, Instant horizon);
 
     /// @param held the number of holds that have units
     /// @param expiring how many of those expire soon

@@ -17,17 +17,17 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 class ChangeTermsHandler {
 
-    private final OwnTermRepository own;
+    private final OwnTermRepository ownTerms;
     private final EnteredNameRepository entered;
     private final ApplicationEventPublisher events;
     private final IdGenerator ids;
 
     ChangeTermsHandler(
-            OwnTermRepository own,
+            OwnTermRepository ownTerms,
             EnteredNameRepository entered,
             ApplicationEventPublisher events,
             IdGenerator ids) {
-        this.own = own;
+        this.ownTerms = ownTerms;
         this.entered = entered;
         this.events = events;
         this.ids = ids;
@@ -35,8 +35,8 @@ class ChangeTermsHandler {
 
     /// Adds the term, or replaces the merchant's term of the same kind and English name.
     public Outcome save(NewTerm newTerm) {
-        own.lock();
-        var before = new TermLists(own.all());
+        ownTerms.lock();
+        var before = new TermLists(ownTerms.all());
         var list = before.of(newTerm.kind());
         var violations = contradictions(newTerm, list);
         if (!violations.isEmpty()) {
@@ -44,7 +44,7 @@ class ChangeTermsHandler {
         }
         var under = newTerm.under() == null ? null : list.find(newTerm.under());
         var id =
-                before.own().stream()
+                before.ownTerms().stream()
                         .filter(term ->
                                 term.kind() == newTerm.kind()
                                         && TermList.isSameName(term.en(), newTerm.en()))
@@ -60,17 +60,17 @@ class ChangeTermsHandler {
                                 .map(String::strip)
                                 .toList(),
                         under == null ? null : under.en());
-        own.save(term);
+        ownTerms.save(term);
         publishChange(term.kind(), before);
         return new Saved(term);
     }
 
     /// Does nothing if there is no such term.
     public void delete(UUID id) {
-        own.lock();
-        var before = new TermLists(own.all());
-        own.delete(id);
-        before.own().stream()
+        ownTerms.lock();
+        var before = new TermLists(ownTerms.all());
+        ownTerms.delete(id);
+        before.ownTerms().stream()
                 .filter(term -> term.id().equals(id))
                 .forEach(term -> publishChange(term.kind(), before));
     }
@@ -108,7 +108,7 @@ class ChangeTermsHandler {
 
     private void publishChange(TermKind kind, TermLists before) {
         var old = before.of(kind);
-        var now = new TermLists(own.all()).of(kind);
+        var now = new TermLists(ownTerms.all()).of(kind);
         var names =
                 entered.matching(
                         kind,

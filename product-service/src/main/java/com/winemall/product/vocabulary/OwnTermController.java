@@ -43,7 +43,7 @@ class OwnTermController {
     @RolesAllowed("ADMIN")
     @GetMapping("/own")
     PageOf<OwnTerm> list(@Valid Paging paging) {
-        return page(terms.reload().own(), paging);
+        return page(terms.reload().ownTerms(), paging);
     }
 
     @Operation(

@@ -55,7 +55,7 @@ public final class PhoneticKey {
     private static final String MOVABLE_FINALS = "ᆨᆩᆫᆮᆯᆷᆸᆺᆻᆼᆽᆾᆿᇀᇁᇂ";
 
     private static final String MOVED_FINALS = "ᄀᄁᄂᄃᄅᄆᄇᄉᄊᄋᄌᄎᄏᄐᄑᄒ";
-    private static final int BEGUN_MIN = 2;
+    private static final int PREFIX_LENGTH_MIN = 2;
 
     private PhoneticKey() {}
 
@@ -73,15 +73,15 @@ public final class PhoneticKey {
 
     /// Returns the sounds with which an unfinished Korean word may begin. Its last consonant may
     /// belong to the next syllable: while 까베 is being typed, the keyboard shows 깝.
-    public static List<String> soundsBegun(String word) {
-        return Stream.of(word, withNextSyllableBegun(word))
+    public static List<String> prefixKeys(String word) {
+        return Stream.of(word, withNextSyllableStarted(word))
                 .map(PhoneticKey::of)
-                .filter(sound -> sound.length() >= BEGUN_MIN)
+                .filter(sound -> sound.length() >= PREFIX_LENGTH_MIN)
                 .distinct()
                 .toList();
     }
 
-    private static String withNextSyllableBegun(String word) {
+    private static String withNextSyllableStarted(String word) {
         int last = MOVABLE_FINALS.indexOf(word.charAt(word.length() - 1));
         return last < 0 ? word : word.substring(0, word.length() - 1) + MOVED_FINALS.charAt(last);
     }

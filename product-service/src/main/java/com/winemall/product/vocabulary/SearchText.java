@@ -55,8 +55,8 @@ public final class SearchText {
 
     public static String folded(String text) {
         var letters = replaced(lower(IGNORED.matcher(text).replaceAll("")), LETTERS);
-        var apart = Normalizer.normalize(letters, Normalizer.Form.NFKD);
-        return GAPS.matcher(MARKS.matcher(apart).replaceAll("")).replaceAll(" ").strip();
+        var decomposed = Normalizer.normalize(letters, Normalizer.Form.NFKD);
+        return GAPS.matcher(MARKS.matcher(decomposed).replaceAll("")).replaceAll(" ").strip();
     }
 
     public static String joined(String text) {

@@ -14,12 +14,12 @@ public class TermCache {
 
     private static final Duration TTL = Duration.ofSeconds(1);
 
-    private final OwnTermRepository own;
+    private final OwnTermRepository ownTerms;
     private final Clock clock;
     private volatile Snapshot snapshot = new Snapshot(TermLists.BUILT_IN, Instant.EPOCH);
 
-    TermCache(OwnTermRepository own, Clock clock) {
-        this.own = own;
+    TermCache(OwnTermRepository ownTerms, Clock clock) {
+        this.ownTerms = ownTerms;
         this.clock = clock;
     }
 
@@ -33,8 +33,8 @@ public class TermCache {
     /// Returns the lists as they are stored now.
     public TermLists reload() {
         var last = snapshot.lists();
-        var stored = own.all();
-        var lists = stored.equals(last.own()) ? last : new TermLists(stored);
+        var stored = ownTerms.all();
+        var lists = stored.equals(last.ownTerms()) ? last : new TermLists(stored);
         snapshot = new Snapshot(lists, clock.instant());
         return lists;
     }

@@ -195,7 +195,7 @@ public final class TermList {
     ///
     /// @param prefix the folded prefix, without spaces
     public List<Term> beginningWith(String prefix) {
-        var keys = PhoneticKey.isKorean(prefix) ? PhoneticKey.soundsBegun(prefix) : List.of(prefix);
+        var keys = PhoneticKey.isKorean(prefix) ? PhoneticKey.prefixKeys(prefix) : List.of(prefix);
         return byName.entrySet().stream()
                 .filter(name -> keys.stream().anyMatch(name.getKey()::startsWith))
                 .sorted(Map.Entry.comparingByKey(SHORTER_FIRST))

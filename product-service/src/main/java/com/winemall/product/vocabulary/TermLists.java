@@ -10,17 +10,17 @@ public final class TermLists {
 
     static final TermLists BUILT_IN = new TermLists(List.of());
 
-    private final List<OwnTerm> own;
+    private final List<OwnTerm> ownTerms;
     private final Map<TermKind, TermList> lists = new EnumMap<>(TermKind.class);
 
-    TermLists(List<OwnTerm> own) {
-        this.own = List.copyOf(own);
+    TermLists(List<OwnTerm> ownTerms) {
+        this.ownTerms = List.copyOf(ownTerms);
         for (var kind : TermKind.values()) {
             lists.put(
                     kind,
                     kind.builtIn()
                             .with(
-                                    own.stream()
+                                    ownTerms.stream()
                                             .filter(term -> term.kind() == kind)
                                             .map(OwnTerm::term)
                                             .toList()));
@@ -31,7 +31,7 @@ public final class TermLists {
         return Objects.requireNonNull(lists.get(kind));
     }
 
-    List<OwnTerm> own() {
-        return own;
+    List<OwnTerm> ownTerms() {
+        return ownTerms;
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PhotoClientTest {
 
-    private static final Duration PATIENT = Duration.ofSeconds(30);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
     private static final Failed NOT_ALLOWED = new Failed(PhotoFailure.ADDRESS_NOT_ALLOWED);
 
     @AutoClose private final PhotoHost host = new PhotoHost();
@@ -30,17 +30,17 @@ class PhotoClientTest {
     void a_private_address_is_not_called_without_the_consent_of_the_operator() {
         var url = host.url("/12.png");
 
-        assertThat(strict.download(url, PATIENT)).isEqualTo(NOT_ALLOWED);
-        assertThat(strict.download(url.replace("127.0.0.1", "localhost"), PATIENT))
+        assertThat(strict.download(url, LONG_TIMEOUT)).isEqualTo(NOT_ALLOWED);
+        assertThat(strict.download(url.replace("127.0.0.1", "localhost"), LONG_TIMEOUT))
                 .isEqualTo(NOT_ALLOWED);
         assertThat(host.calls).isEmpty();
     }
 
     @Test
     void a_redirect_is_checked_like_the_first_address() {
-        assertThat(client.download(host.url("/moved?/12.png"), PATIENT))
+        assertThat(client.download(host.url("/moved?/12.png"), LONG_TIMEOUT))
                 .isInstanceOf(Downloaded.class);
-        assertThat(client.download(host.url("/moved?http://127.0.0.2/12.png"), PATIENT))
+        assertThat(client.download(host.url("/moved?http://127.0.0.2/12.png"), LONG_TIMEOUT))
                 .isEqualTo(NOT_ALLOWED);
     }
 
@@ -52,9 +52,9 @@ class PhotoClientTest {
 
     @Test
     void a_file_has_to_be_a_photo_within_the_limit_of_size() {
-        assertThat(client.download(host.url("/bytes/" + PhotoClient.BYTES_MAX), PATIENT))
+        assertThat(client.download(host.url("/bytes/" + PhotoClient.BYTES_MAX), LONG_TIMEOUT))
                 .isEqualTo(new Failed(PhotoFailure.UNREADABLE));
-        assertThat(client.download(host.url("/bytes/" + (PhotoClient.BYTES_MAX + 1)), PATIENT))
+        assertThat(client.download(host.url("/bytes/" + (PhotoClient.BYTES_MAX + 1)), LONG_TIMEOUT))
                 .isEqualTo(new Failed(PhotoFailure.TOO_LARGE));
     }
 

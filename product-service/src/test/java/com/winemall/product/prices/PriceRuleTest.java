@@ -28,7 +28,7 @@ class PriceRuleTest {
                     2490,       -99,    100,  ,   TOO_LOW,
                     1000000000, 1000,   ,     ,   TOO_HIGH,
                     """)
-    void a_percentage_is_rounded_to_the_nearest_price_but_never_the_wrong_way(
+    void a_percentage_is_rounded_to_the_nearest_price_but_never_in_the_wrong_direction(
             long price, BigDecimal percent, Long roundTo, Long ending, Outcome outcome, Long next) {
         var rule = new PriceRule(percent, null, null, roundTo, ending);
 

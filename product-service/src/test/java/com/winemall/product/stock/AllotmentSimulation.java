@@ -54,15 +54,15 @@ class AllotmentSimulation {
     /// An outcome that never occurs is not tested.
     @Test
     void every_outcome_occurs() {
-        Set<String> happened = new HashSet<>();
+        Set<String> occurred = new HashSet<>();
 
         for (long seed = FIRST; seed < FIRST + 200; seed++) {
             var world = new World(seed);
             world.live();
-            happened.addAll(world.happened);
+            occurred.addAll(world.occurred);
         }
 
-        assertThat(happened)
+        assertThat(occurred)
                 .contains(
                         "StockAllotted",
                         "AllotmentRejected",
@@ -89,7 +89,7 @@ class AllotmentSimulation {
         private final NaiveStock naive = new NaiveStock();
         private final List<ReserveStock> orders;
         private final List<Object> story = new ArrayList<>();
-        private final Set<String> happened = new HashSet<>();
+        private final Set<String> occurred = new HashSet<>();
         private Instant now = NOON;
 
         private World(long seed) {
@@ -245,9 +245,9 @@ class AllotmentSimulation {
             boolean withRest =
                     reply instanceof AllotmentReturned returned && returned.quantity() > 0;
             if (reply instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
-                happened.add(description + " by some");
+                occurred.add(description + " by some");
             }
-            happened.add(
+            occurred.add(
                     description + (ofSale ? " of a sale" : "") + (withRest ? " with a rest" : ""));
         }
 

@@ -269,7 +269,7 @@ class AllotmentTest {
     }
 
     @Test
-    void a_rejection_is_repeated_and_a_retry_is_a_new_request() {
+    void a_rejection_is_replayed_and_a_retry_is_a_new_request() {
         stocks.put(ALMAVIVA, 5);
         var rejected = allot(SALE, ALMAVIVA, 8);
         receive(ALMAVIVA, 5);

@@ -39,11 +39,11 @@ class EarmarkSimulation {
 
     @Test
     void no_order_gets_a_bottle_of_a_planned_sale_and_none_is_lost() {
-        Set<String> happened = new HashSet<>();
+        Set<String> occurred = new HashSet<>();
 
-        LongStream.rangeClosed(1, SEEDS).forEach(seed -> new World(seed, happened).live());
+        LongStream.rangeClosed(1, SEEDS).forEach(seed -> new World(seed, occurred).live());
 
-        assertThat(happened)
+        assertThat(occurred)
                 .contains("filled later", "opened as promised", "received for it", "reduced");
     }
 
@@ -51,17 +51,17 @@ class EarmarkSimulation {
 
         private final long seed;
         private final Random random;
-        private final Set<String> happened;
+        private final Set<String> occurred;
         private final InMemoryStocks stocks = new InMemoryStocks();
         private final List<AllotmentCommand> sent = new ArrayList<>();
         private final List<ReserveStock> orders = new ArrayList<>();
         private Instant now = NOON;
         private int step;
 
-        private World(long seed, Set<String> happened) {
+        private World(long seed, Set<String> occurred) {
             this.seed = seed;
             this.random = new Random(seed);
-            this.happened = happened;
+            this.occurred = occurred;
             WINES.forEach(wine -> stocks.put(wine, random.nextInt(8)));
         }
 
@@ -80,7 +80,7 @@ class EarmarkSimulation {
             adds_up();
             assertThat(stocks.earmarks()).as(where()).isEmpty();
             if (!stocks.earmarkNews().isEmpty()) {
-                happened.add("filled later");
+                occurred.add("filled later");
             }
         }
 
@@ -107,11 +107,11 @@ class EarmarkSimulation {
                                                     && it.units() >= allot.quantity());
             var reply = handle(command);
             if (reply instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
-                happened.add("reduced");
+                occurred.add("reduced");
             }
             if (isPromised) {
                 assertThat(reply).as(where()).isInstanceOf(StockAllotted.class);
-                happened.add("opened as promised");
+                occurred.add("opened as promised");
             }
         }
 
@@ -139,7 +139,7 @@ class EarmarkSimulation {
                 case 0 -> batch.receive(wine, units, "delivery " + step);
                 case 1 -> {
                     if (batch.receiveFor(any(SALES), wine, units, "delivery " + step)) {
-                        happened.add("received for it");
+                        occurred.add("received for it");
                     }
                 }
                 case 2 ->

@@ -433,10 +433,10 @@ final class NaiveStock {
             heldUntil = until;
         }
 
-        private void reject(CancelReason rejectionReason, int there) {
+        private void reject(CancelReason rejectionReason, int availableUnits) {
             state = State.REJECTED;
             reason = rejectionReason;
-            available = there;
+            available = availableUnits;
         }
 
         private StockReply reply(ReserveStock request) {

@@ -66,17 +66,17 @@ public record RedisExecutable(Path file, String version) {
     }
 
     private static Path bundled(Path binaries) throws IOException {
-        var program = binaries.resolve("redis-server");
-        if (Files.notExists(program)) {
+        var executable = binaries.resolve("redis-server");
+        if (Files.notExists(executable)) {
             Files.createDirectories(binaries);
             // The library deletes its copy when this JVM ends.
             var unpacked = ExecutableProvider.newJarResourceProvider().get().toPath();
-            Files.copy(unpacked, program);
-            if (!program.toFile().setExecutable(true)) {
-                throw new IOException(program + " not made executable");
+            Files.copy(unpacked, executable);
+            if (!executable.toFile().setExecutable(true)) {
+                throw new IOException(executable + " not made executable");
             }
         }
-        return program;
+        return executable;
     }
 
     /// Returns nothing if the file cannot run or is too old.

@@ -47,16 +47,16 @@ public final class RedisServer implements AutoCloseable {
         }
     }
 
-    static RedisServer start(RedisExecutable program, Path data, int port, Path log)
+    static RedisServer start(RedisExecutable executable, Path data, int port, Path log)
             throws IOException {
         Files.createDirectories(data);
-        if (!lastVersion(data).equals(Optional.of(program.version()))) {
-            discardData(data, program, log);
-            Files.writeString(data.resolve(LAST_VERSION), program.version());
+        if (!lastVersion(data).equals(Optional.of(executable.version()))) {
+            discardData(data, executable, log);
+            Files.writeString(data.resolve(LAST_VERSION), executable.version());
         }
         var command =
                 new ProcessBuilder(
-                                program.file().toString(),
+                                executable.file().toString(),
                                 "--bind",
                                 "127.0.0.1",
                                 "--port",
@@ -73,7 +73,7 @@ public final class RedisServer implements AutoCloseable {
                         .redirectError(Redirect.appendTo(log.toFile()));
         // Valkey exits if the environment names a locale that is not installed.
         command.environment().put("LC_ALL", "C");
-        var server = new RedisServer(command.start(), port, program.version());
+        var server = new RedisServer(command.start(), port, executable.version());
         server.awaitReady(log);
         return server;
     }
@@ -110,7 +110,7 @@ public final class RedisServer implements AutoCloseable {
     /// Versions cannot all read each other's files: Redis 6 ignores Valkey's `appendonlydir`, which
     /// Valkey would later load again although it is stale. An empty server is always safe, because
     /// the shop rebuilds its content from PostgreSQL.
-    private static void discardData(Path data, RedisExecutable program, Path log)
+    private static void discardData(Path data, RedisExecutable executable, Path log)
             throws IOException {
         try (var all = Files.walk(data)) {
             var files =
@@ -123,7 +123,7 @@ public final class RedisServer implements AutoCloseable {
             if (!files.isEmpty()) {
                 Files.writeString(
                         log,
-                        program.version() + " starts empty: another version wrote the data\n",
+                        executable.version() + " starts empty: another version wrote the data\n",
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
             }

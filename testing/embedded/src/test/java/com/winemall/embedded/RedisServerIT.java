@@ -48,9 +48,9 @@ class RedisServerIT {
         var valkey = valkey();
         var bundled = RedisExecutable.preferred(directory, "");
 
-        for (var program : List.of(bundled, valkey, bundled, valkey)) {
-            try (var _ = RedisServer.start(program, data(), port, log())) {
-                assertThat(execute("INCR starts")).as(program.version()).isEqualTo(":1\r\n");
+        for (var executable : List.of(bundled, valkey, bundled, valkey)) {
+            try (var _ = RedisServer.start(executable, data(), port, log())) {
+                assertThat(execute("INCR starts")).as(executable.version()).isEqualTo(":1\r\n");
             }
         }
 

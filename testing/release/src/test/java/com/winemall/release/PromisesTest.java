@@ -37,7 +37,7 @@ class PromisesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"NoSuchIT", "ComposeIT", "YearOfOrdersBenchmark", "./mall demo"})
-    void what_is_missing_or_run_by_hand_does_not_count(String name) {
+    void what_is_missing_or_run_manually_does_not_count(String name) {
         assertThat(runs(name)).isFalse();
     }
 

@@ -244,7 +244,7 @@ class AllocationPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_list_is_suggested_with_its_rule_and_a_bottle_is_given_by_hand() {
+    void a_list_is_suggested_with_its_rule_and_a_bottle_is_granted_manually() {
 
         customer.buy(addWine(1), 1);
         openAsAdministrator(console);

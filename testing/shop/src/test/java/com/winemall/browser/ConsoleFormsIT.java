@@ -464,7 +464,7 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     @Test
-    void a_form_that_is_gone_after_it_was_sent_leaves_a_word() {
+    void a_form_that_is_gone_after_it_was_sent_leaves_a_confirmation() {
         var order = buy(shop.newShopper(), merchant.addWine(1), 1, PICKUP);
         open("/console/orders/" + order.id());
 

@@ -248,7 +248,7 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void a_bottle_that_came_back_is_refunded_and_not_sold_again() {
+    void a_returned_bottle_is_refunded_and_not_sold_again() {
         var wine = merchant.addWine(1);
         var row = row(numberOf(newWithdrawal(shop.newShopper(), wine)));
         openAsAdministrator("/console/withdrawals");
@@ -888,7 +888,7 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void one_of_two_related_orders_is_let_go_and_the_other_is_taken_back() {
+    void one_of_two_related_orders_is_approved_and_the_other_is_rejected() {
         var release =
                 merchant.openSale(
                         merchant.addWine(2), 2, Map.of("safeguards", Map.of("reviewed", true)));

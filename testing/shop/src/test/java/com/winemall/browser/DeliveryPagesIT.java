@@ -333,7 +333,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_refunded_order_is_not_on_its_way() {
+    void a_refunded_order_is_not_in_transit() {
         var wine = addWine(2);
         var order = ship(customer.order(wine, 2, Map.of("fulfilment", HOME)).pay());
         merchant.post(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class LookPagesIT extends ShoppingTest {
 
     @Test
-    void the_pages_wear_the_look_and_stay_readable() throws Exception {
+    void the_pages_apply_the_look_and_stay_readable() throws Exception {
         var look = LookIT.chooseLook(shop);
         var release = planRelease(Duration.ofHours(54), Map.of());
         logInWithForm(shop.newShopper().login());

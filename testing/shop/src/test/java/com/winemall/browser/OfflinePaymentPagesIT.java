@@ -153,7 +153,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_member_of_the_cellar_is_instructed_to_leave_an_own_order_to_a_colleague() {
+    void a_cellar_staff_member_is_instructed_to_leave_an_own_order_to_a_colleague() {
         var clerk = newStaff("CELLAR");
         var order = unpaidOrder(shop.shopper(clerk.email(), clerk.password()));
         clerk.put(

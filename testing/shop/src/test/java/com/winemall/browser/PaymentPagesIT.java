@@ -368,7 +368,7 @@ window.PortOne = {
     @Test
     void a_refund_that_is_pending_is_shown_as_in_progress() {
         var order = paidAndCancelled(logIn(), "tok_refund_pending");
-        merchant.afterTest(() -> tellAsBank(order, "last-refund", "SUCCEEDED"));
+        merchant.afterTest(() -> reportAsBank(order, "last-refund", "SUCCEEDED"));
         eventually().until(() -> refundStatesOf(order).contains("ACCEPTED"));
 
         open(order);
@@ -435,9 +435,9 @@ window.PortOne = {
 
     /// Lets the customer's bank dispute a payment until the test ends.
     private Order dispute(Order order) {
-        tellAsBank(order, "dispute", "OPEN");
+        reportAsBank(order, "dispute", "OPEN");
         merchant.afterTest(() -> {
-            tellAsBank(order, "dispute", "CLOSED");
+            reportAsBank(order, "dispute", "CLOSED");
             eventually()
                     .until(() -> !disputesOf(order).findValuesAsString("status").contains("OPEN"));
         });
@@ -449,7 +449,7 @@ window.PortOne = {
         return merchant.read("/api/payments/disputes?orderId=" + order.id()).get("content");
     }
 
-    private void tellAsBank(Order order, String subject, String status) {
+    private void reportAsBank(Order order, String subject, String status) {
         shop.simulator("payments")
                 .put(
                         "/payment-intents/" + order.id() + "/" + subject,

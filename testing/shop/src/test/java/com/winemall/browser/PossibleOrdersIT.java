@@ -81,7 +81,7 @@ class PossibleOrdersIT extends ShoppingTest {
 
         orders.forEach((id, possible) -> {
             var order = possible.order();
-            go("/orders/" + id, id);
+            navigate("/orders/" + id, id);
             // Under load the saga starts later, so the page requests no timeline.
             boolean isUnderLoad =
                     order.containsKey("saleId") && "PENDING".equals(order.get("status"));
@@ -99,7 +99,7 @@ class PossibleOrdersIT extends ShoppingTest {
 
         for (var id : orders.keySet()) {
             for (var path : List.of("/console/orders/", "/console/packing/")) {
-                go(path + id, id);
+                navigate(path + id, id);
                 assertThat(page.locator(".facts").first()).isVisible();
                 assertComplete();
             }
@@ -129,7 +129,7 @@ class PossibleOrdersIT extends ShoppingTest {
     }
 
     /// Without loading the document again, which would take minutes for all.
-    private void go(String path, String id) {
+    private void navigate(String path, String id) {
         page.evaluate("path => void navigation.navigate(path)", path);
         assertThat(page.locator("h1")).containsText("FFFF " + id.substring(id.length() - 4));
         page.waitForFunction("path => location.pathname === path && !navigation.transition", path);

@@ -440,7 +440,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_gives_a_coupon_back() {
+    void a_customer_returns_a_coupon() {
         var customer = logIn();
         giveCoupon(customer, 0);
         open("/coupons");
@@ -534,7 +534,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_requests_more_bottles_and_takes_the_request_back() {
+    void a_customer_requests_more_bottles_and_withdraws_the_request() {
         var customer = logIn();
         var release = openRelease(Map.of());
         open(release);
@@ -823,7 +823,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_user_who_wants_to_leave_sees_what_is_still_to_come() {
+    void a_user_who_wants_to_delete_the_account_sees_what_is_still_pending() {
         var customer = logIn();
         var paid = unpaidOrder(customer).pay();
         var unpaid = unpaidOrder(customer);
@@ -847,7 +847,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void the_page_goes_on_by_itself_when_the_connection_is_back() {
+    void the_page_resumes_by_itself_when_the_connection_is_back() {
         var title = titleOf(addWine(7, Map.of("featured", true)));
         open("/");
         assertThat(page.locator("#wines")).isVisible();

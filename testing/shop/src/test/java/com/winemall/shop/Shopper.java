@@ -20,8 +20,8 @@ public final class Shopper {
     }
 
     /// Lets all customers act in the same moment, and returns the results in their order.
-    public static <T, R> List<R> atOnce(List<T> crowd, Function<T, R> action) {
-        return crowd.stream().gather(Gatherers.mapConcurrent(crowd.size(), action)).toList();
+    public static <T, R> List<R> atOnce(List<T> shoppers, Function<T, R> action) {
+        return shoppers.stream().gather(Gatherers.mapConcurrent(shoppers.size(), action)).toList();
     }
 
     public Login login() {

@@ -41,7 +41,7 @@ final class BallotInvariantChecker {
     private final Map<OrderId, String> touched = new HashMap<>();
 
     private final Set<CustomerId> changedAccounts = new HashSet<>();
-    private final Set<String> happened = new HashSet<>();
+    private final Set<String> occurred = new HashSet<>();
 
     /// The units of each wine that were written off before it ended.
     private final Map<String, Integer> writtenOff = new HashMap<>();
@@ -90,7 +90,7 @@ final class BallotInvariantChecker {
                 order.id() + " has expired before staff decided about its transfer");
         if (order.awaitsPayment()
                 && orders.now().isAfter(order.offlinePayment().keptUntil().plusSeconds(60))) {
-            happened.add("kept for a transfer");
+            occurred.add("kept for a transfer");
         }
     }
 
@@ -99,7 +99,7 @@ final class BallotInvariantChecker {
     void posHasVoided(int sold, int lacking) {
         require(lacking <= 0, "a voided bottle has left the ballot");
         if (sold > 0) {
-            happened.add("voided");
+            occurred.add("voided");
         }
     }
 
@@ -126,8 +126,8 @@ final class BallotInvariantChecker {
                 "the outcomes do not say where the rest has gone");
         theVerifierReportsWhatStaffDid(verifier);
         aLapseIsCleanOnlyWithoutStaff(verifier);
-        happened.addAll(verifier.events);
-        return happened;
+        occurred.addAll(verifier.events);
+        return occurred;
     }
 
     private void theListHasWhatEntrantsWerePromised(BallotVerifier verifier) {
@@ -242,7 +242,7 @@ final class BallotInvariantChecker {
                         "staff had no part in the lapse of " + order.id());
             }
             if (how != null) {
-                happened.add("expired after " + how);
+                occurred.add("expired after " + how);
             }
         }
     }

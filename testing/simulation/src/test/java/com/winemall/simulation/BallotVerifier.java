@@ -155,7 +155,7 @@ final class BallotVerifier {
             case "PASSED_ON" -> {
                 require(!wine.isClosed, "the wine is closed");
                 require(
-                        wine.takers().findFirst().equals(Optional.of(lot)),
+                        wine.candidates().findFirst().equals(Optional.of(lot)),
                         "it is not the next lot");
                 require(!isAtLimit(lot), "the person has won enough");
                 require(units == lot.takesOf(wine.free), "the lot takes other units");
@@ -177,7 +177,7 @@ final class BallotVerifier {
     private void passOver(Lot lot, int units) {
         if (text("reason").equals("WINS_MAX")) {
             require(
-                    lot.wine.takers().findFirst().equals(Optional.of(lot)),
+                    lot.wine.candidates().findFirst().equals(Optional.of(lot)),
                     "it is not the next lot");
             require(isAtLimit(lot), "the person can still win");
         } else {
@@ -220,7 +220,7 @@ final class BallotVerifier {
     }
 
     private boolean isWanted(Drawn wine) {
-        return wine.takers().anyMatch(it -> !isAtLimit(it));
+        return wine.candidates().anyMatch(it -> !isAtLimit(it));
     }
 
     private boolean isAtLimit(Lot lot) {
@@ -283,7 +283,7 @@ final class BallotVerifier {
         }
 
         /// Returns the waiting lots that take some of the free units, the best place first.
-        private Stream<Lot> takers() {
+        private Stream<Lot> candidates() {
             return lots.stream()
                     .filter(it -> it.held == 0 && it.orderedAt == null && !it.isPassedOver)
                     .filter(it -> it.takesOf(free) > 0);
@@ -299,7 +299,7 @@ final class BallotVerifier {
         boolean isPaid;
 
         private final int place;
-        private final int asked;
+        private final int requested;
         private final boolean acceptsFewer;
         private Instant orderedAt;
         private boolean isPassedOver;
@@ -308,13 +308,13 @@ final class BallotVerifier {
             this.wine = wine;
             place = wine.lots.size() + 1;
             person = entry.get("person").asString();
-            asked = entry.get("units").get(position).asInt();
+            requested = entry.get("units").get(position).asInt();
             acceptsFewer = entry.get("acceptsFewer").asBoolean();
         }
 
         private int takesOf(int units) {
-            if (units >= asked) {
-                return asked;
+            if (units >= requested) {
+                return requested;
             }
             return acceptsFewer ? Math.max(0, units) : 0;
         }

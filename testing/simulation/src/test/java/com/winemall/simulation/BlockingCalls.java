@@ -87,8 +87,8 @@ final class BlockingCalls implements PaymentProvider {
     }
 
     @Override
-    public Release release(Charge charge) {
-        return call(Release.class, Duration.ZERO, () -> provider.release(charge));
+    public VoidResponse voidAuthorization(Charge charge) {
+        return call(VoidResponse.class, Duration.ZERO, () -> provider.release(charge));
     }
 
     @Override
@@ -112,7 +112,7 @@ final class BlockingCalls implements PaymentProvider {
     }
 
     @Override
-    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
+    public ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body) {
         throw new Violation("no step reads a webhook");
     }
 

@@ -36,7 +36,7 @@ final class CalendarActions {
                             .min(Comparator.naturalOrder())
                             .orElseThrow();
             context.invariants().timePasses(Duration.between(now, next));
-            shop.goTo(next);
+            shop.advanceTo(next);
             shop.runJobs();
             context.invariants().checkDeadlines();
         }

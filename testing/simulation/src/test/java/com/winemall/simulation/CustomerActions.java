@@ -39,7 +39,7 @@ final class CustomerActions {
                             "ask for more time to pay",
                             2,
                             in(NOTPAYED),
-                            CustomerActions::askForTime),
+                            CustomerActions::requestExtension),
                     withAccount("add to a box", 40, in(NOTPAYED), CustomerActions::addToBox),
                     withAccount("buy more for a box", 8, in(PREPARING), CustomerActions::buyMore),
                     withAccount(
@@ -102,15 +102,15 @@ final class CustomerActions {
             return;
         }
         var shop = context.shop();
-        var wanted = context.oneOf(List.of(Coupon.values()));
+        var requested = context.oneOf(List.of(Coupon.values()));
         var bottles =
-                wanted.minimum > 0 && context.chance(50)
-                        ? justEnough(context, wanted.minimum)
+                requested.minimum > 0 && context.chance(50)
+                        ? justEnough(context, requested.minimum)
                         : context.chance(25) ? aFewBottles(context) : anyBottles(context);
         if (!shop.offers(bottles)) {
             return;
         }
-        var coupon = wanted.on(bottles) > 0 ? wanted : Coupon.NONE;
+        var coupon = requested.on(bottles) > 0 ? requested : Coupon.NONE;
         var staff =
                 context.chance(20)
                         ? new Order.Staff(StaffActions.STAFF_ID, StaffActions.STAFF)
@@ -222,7 +222,7 @@ final class CustomerActions {
         pay(context.about(more));
     }
 
-    private static void askForTime(ActionContext context) {
+    private static void requestExtension(ActionContext context) {
         if (context.change(it -> it.extension().request())
                 instanceof ExtensionRules.Outcome.ReplyPending) {
             context.log(
@@ -232,8 +232,8 @@ final class CustomerActions {
 
     private static void changeAddress(ActionContext context) {
         var place = context.oneOf(Place.ADDRESSES);
-        var wanted = place.fulfilment.withNote("Ring " + context.between(2, 9) + " times");
-        if (context.change(it -> it.box().changeAddress(wanted, false))
+        var requested = place.fulfilment.withNote("Ring " + context.between(2, 9) + " times");
+        if (context.change(it -> it.box().changeAddress(requested, false))
                 instanceof FulfilmentRules.Outcome.Done) {
             context.log(
                     "%s changes the address of %s, for %s.",
@@ -346,6 +346,6 @@ final class CustomerActions {
         var id = context.notes().id;
         shop.provider.accountOf(id).dispute = dispute;
         shop.run(shop.orders.change(id, it -> it.disputes().update(List.of(dispute))));
-        shop.orders.lookAtRefundsOf(id);
+        shop.orders.pollRefundsOf(id);
     }
 }

@@ -43,7 +43,7 @@ final class History {
             new NotificationInvariantChecker(shop);
     private final List<Step> steps = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
-    private final Set<String> happened = new HashSet<>();
+    private final Set<String> occurred = new HashSet<>();
     private final Map<OrderKey, OrderNotes> orders = new LinkedHashMap<>();
     private RuntimeException failure;
 
@@ -119,7 +119,7 @@ final class History {
             failure = e;
         }
         if (story.size() > sentences) {
-            happened.add(step.action.name());
+            occurred.add(step.action.name());
         }
         var all = shop.notes();
         for (int index = 0; orders.size() < all.size(); index++) {
@@ -128,8 +128,8 @@ final class History {
     }
 
     /// Returns the names of the actions that have had an effect.
-    Set<String> happened() {
-        return happened;
+    Set<String> occurred() {
+        return occurred;
     }
 
     List<List<Booking>> bookingsOfEachOrder() {

@@ -21,14 +21,14 @@ class HistorySimulation {
 
     @Test
     void no_history_violates_an_invariant_of_the_merchant() {
-        Set<String> happened = ConcurrentHashMap.newKeySet();
+        Set<String> occurred = ConcurrentHashMap.newKeySet();
         Map<String, Long> firstSeedOfFault = new ConcurrentSkipListMap<>();
 
         LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
                 .forEach(seed -> {
                     var history = History.draw(seed);
-                    happened.addAll(history.happened());
+                    occurred.addAll(history.occurred());
                     history.fault()
                             .ifPresent(fault -> firstSeedOfFault.merge(fault, seed, Math::min));
                 });
@@ -42,7 +42,7 @@ class HistorySimulation {
         }
         // What never happens is not tested.
         if (SEEDS >= SEEDS_DEFAULT) {
-            assertThat(happened).containsAll(History.ACTIONS.stream().map(Action::name).toList());
+            assertThat(occurred).containsAll(History.ACTIONS.stream().map(Action::name).toList());
         }
     }
 }

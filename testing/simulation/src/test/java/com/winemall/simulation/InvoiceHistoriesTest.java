@@ -59,7 +59,7 @@ class InvoiceHistoriesTest {
     private final Set<Variant> variants = new HashSet<>();
     private final AtomicInteger validated = new AtomicInteger();
     private final Map<String, String> complaints = new ConcurrentHashMap<>();
-    private final Set<String> happened = new HashSet<>();
+    private final Set<String> occurred = new HashSet<>();
 
     @Test
     void the_documents_of_each_order_are_valid_and_add_up_to_its_bookings() {
@@ -72,7 +72,7 @@ class InvoiceHistoriesTest {
         assertThat(complaints).as("each complaint, with one of its documents").isEmpty();
         // What never happens is not tested.
         if (HISTORIES >= HISTORIES_DEFAULT) {
-            assertThat(happened)
+            assertThat(occurred)
                     .contains(
                             "INVOICE PAYMENT",
                             "INVOICE VAT_CHANGE",
@@ -102,8 +102,8 @@ class InvoiceHistoriesTest {
             for (var document : issued) {
                 checks.add(
                         new Check(seed, document, ALL_PDFS || variants.add(Variant.of(document))));
-                happened.add(document.kind() + " " + document.reason());
-                happened.add(document.currency() + " " + document.tax().category());
+                occurred.add(document.kind() + " " + document.reason());
+                occurred.add(document.currency() + " " + document.tax().category());
             }
         }
     }

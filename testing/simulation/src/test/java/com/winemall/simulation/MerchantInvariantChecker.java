@@ -32,9 +32,9 @@ final class MerchantInvariantChecker {
     private static final String SHIPPED = "What is shipped is what was paid for and not refunded.";
     private static final String NO_CHEAPER =
             "A customer never pays less by ordering more and cancelling.";
-    private static final String NO_DEARER =
+    private static final String NO_PRICE_INCREASE =
             "A customer never pays more for what the shop has done.";
-    private static final String MONEY_BACK =
+    private static final String FULL_REFUND =
             "All of the money is back exactly when all of the goods are.";
     private static final String SHOPS_FAULT =
             "The shop's fault never makes the remaining bottles dearer.";
@@ -251,7 +251,7 @@ final class MerchantInvariantChecker {
                 least);
         require(
                 cost <= most + ROUNDING,
-                NO_DEARER,
+                NO_PRICE_INCREASE,
                 "%s pays %,d for %s, and has agreed to %,d.",
                 notes.customer,
                 cost,
@@ -288,39 +288,39 @@ final class MerchantInvariantChecker {
 
     private void theMoneyFollowsTheGoods(OrderNotes notes) {
         long paid = shop.paid(notes);
-        long back =
+        long repaid =
                 account(notes).refunded
                         + chargedBack(notes)
                         + notes.refundedByHand
                         + shop.orders.refunded(notes.id, RefundState.DUE, RefundState.SET_OFF);
         require(
-                back <= paid,
-                MONEY_BACK,
+                repaid <= paid,
+                FULL_REFUND,
                 "%s has paid %,d for %s, and has got %,d back.",
                 notes.customer,
                 paid,
                 notes,
-                back);
+                repaid);
         if (notes.kept.isEmpty() || order(notes).status().isEnded()) {
             // The rest of its box may still need the delivery that this order has paid.
             long forBox = paidBoxOf(notes).delivery();
             require(
                     isDisputed(notes)
                             || notes.refundedWhenNamed != null
-                            || back >= paid - notes.deductions - forBox,
-                    MONEY_BACK,
+                            || repaid >= paid - notes.deductions - forBox,
+                    FULL_REFUND,
                     "%s keeps nothing of %s, and has got only %,d of %,d back.",
                     notes.customer,
                     notes,
-                    back,
+                    repaid,
                     paid);
         } else if (paid > 0
                 && notes.agreedPrice(notes.kept) > 0
                 && notes.goodwill == 0
                 && chargedBack(notes) == 0) {
             require(
-                    back < paid,
-                    MONEY_BACK,
+                    repaid < paid,
+                    FULL_REFUND,
                     "%s keeps %s of %s, and has all the money back.",
                     notes.customer,
                     notes.kept,
@@ -511,13 +511,13 @@ final class MerchantInvariantChecker {
             long remaining = notes.agreedPrice(Bottles.of(wine, notes.kept.count(wine)));
             worth -= Math.max(0, notes.goodwillFor.getOrDefault(wine, 0L) - remaining);
         }
-        long back = costBefore - costOfBox(notes);
+        long repaid = costBefore - costOfBox(notes);
         require(
-                back >= worth - ROUNDING,
+                repaid >= worth - ROUNDING,
                 SHOPS_FAULT,
                 "%s gets %,d for %s, and has paid %,d for that.",
                 notes.customer,
-                back,
+                repaid,
                 bottles,
                 worth);
     }
@@ -541,16 +541,16 @@ final class MerchantInvariantChecker {
         if (email instanceof OrderEvent.OrderPaid paid) {
             var payment = shop.bookingsOf(notes).getFirst();
             var purchase = paid.purchase();
-            var told = List.of(paid.total(), purchase.discount());
+            var notifiedAmounts = List.of(paid.total(), purchase.discount());
             var booked =
                     List.of(
                             payment.amount(),
                             payment.lines().stream().mapToLong(Booking.Line::discount).sum());
             require(
-                    told.equals(booked),
+                    notifiedAmounts.equals(booked),
                     EMAILED,
                     "An email names %s as the total and the discount of %s, and the books have %s.",
-                    told,
+                    notifiedAmounts,
                     notes,
                     booked);
         } else if (email instanceof OrderEvent.OrderRefunded refunded) {
@@ -771,15 +771,15 @@ final class MerchantInvariantChecker {
         for (var notes : shop.notes()) {
             if (order(notes).origin() == OrderOrigin.BALLOT) {
                 var won = wins.merge(notes.customer, notes.ordered, Bottles::plus);
-                var asked = shop.askedOfBallot.getOrDefault(notes.customer, Bottles.NONE);
+                var requested = shop.requestedInBallot.getOrDefault(notes.customer, Bottles.NONE);
                 var winsMax = shop.sales.get(SaleKind.BALLOT).current().plan().ballot().winsMax();
                 require(
-                        won.among(asked).equals(won)
+                        won.among(requested).equals(won)
                                 && (winsMax == null || won.wines().size() <= winsMax),
                         BALLOT,
                         "%s has asked for %s, and has won %s.",
                         notes.customer,
-                        asked,
+                        requested,
                         won);
             }
         }

@@ -66,7 +66,7 @@ record MistakenTwins(OrderNotes original, Place place, Ending ending) {
                                             new Order.Cancellation(
                                                     CancelReason.CUSTOMER_REQUEST, null)));
             case LAPSE -> {
-                shop.goTo(shop.now().plus(MoneyActions.TIME_TO_PAY).plus(Duration.ofDays(1)));
+                shop.advanceTo(shop.now().plus(MoneyActions.TIME_TO_PAY).plus(Duration.ofDays(1)));
                 shop.runJobs();
             }
         }

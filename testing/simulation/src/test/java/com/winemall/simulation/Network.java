@@ -22,7 +22,7 @@ final class Network {
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final List<String> trace = new ArrayList<>();
     private final boolean traced;
-    private final Instant troubleEnds;
+    private final Instant faultsEnd;
     private final Consumer<Message> observers;
 
     private final Duration watermarkLag;
@@ -35,12 +35,12 @@ final class Network {
     Network(
             Random random,
             Instant start,
-            Duration trouble,
+            Duration faultPeriod,
             boolean traced,
             Consumer<Message> observers) {
         this.random = random;
         this.now = start;
-        this.troubleEnds = start.plus(trouble);
+        this.faultsEnd = start.plus(faultPeriod);
         this.traced = traced;
         this.observers = observers;
         this.watermarkLag =
@@ -70,16 +70,16 @@ final class Network {
 
     /// How far consumer lag keeps the [ResendWatermark] behind the clock.
     Duration watermarkLag() {
-        return isTroubled() ? watermarkLag : Duration.ZERO;
+        return injectsFaults() ? watermarkLag : Duration.ZERO;
     }
 
-    boolean isTroubled() {
-        return now.isBefore(troubleEnds);
+    boolean injectsFaults() {
+        return now.isBefore(faultsEnd);
     }
 
     /// A random failure with this probability, while failures are on.
     boolean happens(int percent) {
-        return isTroubled() && random.nextInt(100) < percent;
+        return injectsFaults() && random.nextInt(100) < percent;
     }
 
     /// A random time in milliseconds.
@@ -124,22 +124,22 @@ final class Network {
     /// Sends a message, which may be lost, duplicated or late.
     void send(SimulatedService to, Message message) {
         observers.accept(message);
-        boolean trouble = isTroubled();
-        if (trouble && random.nextInt(100) < 6) {
+        boolean withFaults = injectsFaults();
+        if (withFaults && random.nextInt(100) < 6) {
             log("LOST", message);
             return;
         }
-        int copies = trouble && random.nextInt(100) < 12 ? 2 : 1;
+        int copies = withFaults && random.nextInt(100) < 12 ? 2 : 1;
         for (int i = 0; i < copies; i++) {
-            after(delay(trouble), () -> deliver(to, message));
+            after(delay(withFaults), () -> deliver(to, message));
         }
     }
 
     /// Sends the rows of an outbox. A crash may delay or duplicate them, but not lose them.
     void sendFromOutbox(SimulatedService to, List<? extends Message> messages) {
-        boolean left = happens(8);
+        boolean isLeftInOutbox = happens(8);
         for (var message : messages) {
-            after(left ? Duration.ofSeconds(15) : Duration.ZERO, () -> send(to, message));
+            after(isLeftInOutbox ? Duration.ofSeconds(15) : Duration.ZERO, () -> send(to, message));
         }
     }
 
@@ -181,11 +181,11 @@ final class Network {
         return Crash.values()[1 + random.nextInt(3)];
     }
 
-    private Duration delay(boolean trouble) {
-        if (trouble && random.nextInt(100) < 6) {
+    private Duration delay(boolean withFaults) {
+        if (withFaults && random.nextInt(100) < 6) {
             return Duration.ofMillis(random.nextInt(90_000));
         }
-        return Duration.ofMillis(1 + random.nextInt(trouble ? 400 : 20));
+        return Duration.ofMillis(1 + random.nextInt(withFaults ? 400 : 20));
     }
 
     private enum Crash {

@@ -52,7 +52,7 @@ final class NotificationInvariantChecker {
                 .filter(email -> emails.add(email.kind() + " " + SimulatedEmails.causeOf(message)))
                 .ifPresent(email -> read(id, email));
         if (SimulatedWebhooks.idOf(message).filter(webhooks::add).isPresent()) {
-            copies.put(id, seenByProgram(id));
+            copies.put(id, seenByIntegration(id));
         }
     }
 
@@ -82,9 +82,9 @@ final class NotificationInvariantChecker {
             var order = shop.orders.get(notes.id);
             theRequestIsTrue(notes, order);
             // An integration is notified of a new order when the saga has decided about it.
-            if (!order.status().isUndecided()) {
+            if (!order.status().awaitsSagaOutcome()) {
                 var copy = copies.get(notes.id);
-                var present = seenByProgram(notes.id);
+                var present = seenByIntegration(notes.id);
                 require(
                         present.equals(copy),
                         REPORTED,
@@ -144,7 +144,7 @@ final class NotificationInvariantChecker {
     }
 
     /// Returns what `GET /api/orders/changes` shows of an order.
-    private List<?> seenByProgram(OrderId id) {
+    private List<?> seenByIntegration(OrderId id) {
         var payment = shop.orders.paymentOf(id);
         return List.of(
                 OrderView.forStaff(shop.orders.get(id)),

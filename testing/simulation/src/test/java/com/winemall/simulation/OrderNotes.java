@@ -111,10 +111,10 @@ final class OrderNotes {
     }
 
     /// Returns those of these announced bottles that have no fault.
-    Bottles unwantedAmong(Bottles givenBack) {
-        return givenBack.wines().stream()
+    Bottles unwantedAmong(Bottles returnedBottles) {
+        return returnedBottles.wines().stream()
                 .filter(it -> !reasons.get(it).isShopsFault())
-                .map(it -> Bottles.of(it, givenBack.count(it)))
+                .map(it -> Bottles.of(it, returnedBottles.count(it)))
                 .reduce(Bottles.NONE, Bottles::plus);
     }
 

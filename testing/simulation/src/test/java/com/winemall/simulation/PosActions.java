@@ -107,10 +107,10 @@ final class PosActions {
         sell(context, wine, context.shop().available(wine) + context.between(0, 4));
     }
 
-    private static void sell(ActionContext context, Wine wine, int wanted) {
+    private static void sell(ActionContext context, Wine wine, int requested) {
         var shop = context.shop();
         int inStore = shop.inStore().count(wine);
-        int units = Math.min(wanted, inStore);
+        int units = Math.min(requested, inStore);
         if (units > 0) {
             context.log("The till sells %d of %d × %s.", units, inStore, wine);
             var unpaid = shop.unpaidWith(wine);
@@ -136,7 +136,7 @@ final class PosActions {
     /// next turn. [SaleWorld] has the customers who order again before that.
     private static void report(SimulatedShop shop, SimulatedService.Following change) {
         shop.run(change);
-        shop.goTo(shop.now().plusSeconds(10));
+        shop.advanceTo(shop.now().plusSeconds(10));
     }
 
     private static void receive(ActionContext context) {

@@ -168,14 +168,14 @@ final class SaleActions {
     }
 
     private static void order(
-            ActionContext context, String what, SimulatedService.Following request) {
+            ActionContext context, String description, SimulatedService.Following request) {
         var shop = context.shop();
         int before = shop.notes().size();
         shop.run(request);
         if (shop.notes().size() > before) {
             var notes = shop.notes().getLast();
             context.log(
-                    "%s %s, and gets %s. This is %s.", notes.customer, what, notes.ordered, notes);
+                    "%s %s, and gets %s. This is %s.", notes.customer, description, notes.ordered, notes);
         }
     }
 
@@ -202,18 +202,18 @@ final class SaleActions {
             var entry =
                     BallotEntry.of(sale.current().id(), customer.id(), units, context.chance(50));
             sale.ballot.entries.put(entry.person(), entry);
-            var asked =
+            var requested =
                     choice.keySet().stream()
                             .map(it -> Bottles.of(Wine.of(sale.item(it).wine()), choice.get(it)))
                             .reduce(Bottles.NONE, Bottles::plus);
-            context.shop().askedOfBallot.put(customer, asked);
-            context.log("%s enters the ballot for %s.", customer, asked);
+            context.shop().requestedInBallot.put(customer, requested);
+            context.log("%s enters the ballot for %s.", customer, requested);
         }
     }
 
     private static void leaveBallot(ActionContext context, SimulatedSale sale, Customer customer) {
         if (sale.entryRules().checkOpen().isEmpty()
-                && context.shop().askedOfBallot.remove(customer) != null) {
+                && context.shop().requestedInBallot.remove(customer) != null) {
             sale.ballot.withdraw(Set.of(customer.id()));
             context.log("%s leaves the ballot.", customer);
         }

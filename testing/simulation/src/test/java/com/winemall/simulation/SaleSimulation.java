@@ -103,7 +103,7 @@ class SaleSimulation {
     }
 
     private static void simulate(SaleKind kind, String... expected) {
-        var happened =
+        var occurred =
                 LongStream.range(FIRST, FIRST + SEEDS)
                         .parallel()
                         .mapToObj(seed -> live(kind, seed))
@@ -112,7 +112,7 @@ class SaleSimulation {
 
         // What never occurs is not tested.
         if (SEEDS >= SEEDS_DEFAULT) {
-            assertThat(happened).containsExactlyInAnyOrder(expected);
+            assertThat(occurred).containsExactlyInAnyOrder(expected);
         }
     }
 

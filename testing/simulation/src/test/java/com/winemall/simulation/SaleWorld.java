@@ -63,7 +63,7 @@ import java.util.function.Supplier;
 final class SaleWorld {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Duration TROUBLE = Duration.ofMinutes(4);
+    private static final Duration FAULT_PERIOD = Duration.ofMinutes(4);
     private static final Duration LIFE = Duration.ofHours(1);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final int CUSTOMERS = 5;
@@ -94,7 +94,7 @@ final class SaleWorld {
 
     SaleWorld(SaleKind kind, long seed, boolean traced) {
         random = new Random(seed);
-        network = new Network(random, START, TROUBLE, traced, _ -> {});
+        network = new Network(random, START, FAULT_PERIOD, traced, _ -> {});
         stock = new SimulatedStock(network, skew());
         var provider = new SimulatedProvider(network, random.nextBoolean(), _ -> {});
         orders = new SimulatedOrders(network, skew(), World.SETTINGS, provider, this::changed);
@@ -201,7 +201,7 @@ final class SaleWorld {
             network.at(START.plus(network.some(200_000)), () -> network.act(this::callOneWineOff));
         }
         for (int i = 0; i < 30; i++) {
-            network.at(START.plus(network.some(220_000)), () -> network.act(this::somebodyActs));
+            network.at(START.plus(network.some(220_000)), () -> network.act(this::randomAction));
         }
         if (random.nextInt(3) == 0) {
             for (int i = 0; i < 3; i++) {
@@ -212,7 +212,7 @@ final class SaleWorld {
             network.brokerIsDown(START.plus(network.some(150_000)), network.some(120_000));
         }
         network.at(
-                START.plus(TROUBLE),
+                START.plus(FAULT_PERIOD),
                 () -> network.act(() -> sale.change(it -> it.closing().choose(Leftover.FOR_SALE))));
         tick();
         network.runUntil(START.plus(LIFE));
@@ -220,11 +220,11 @@ final class SaleWorld {
         sale.items().forEach(this::nothingIsLost);
         sale.items().forEach(this::everybodyWasNotified);
         sale.items().forEach(this::aCancellationLeavesNothing);
-        var happened = happened();
+        var occurred = occurred();
         if (sale.current().isBallot()) {
-            happened.addAll(ballotInvariants.check());
+            occurred.addAll(ballotInvariants.check());
         }
-        return happened;
+        return occurred;
     }
 
     private void letStaffSteer() {
@@ -242,37 +242,37 @@ final class SaleWorld {
         }
     }
 
-    private Set<String> happened() {
-        Set<String> happened = new HashSet<>();
+    private Set<String> occurred() {
+        Set<String> occurred = new HashSet<>();
         for (var item : sale.items()) {
-            item.orders().forEach(order -> happened.add(order.origin() + " " + item.state(order)));
+            item.orders().forEach(order -> occurred.add(order.origin() + " " + item.state(order)));
             if (item.current().cancellation() != null
                     && item.orders().stream().anyMatch(it -> !it.status().isEnded())) {
-                happened.add("kept without a wine that was cancelled");
+                occurred.add("kept without a wine that was cancelled");
             }
             if (item.current().shrinkage().taken() > 0) {
-                happened.add("sold at the POS");
+                occurred.add("sold at the POS");
             }
             if (item.current().shrinkage().returned() > 0) {
-                happened.add("returned to stock");
+                occurred.add("returned to stock");
             }
         }
         if (sale.current().deletedAt() != null) {
-            happened.add("deleted");
+            occurred.add("deleted");
         }
         if (sale.ballot.lots.values().stream()
                 .anyMatch(it -> it.won() == 0 && it.orderId() != null)) {
-            happened.add("next lot");
+            occurred.add("next lot");
         }
         if (!writtenOff.isEmpty()) {
-            happened.add("written off");
+            occurred.add("written off");
         }
         if (sale.orders().stream()
                 .anyMatch(it -> it.lines().size() > 1 && !it.status().isEnded())) {
-            happened.add("several wines paid");
+            occurred.add("several wines paid");
         }
-        sale.notices().forEach(notice -> happened.add(notice.getClass().getSimpleName()));
-        return happened;
+        sale.notices().forEach(notice -> occurred.add(notice.getClass().getSimpleName()));
+        return occurred;
     }
 
     private void tick() {
@@ -295,10 +295,10 @@ final class SaleWorld {
                         sale::tick)
                 .forEach(network::act);
         settleRefundsOfTransfers();
-        if (!network.isTroubled() || random.nextInt(3) == 0) {
+        if (!network.injectsFaults() || random.nextInt(3) == 0) {
             network.act(sale.pool::write);
         }
-        if (network.isTroubled() || !isOver() || sale.isBallotDue()) {
+        if (network.injectsFaults() || !isOver() || sale.isBallotDue()) {
             network.after(TICK, this::tick);
         }
     }
@@ -335,12 +335,12 @@ final class SaleWorld {
                 && orchestrator.sagas().stream().allMatch(Saga::isEnded);
     }
 
-    private Following somebodyActs() {
+    private Following randomAction() {
         var customer = customer(random.nextInt(CUSTOMERS));
         int quantity = 1 + random.nextInt(3);
         var item = anyItem();
         return switch (random.nextInt(24)) {
-            case 0 -> askForMore(item);
+            case 0 -> increaseQuantity(item);
             case 1 -> stock.receive(item.wine(), quantity);
             case 2 -> aStrangerOrders(item.wine(), quantity);
             case 3 -> cancelAnOrder();
@@ -361,10 +361,10 @@ final class SaleWorld {
 
     /// Returns these units, and often one unit of another wine.
     private Map<SaleId, Integer> withOtherWines(SimulatedItem item, int quantity) {
-        Map<SaleId, Integer> wanted = new TreeMap<>(Map.of(item.id(), quantity));
-        wanted.putIfAbsent(anyItem().id(), 1);
-        wanted.putIfAbsent(anyItem().id(), 1);
-        return wanted;
+        Map<SaleId, Integer> requested = new TreeMap<>(Map.of(item.id(), quantity));
+        requested.putIfAbsent(anyItem().id(), 1);
+        requested.putIfAbsent(anyItem().id(), 1);
+        return requested;
     }
 
     /// The bottles of paid orders are left to the histories.
@@ -390,12 +390,12 @@ final class SaleWorld {
     }
 
     private Following inABallot(SimulatedItem item, CustomerId customer, int quantity) {
-        var wanted = withOtherWines(item, quantity);
+        var requested = withOtherWines(item, quantity);
         return random.nextInt(8) == 0
                 ? sale.withdrawFromBallot(customer)
                 : sale.enterBallot(
                         customer,
-                        sale.items().stream().map(it -> wanted.getOrDefault(it.id(), 0)).toList(),
+                        sale.items().stream().map(it -> requested.getOrDefault(it.id(), 0)).toList(),
                         random.nextBoolean());
     }
 
@@ -440,7 +440,7 @@ final class SaleWorld {
                 "a part of a rejected list was stored");
     }
 
-    private Following askForMore(SimulatedItem item) {
+    private Following increaseQuantity(SimulatedItem item) {
         var plans =
                 sale.items().stream()
                         .map(it -> extended(it.current().plan(), it == item ? 2 : 0))
@@ -486,7 +486,7 @@ final class SaleWorld {
 
     /// A customer without an order gets the share, whatever the others have done, but no more than
     /// the share and no less than the minimum.
-    private void take(LockedShare locked, CustomerId customer, Map<SaleId, Integer> wanted) {
+    private void take(LockedShare locked, CustomerId customer, Map<SaleId, Integer> requested) {
         boolean hasOrder =
                 sale.items().stream()
                         .flatMap(it -> it.draws().stream())
@@ -496,14 +496,14 @@ final class SaleWorld {
                                         && it.state() != AllocationOrder.State.ENDED);
         int all = sale.items().stream().mapToInt(it -> offered(it, customer)).sum();
         boolean isTheirs =
-                wanted.keySet().stream()
-                                .allMatch(it -> wanted.get(it) <= offered(sale.item(it), customer))
-                        && wanted.values().stream().mapToInt(it -> it).sum()
+                requested.keySet().stream()
+                                .allMatch(it -> requested.get(it) <= offered(sale.item(it), customer))
+                        && requested.values().stream().mapToInt(it -> it).sum()
                                 >= Math.min(all, sale.current().plan().minimumBottles());
-        var result = locked.take(wanted, null);
+        var result = locked.take(requested, null);
         require(
                 hasOrder || isTheirs == result instanceof AllocationOrderResult.Placed,
-                customer + " asked for " + wanted + ": " + result);
+                customer + " asked for " + requested + ": " + result);
     }
 
     private int offered(SimulatedItem item, CustomerId customer) {
@@ -569,7 +569,7 @@ final class SaleWorld {
                 && order.saleId() != null
                 && random.nextBoolean()) {
             network.after(
-                    network.some(15_000), () -> network.act(() -> staff.meddleWith(order.id())));
+                    network.some(15_000), () -> network.act(() -> staff.obstructPayment(order.id())));
         }
         if (order.status() == OrderStatus.NOTPAYED && random.nextInt(3) > 0) {
             network.after(

@@ -85,7 +85,7 @@ final class SimulatedOrders implements SimulatedService {
     /// Replace the `dueAt` of payments and refunds, by their ids, until these change.
     private final Map<Object, Instant> leases = new HashMap<>();
 
-    /// As `ShippingStop`: true from a data loss until the first audit after it.
+    /// As `DataLossShippingGate`: true from a data loss until the first audit after it.
     boolean isShippingStopped;
 
     /// As `MatchedTransferLookup`: the orders with a transfer that awaits a decision.
@@ -122,7 +122,7 @@ final class SimulatedOrders implements SimulatedService {
         stock = productService;
     }
 
-    void follows(Supplier<ClosedDays> holidays) {
+    void useCalendar(Supplier<ClosedDays> holidays) {
         calendar = holidays;
     }
 
@@ -250,7 +250,7 @@ final class SimulatedOrders implements SimulatedService {
                                 it.payment()
                                         .start(new PaymentToken(card.name()))
                                         .ifPresent(started::add))
-                .calling(() -> started.forEach(payment -> call(payment, PaymentSteps::pay)));
+                .calling(() -> started.forEach(payment -> call(payment, PaymentSteps::authorizeOrRecover)));
     }
 
     /// A webhook, which the provider sends until it is acknowledged.
@@ -262,7 +262,7 @@ final class SimulatedOrders implements SimulatedService {
                     var isSettled = new AtomicBoolean();
                     if (calls.find(charge) instanceof Intent intent) {
                         network.act(() ->
-                                change(id, it -> isSettled.set(it.payment().reported(intent))));
+                                change(id, it -> isSettled.set(it.payment().applyProviderRecord(intent))));
                     }
                     if (isSettled.get()) {
                         settled.run();
@@ -273,7 +273,7 @@ final class SimulatedOrders implements SimulatedService {
     }
 
     /// As `RefundRepository.pollNow`.
-    void lookAtRefundsOf(OrderId id) {
+    void pollRefundsOf(OrderId id) {
         refundsOf(id).stream()
                 .filter(it -> it.dueAt() != null)
                 .forEach(it -> leases.put(it.id(), now()));
@@ -362,8 +362,8 @@ final class SimulatedOrders implements SimulatedService {
                 });
     }
 
-    private PaymentSteps.Attempts attempts(BlockingCalls calls) {
-        return new PaymentSteps.Attempts() {
+    private PaymentSteps.StoredPayments attempts(BlockingCalls calls) {
+        return new PaymentSteps.StoredPayments() {
             @Override
             public Optional<Payment> find(OrderId order) {
                 return calls.once(() -> Optional.of(payments.get(order)));
@@ -419,7 +419,7 @@ final class SimulatedOrders implements SimulatedService {
                                                 it.replaces() != null
                                                         && first.contains(it.replaces()))
                                         .toList(),
-                        wanted -> wanted.stream().map(orders::get).toList(),
+                        ids -> ids.stream().map(orders::get).toList(),
                         this::closedDays,
                         (_, _) -> false,
                         () -> isShippingStopped,
@@ -451,11 +451,11 @@ final class SimulatedOrders implements SimulatedService {
 
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
-        ledger.addAll(batch.returnedMoney());
+        ledger.addAll(batch.refundLedgerEntries());
         withdrawnPayments.addAll(batch.withdrawnPayments());
         destinationChanges.addAll(batch.destinationChanges());
         batch.events().forEach(emailSender);
-        Stream.concat(batch.events().stream(), batch.updates().stream())
+        Stream.concat(batch.events().stream(), batch.orderUpdatedEvents().stream())
                 .forEach(it -> listener.accept(it.orderId(), it));
         var following = Following.nothing();
         batch.events().stream()

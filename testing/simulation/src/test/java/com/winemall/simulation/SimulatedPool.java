@@ -38,23 +38,23 @@ final class SimulatedPool implements ReleasePoolService {
         this.sale = sale;
     }
 
-    /// @param wanted units by the id of their item
-    Following enter(CustomerId customer, Map<SaleId, Integer> wanted, boolean acceptsFewer) {
-        Map<SaleId, Integer> admitted = new TreeMap<>(wanted);
+    /// @param requested units by the id of their item
+    Following enter(CustomerId customer, Map<SaleId, Integer> requested, boolean acceptsFewer) {
+        Map<SaleId, Integer> admitted = new TreeMap<>(requested);
         admitted.replaceAll((item, units) ->
                 sale.item(item).hasLiveOrder(customer) ? 0 : Math.min(units, free(item)));
         admitted.values().removeIf(units -> units <= 0);
         if (!admitted.isEmpty()
                 && !orders.now().isBefore(opensAt)
-                && (acceptsFewer || admitted.equals(wanted))) {
+                && (acceptsFewer || admitted.equals(requested))) {
             notStored.putIfAbsent(customer, admitted);
         }
         return Following.nothing();
     }
 
     private int free(SaleId item) {
-        int onTheirWay = notStored.values().stream().mapToInt(it -> it.getOrDefault(item, 0)).sum();
-        return isClosed(item) ? 0 : quantity(item) - taken(item) - onTheirWay;
+        int inFlight = notStored.values().stream().mapToInt(it -> it.getOrDefault(item, 0)).sum();
+        return isClosed(item) ? 0 : quantity(item) - takenUnits(item) - inFlight;
     }
 
     /// Stores one admission with its order, or settles a closed item.
@@ -63,7 +63,7 @@ final class SimulatedPool implements ReleasePoolService {
             var customer = notStored.keySet().iterator().next();
             var release = sale.current();
             var units = notStored.remove(customer);
-            if (units.keySet().stream().anyMatch(it -> taken(it) + units.get(it) > quantity(it))) {
+            if (units.keySet().stream().anyMatch(it -> takenUnits(it) + units.get(it) > quantity(it))) {
                 // The pool has shrunk meanwhile, so PostgreSQL rejects the admission.
                 return Following.nothing();
             }
@@ -121,7 +121,7 @@ final class SimulatedPool implements ReleasePoolService {
 
     @Override
     public boolean shrink(SaleId release, int fewerUnits) {
-        if (isClosed(release) || taken(release) > quantity(release) - fewerUnits) {
+        if (isClosed(release) || takenUnits(release) > quantity(release) - fewerUnits) {
             return false;
         }
         grow(release, -fewerUnits);
@@ -138,7 +138,7 @@ final class SimulatedPool implements ReleasePoolService {
     }
 
     @Override
-    public int taken(SaleId release) {
+    public int takenUnits(SaleId release) {
         return sale.item(release).unitsInOrders();
     }
 

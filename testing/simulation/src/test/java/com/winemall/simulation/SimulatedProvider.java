@@ -10,21 +10,21 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Capture;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentLookup;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.provider.PaymentProvider.Release;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.VoidResponse;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import java.net.URI;
 import java.time.Duration;
@@ -99,7 +99,7 @@ final class SimulatedProvider {
         var latency =
                 network.happens(12)
                         ? network.some(90_000)
-                        : network.some(network.isTroubled() ? 300 : 30);
+                        : network.some(network.injectsFaults() ? 300 : 30);
         network.after(
                 latency.plus(delay),
                 () -> {
@@ -138,24 +138,24 @@ final class SimulatedProvider {
     private Authorization authorizeOnce(Charge charge, Card card) {
         var account = accountOf(charge.orderId());
         account.attempt = charge.attempt();
-        if (account.money == Money.AUTHORIZED) {
+        if (account.money == IntentStatus.AUTHORIZED) {
             return new Authorized(null);
         }
-        if (account.money != Money.NONE || card == Card.DECLINED) {
+        if (account.money != IntentStatus.NONE || card == Card.DECLINED) {
             return new Declined("declined");
         }
         if (chargesAtOnce) {
             account.capture(charge.amount());
-            return new Charged(null);
+            return new AutoCaptured(null);
         }
-        account.money = Money.AUTHORIZED;
+        account.money = IntentStatus.AUTHORIZED;
         account.amount = charge.amount();
         if (network.happens(4)) {
             // The issuer drops the authorisation.
             network.after(
                     network.some(20_000),
                     () -> {
-                        if (account.money == Money.AUTHORIZED) {
+                        if (account.money == IntentStatus.AUTHORIZED) {
                             account.release();
                         }
                     });
@@ -166,20 +166,20 @@ final class SimulatedProvider {
     /// May take less than was authorised: the order was reduced after an attempt that we gave up.
     Capture capture(Charge charge) {
         var account = accountOf(charge.orderId());
-        if (account.money == Money.AUTHORIZED) {
+        if (account.money == IntentStatus.AUTHORIZED) {
             beforeCapture.accept(charge.orderId());
             account.capture(charge.amount());
         }
         return account.captured > 0 ? new Captured() : new CaptureRejected("nothing is authorised");
     }
 
-    Release release(Charge charge) {
+    VoidResponse release(Charge charge) {
         var account = accountOf(charge.orderId());
         if (account.captured > 0) {
             return new AlreadyCaptured();
         }
         account.release();
-        return new Released();
+        return new Voided();
     }
 
     RefundResponse refund(Charge charge, RefundRequest request) {
@@ -197,7 +197,7 @@ final class SimulatedProvider {
                     charge.key(name), _ -> new RefundRejected("balance too low"));
         }
         account.refunded += request.amount();
-        account.money = account.refunded == account.captured ? Money.RETURNED : Money.CAPTURED;
+        account.money = account.refunded == account.captured ? IntentStatus.RETURNED : IntentStatus.CAPTURED;
         account.refunds.put(name, network.happens(20) ? new RefundPending() : new Refunded());
         network.after(network.some(30_000), () -> account.refunds.put(name, new Refunded()));
         return account.refunds.get(name);
@@ -237,8 +237,8 @@ final class SimulatedProvider {
     /// The customer completes 3-D Secure or the payment window. No webhook follows.
     void approve(OrderId order, long amount) {
         var account = accountOf(order);
-        if (!chargeUnasked(order, amount) && account.money == Money.NONE) {
-            account.money = Money.AUTHORIZED;
+        if (!chargeUnasked(order, amount) && account.money == IntentStatus.NONE) {
+            account.money = IntentStatus.AUTHORIZED;
             account.amount = amount;
         }
     }
@@ -268,7 +268,7 @@ final class SimulatedProvider {
     /// The money of one order, in won.
     static final class Account {
 
-        Money money = Money.NONE;
+        IntentStatus money = IntentStatus.NONE;
         long captured;
         long refunded;
         boolean wasVoided;
@@ -281,14 +281,14 @@ final class SimulatedProvider {
         private int attempt;
 
         private void capture(long taken) {
-            money = Money.CAPTURED;
+            money = IntentStatus.CAPTURED;
             amount = taken;
             captured += taken;
         }
 
         private void release() {
-            wasVoided |= money == Money.AUTHORIZED;
-            money = Money.RETURNED;
+            wasVoided |= money == IntentStatus.AUTHORIZED;
+            money = IntentStatus.RETURNED;
         }
 
         @Override

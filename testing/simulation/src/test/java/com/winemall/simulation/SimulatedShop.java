@@ -95,7 +95,7 @@ final class SimulatedShop {
     /// A history has at most one sale of each kind.
     final Map<SaleKind, SimulatedSale> sales = new EnumMap<>(SaleKind.class);
 
-    final Map<Customer, Bottles> askedOfBallot = new EnumMap<>(Customer.class);
+    final Map<Customer, Bottles> requestedInBallot = new EnumMap<>(Customer.class);
     final Set<Customer> formerCustomers = EnumSet.noneOf(Customer.class);
 
     /// The events from which emails are written, until the [MerchantInvariantChecker] have read
@@ -134,7 +134,7 @@ final class SimulatedShop {
         coupons.repliesTo(orchestrator);
         orders.sendsTo(orchestrator, stock);
         orders.emailsWith(unreadEmails::add);
-        orders.follows(() ->
+        orders.useCalendar(() ->
                 new ClosedDays(holidays.stream().filter(it -> !it.from().isAfter(now())).toList()));
     }
 
@@ -206,7 +206,7 @@ final class SimulatedShop {
     /// Lets the services handle all that follows from a transaction.
     void run(Following following) {
         following.send(network, false);
-        goTo(now().plus(MOMENT));
+        advanceTo(now().plus(MOMENT));
     }
 
     /// Lets each polling job do what is due.
@@ -248,7 +248,7 @@ final class SimulatedShop {
                 .reduce(Bottles.NONE, Bottles::plus);
     }
 
-    void goTo(Instant time) {
+    void advanceTo(Instant time) {
         network.at(time, () -> {});
         network.runUntil(time);
         for (var order : orders.all()) {

@@ -153,12 +153,12 @@ final class SimulatedStock implements SimulatedService {
 
     /// As `Reports.changeFor`: returns the units that the books have in the shop now.
     int inShop(ProductId wine, List<Departure> departures) {
-        var told = departures.stream().collect(Collectors.toMap(Departure::id, it -> it));
+        var departuresById = departures.stream().collect(Collectors.toMap(Departure::id, it -> it));
         int units = onHand(wine);
         int toWriteOff = 0;
         for (var hold : holds.values()) {
             var books = hold.productId().equals(wine) ? booksOf(hold) : null;
-            var departure = told.get(hold.orderId().value());
+            var departure = departuresById.get(hold.orderId().value());
             if (books != null) {
                 boolean hasLeft = isSent.test(hold.orderId());
                 int gone =

@@ -387,7 +387,7 @@ final class StaffActions {
     private static void setInDoubt(ActionContext context, boolean inDoubt) {
         context.change(it -> {
             it.holds().setInDoubt(inDoubt);
-            context.shop().orders.lookAtRefundsOf(it.order().id());
+            context.shop().orders.pollRefundsOf(it.order().id());
             return it;
         });
     }
@@ -431,7 +431,7 @@ final class StaffActions {
         long costBefore = context.invariants().costOfBox(notes);
         var reason = context.chance(25) ? context.aReason() : null;
         boolean areOthers = !notes.announced.isEmpty() && context.chance(20);
-        var wanted =
+        var request =
                 new AdjustOrder(
                         bottles.lines(),
                         null,
@@ -441,7 +441,7 @@ final class StaffActions {
                         new AmountFor.WholeOrder(),
                         areOthers,
                         reason);
-        if (context.change(it -> it.adjustments().refund(wanted))
+        if (context.change(it -> it.adjustments().refund(request))
                 instanceof Adjusted(_, var adjustment)) {
             context.log(
                     "The office refunds %s of %s%s%s with %,d, %s.",
@@ -463,33 +463,33 @@ final class StaffActions {
 
     /// Notes bottles that the office has taken out of an order.
     ///
-    /// @param givenBack the subset that the customer is returning
+    /// @param returnedBottles the subset that the customer is returning
     /// @param reason the return reason that staff gave for all of them; null if none
     private static void takenOut(
             ActionContext context,
             Bottles bottles,
-            Bottles givenBack,
+            Bottles returnedBottles,
             WithdrawalReason reason,
             boolean restock,
             long costBefore) {
         var notes = context.notes();
 
-        notes.announced = notes.announced.minus(givenBack);
+        notes.announced = notes.announced.minus(returnedBottles);
         if (!restock && context.order().status().isDispatched()) {
-            notes.refundedInAdvance = notes.refundedInAdvance.plus(givenBack);
+            notes.refundedInAdvance = notes.refundedInAdvance.plus(returnedBottles);
         }
-        removed(context, bottles, givenBack, reason, restock, costBefore);
+        removed(context, bottles, returnedBottles, reason, restock, costBefore);
     }
 
     private static void removed(
             ActionContext context,
             Bottles bottles,
-            Bottles givenBack,
+            Bottles returnedBottles,
             WithdrawalReason reason,
             boolean restock,
             long costBefore) {
         var notes = context.notes();
-        var unwanted = reason == null ? notes.unwantedAmong(givenBack) : bottles;
+        var unwanted = reason == null ? notes.unwantedAmong(returnedBottles) : bottles;
         if (reason == null ? context.order().status().isEnded() : reason.isShopsFault()) {
             unwanted = Bottles.NONE;
         }
@@ -520,8 +520,8 @@ final class StaffActions {
         var reason = asAnnounced < inFull && inFull <= amount ? WithdrawalReason.FAULTY : null;
         long worth = reason == null ? asAnnounced : inFull;
         long costBefore = context.invariants().costOfBox(notes);
-        var wanted = new AdjustOrder(bottle.lines(), amount, "A reason", null, false);
-        if (context.change(it -> it.adjustments().refund(wanted)) instanceof Adjusted) {
+        var request = new AdjustOrder(bottle.lines(), amount, "A reason", null, false);
+        if (context.change(it -> it.adjustments().refund(request)) instanceof Adjusted) {
             context.log(
                     "The office types %,d for the announced %s of %s, where %,d is suggested.",
                     amount, bottle, notes, asAnnounced);
@@ -552,9 +552,9 @@ final class StaffActions {
                                 new AmountFor.Wine(wine.id()),
                                 new AmountFor.Delivery(),
                                 new AmountFor.WholeOrder()));
-        var wanted =
+        var request =
                 new AdjustOrder(List.of(), amount, "A reason", null, false, subject, false, null);
-        if (context.change(it -> it.adjustments().refund(wanted)) instanceof Adjusted) {
+        if (context.change(it -> it.adjustments().refund(request)) instanceof Adjusted) {
             var cheaper =
                     switch (subject) {
                         case AmountFor.Wine _ -> List.of(wine);

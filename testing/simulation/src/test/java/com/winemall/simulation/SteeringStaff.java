@@ -77,7 +77,7 @@ record SteeringStaff(
     }
 
     /// Tries to keep a winner from paying, without ending the order.
-    Following meddleWith(OrderId id) {
+    Following obstructPayment(OrderId id) {
         var order = orders.get(id);
         if (order.status() != OrderStatus.NOTPAYED) {
             return Following.nothing();

@@ -5,11 +5,11 @@ final class Violation extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    Violation(String what) {
-        super(what);
+    Violation(String message) {
+        super(message);
     }
 
-    Violation(String what, Throwable cause) {
-        super(what, cause);
+    Violation(String message, Throwable cause) {
+        super(message, cause);
     }
 }

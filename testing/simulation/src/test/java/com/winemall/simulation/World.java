@@ -33,7 +33,7 @@ import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.pricing.LineItem;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.rules.CancellationOutcome;
 import com.winemall.order.orders.core.rules.FulfilmentRules;
@@ -70,7 +70,7 @@ import java.util.stream.Stream;
 final class World {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Duration TROUBLE = Duration.ofMinutes(3);
+    private static final Duration FAULT_PERIOD = Duration.ofMinutes(3);
     private static final Duration LIFE = Duration.ofMinutes(25);
     private static final Duration SILENCE = Duration.ofHours(1);
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -150,7 +150,7 @@ final class World {
 
     World(long seed, boolean traced) {
         this.random = new Random(seed);
-        this.network = new Network(random, START, TROUBLE, traced, outcomes::receive);
+        this.network = new Network(random, START, FAULT_PERIOD, traced, outcomes::receive);
         int units = 1 + random.nextInt(6);
         this.stock = new SimulatedStock(network, skew(), units, random.nextInt(units + 1) / 2);
         this.usesDiscountCode = seed % 3 == 0;
@@ -184,7 +184,7 @@ final class World {
     void live() {
         int customers = 2 + random.nextInt(6);
         for (int i = 0; i < customers; i++) {
-            plan(START.plus(network.some(120_000)), this::aCustomerComes);
+            plan(START.plus(network.some(120_000)), this::placeRandomOrder);
         }
         if (random.nextInt(4) == 0) {
             // Often longer than a hold.
@@ -202,7 +202,7 @@ final class World {
         plan(START.plus(network.some(200_000)), () -> stock.endSale().send(network, false));
         tick();
         network.runUntil(START.plus(life));
-        makesSense();
+        checkInvariants();
     }
 
     /// How the orders ended.
@@ -241,13 +241,13 @@ final class World {
                         orders::tick,
                         orders::tickAdjustments,
                         orders::tickCalls,
-                        this::staffPayBack,
+                        this::staffRepay,
                         stock::tick)
                 .forEach(network::act);
         if (random.nextInt(120) == 0) {
             stock.receive(1).send(network, false);
         }
-        if (network.isTroubled() || !isQuiet()) {
+        if (network.injectsFaults() || !isQuiet()) {
             network.after(TICK, this::tick);
         }
     }
@@ -293,7 +293,7 @@ final class World {
                 : SimulatedCoupons.OWNER;
     }
 
-    private void aCustomerComes() {
+    private void placeRandomOrder() {
         var id = new OrderId(new UUID(1, orderedUnits.size()));
         var line = LineItem.ordered(WINE, 1 + random.nextInt(3), null);
         orderedUnits.put(id, line.quantity());
@@ -362,7 +362,7 @@ final class World {
             canBePaid(order);
         } else if (order.statusBefore() == OrderStatus.NOTPAYED && order.awaitsPayment()) {
             require(
-                    (orders.paymentOf(id).isLookup() && visits.hasLeft(id))
+                    (orders.paymentOf(id).isStatusCheckOnly() && visits.hasLeft(id))
                             || orders.now().isBefore(visits.deadlineOf(order)),
                     id,
                     "was paid after its deadline");
@@ -373,7 +373,7 @@ final class World {
 
     private void orderChanged(Order order) {
         visits.check(order);
-        if (order.grace().isAtProvider() && visits.leaves(order)) {
+        if (order.grace().isCustomerAtProvider() && visits.leaves(order)) {
             plan(network.now().plus(network.some(300_000)), () -> approves(order.id()));
         }
     }
@@ -393,7 +393,7 @@ final class World {
 
     private Following leavesForProvider(OrderId id) {
         return provider.hasWindow()
-                ? orders.change(id, it -> it.payment().windowOpened())
+                ? orders.change(id, it -> it.payment().providerPopupOpened())
                 : orders.pay(id, Card.CHALLENGE);
     }
 
@@ -408,13 +408,13 @@ final class World {
     /// some never.
     private void canBePaid(Order order) {
         var id = order.id();
-        if (order.grace().isAtProvider() || visits.hasLeft(id)) {
+        if (order.grace().isCustomerAtProvider() || visits.hasLeft(id)) {
             return;
         }
-        if (order.statusBefore().isUndecided() && random.nextInt(6) == 0) {
+        if (order.statusBefore().awaitsSagaOutcome() && random.nextInt(6) == 0) {
             perhaps(100, 65, () -> leavesForProvider(id));
             // Attempts to renew the grace period.
-            perhaps(50, 240, id, it -> it.payment().windowOpened());
+            perhaps(50, 240, id, it -> it.payment().providerPopupOpened());
             perhaps(50, 240, id, it -> it.extension().request());
             return;
         }
@@ -490,7 +490,7 @@ final class World {
     }
 
     /// Staff do one of the tasks that the console lists.
-    private Following staffPayBack() {
+    private Following staffRepay() {
         for (var id : cash.keySet()) {
             long surplus = orders.get(id).offline().surplus();
             if (surplus > 0) {
@@ -545,7 +545,7 @@ final class World {
                 "was charged before its stock was committed: " + stock.stateOf(id));
     }
 
-    private void makesSense() {
+    private void checkInvariants() {
         Map<OrderId, Saga> sagas =
                 orchestrator.sagas().stream()
                         .collect(Collectors.toMap(Saga::orderId, Function.identity()));
@@ -554,9 +554,9 @@ final class World {
             var id = order.id();
             require(sagas.containsKey(id), id, "has no saga");
             if (order.status().isEnded()) {
-                endedMakesSense(order, sagas.get(id));
+                checkEndedOrder(order, sagas.get(id));
             } else {
-                keptMakesSense(order, sagas.get(id));
+                checkKeptOrder(order, sagas.get(id));
                 gone += order.units();
             }
             gone += order.lines().getFirst().writtenOff();
@@ -575,7 +575,7 @@ final class World {
         }
     }
 
-    private void keptMakesSense(Order order, Saga saga) {
+    private void checkKeptOrder(Order order, Saga saga) {
         var id = order.id();
         boolean hasCoupon =
                 order.checkout().promoCode() != null
@@ -598,7 +598,7 @@ final class World {
         var account = provider.accountOf(id);
         long paid = account.captured - account.refunded + cash.getOrDefault(id, 0L);
         require(
-                paid == order.total() && account.money != Money.AUTHORIZED,
+                paid == order.total() && account.money != IntentStatus.AUTHORIZED,
                 id,
                 "costs " + order.total() + ": " + account);
         require(
@@ -628,7 +628,7 @@ final class World {
         return Math.abs(forWine * units - forAll * order.units()) <= units * units;
     }
 
-    private void endedMakesSense(Order order, Saga saga) {
+    private void checkEndedOrder(Order order, Saga saga) {
         var id = order.id();
         require(
                 saga.state() == SagaState.ORDER_CANCELED,
@@ -644,7 +644,7 @@ final class World {
         require(!coupons.isUsedBy(id), id, "ended and uses a coupon");
         var account = provider.accountOf(id);
         require(
-                account.captured == account.refunded && account.money != Money.AUTHORIZED,
+                account.captured == account.refunded && account.money != IntentStatus.AUTHORIZED,
                 id,
                 "keeps money it has no right to: " + account);
         require(cash.getOrDefault(id, 0L) == 0, id, "ended and keeps cash: " + cash.get(id));

@@ -245,8 +245,8 @@ public final class BadRecords implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record InvalidRecord(String description, @Nullable String declaredType, byte[] value) {
 
-        InvalidRecord(String what, String declaredType, JsonNode json) {
-            this(what, declaredType, JSON.writeValueAsBytes(json));
+        InvalidRecord(String description, String declaredType, JsonNode json) {
+            this(description, declaredType, JSON.writeValueAsBytes(json));
         }
 
         String type() {

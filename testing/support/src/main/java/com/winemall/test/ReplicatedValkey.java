@@ -52,7 +52,7 @@ public final class ReplicatedValkey implements AutoCloseable {
     private static final int SLOTS = 16_384;
     private static final int SLOTS_PER_SHARD = Math.ceilDiv(SLOTS, SHARDS);
 
-    private final Path program = RedisExecutable.installedValkey().orElseThrow().file();
+    private final Path executable = RedisExecutable.installedValkey().orElseThrow().file();
     private final Path directory;
     private final SocketFactory sockets;
     private final List<Process> processes = new ArrayList<>();
@@ -305,7 +305,7 @@ public final class ReplicatedValkey implements AutoCloseable {
                     %3$s
                     """
                             .formatted(port, password, configuration));
-            List<String> command = new ArrayList<>(List.of(program.toString(), port + ".conf"));
+            List<String> command = new ArrayList<>(List.of(executable.toString(), port + ".conf"));
             command.addAll(List.of(arguments));
             process = launch(command.toArray(String[]::new));
             processes.add(process);

@@ -42,9 +42,9 @@ class DocumentedCommandsIT {
         new OfferClient(MALL.client(), MALL.admin()).wine("Almaviva", 2);
         var lines = blocks("getting-started/local-mall.md", "sh").getFirst().lines().toList();
 
-        var answers = bash(String.join("\n", lines.subList(0, lines.size() - 1)));
+        var output = bash(String.join("\n", lines.subList(0, lines.size() - 1)));
 
-        assertThat(answers).contains("\"status\":\"NOTPAYED\"", "\"status\":\"PREPARING\"");
+        assertThat(output).contains("\"status\":\"NOTPAYED\"", "\"status\":\"PREPARING\"");
         eventually().untilAsserted(() -> assertThat(bash(lines.getLast())).contains("subject"));
     }
 

@@ -206,7 +206,7 @@ class FailoverIT {
     }
 
     @Test
-    void each_database_goes_back_to_another_moment() throws SQLException {
+    void each_database_is_restored_to_a_different_point_in_time() throws SQLException {
         var wine = offers.wine("Moments", 20);
         var released = offers.wine("Released", 5);
         var customer = nextCustomer();

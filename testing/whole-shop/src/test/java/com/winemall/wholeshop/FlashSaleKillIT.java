@@ -139,7 +139,7 @@ class FlashSaleKillIT {
         var me = sale + "/entries/me";
         var admitted = entries.resultsWith("orderId");
         assertThat(admitted).hasSize(UNITS);
-        assertThat(admitted.values().stream().map(told -> number(me, told)).sorted())
+        assertThat(admitted.values().stream().map(click -> number(me, click)).sorted())
                 .containsExactlyElementsOf(oneTo(UNITS));
         eventually()
                 .untilAsserted(() ->
@@ -152,12 +152,12 @@ class FlashSaleKillIT {
         var me = campaign + "/claims/me";
         var assigned = claims.resultsWith("couponCode");
         assertThat(assigned).hasSize(COUPONS);
-        assertThat(assigned.values().stream().map(told -> told.text("couponCode")).distinct())
+        assertThat(assigned.values().stream().map(click -> click.text("couponCode")).distinct())
                 .hasSize(COUPONS);
         assertThat(assigned.values())
-                .allSatisfy(told ->
-                        assertThat(get(me, told.customer()).get("couponCode"))
-                                .isEqualTo(told.body().get("couponCode")));
+                .allSatisfy(click ->
+                        assertThat(get(me, click.customer()).get("couponCode"))
+                                .isEqualTo(click.body().get("couponCode")));
         assertOthersWaitlisted(claims, assigned, me);
         assertNoDrift(campaign);
     }
@@ -167,14 +167,14 @@ class FlashSaleKillIT {
             Clicks clicks, Map<String, ClickResult> served, String me) {
         var waiting =
                 clicks.results.stream()
-                        .filter(told -> !served.containsKey(told.customer().id()))
-                        .collect(toMap(told -> told.customer().id(), told -> told, (_, it) -> it))
+                        .filter(click -> !served.containsKey(click.customer().id()))
+                        .collect(toMap(click -> click.customer().id(), click -> click, (_, it) -> it))
                         .values();
         assertThat(waiting).hasSize(CUSTOMERS - served.size());
-        assertThat(waiting).allMatch(told -> told.text("outcome").equals("WAITLISTED"));
+        assertThat(waiting).allMatch(click -> click.text("outcome").equals("WAITLISTED"));
         assertThat(
                         waiting.stream()
-                                .map(told -> get(me, told.customer()).get("position").asLong())
+                                .map(click -> get(me, click.customer()).get("position").asLong())
                                 .sorted())
                 .containsExactlyElementsOf(oneTo(waiting.size()));
     }

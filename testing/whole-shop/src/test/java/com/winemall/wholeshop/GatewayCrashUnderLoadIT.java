@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("load")
 class GatewayCrashUnderLoadIT {
 
-    private static final int PAGES = Integer.getInteger("mall.buyers", 2_000);
+    private static final int BUYERS = Integer.getInteger("mall.buyers", 2_000);
 
     private static final Duration KILLED_BEFORE = Duration.ofSeconds(10);
 
@@ -47,7 +47,7 @@ class GatewayCrashUnderLoadIT {
                         .toList();
         var bench = new SaleBench(MALL.components(), addresses, MALL.client(), MALL.admin(), OUT);
         try {
-            var plan = bench.plan(Sale.Kind.RELEASE, 1, false, Visitors.returning(PAGES));
+            var plan = bench.plan(Sale.Kind.RELEASE, 1, false, Visitors.returning(BUYERS));
             long untilKill =
                     Duration.between(Instant.now(), plan.sale().start().minus(KILLED_BEFORE))
                             .toMillis();

@@ -46,7 +46,7 @@ class GeneratedClientIT {
     }
 
     @Test
-    void a_client_with_the_generators_defaults_sends_only_the_lists_that_its_program_has_set(
+    void a_client_with_the_generators_defaults_sends_only_the_lists_that_its_caller_has_set(
             @TempDir Path client) throws Exception {
         var generated = new GeneratedClient(DOCUMENT, client, SHOP);
         generated.generate("Cancellation:Entry:Sale:Product:Refund");

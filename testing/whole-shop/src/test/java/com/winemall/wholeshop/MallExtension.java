@@ -189,14 +189,14 @@ final class MallExtension implements BeforeAllCallback, BeforeEachCallback {
         }
 
         private static Settings settings(boolean oneProcess) {
-            var usual = Settings.DEFAULT.withPaymentWindow(Duration.ofHours(1));
+            var defaults = Settings.DEFAULT.withPaymentWindow(Duration.ofHours(1));
             if (oneProcess) {
-                return usual.withOneProcess(true);
+                return defaults.withOneProcess(true);
             }
             for (var service : Components.scalable()) {
-                usual = usual.withInstances(service, INSTANCES);
+                defaults = defaults.withInstances(service, INSTANCES);
             }
-            return usual;
+            return defaults;
         }
 
         @Override

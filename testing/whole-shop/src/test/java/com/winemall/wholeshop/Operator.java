@@ -28,7 +28,7 @@ final class Operator {
     private static final Duration REPAIR_TIMEOUT = Duration.ofMinutes(2);
 
     private static final String END_ORDER = "END_ORDER";
-    private static final Set<String> KEEPING = Set.of("KEEP_ORDER", "REFUND_LATER_BUYER");
+    private static final Set<String> KEEP_REPAIRS = Set.of("KEEP_ORDER", "REFUND_LATER_BUYER");
 
     private final MallExtension mall;
     private final Map<String, Set<String>> repairs = new HashMap<>();
@@ -194,9 +194,9 @@ final class Operator {
     /// A repair has to work the first time. Keeping or ending an order settles all findings about
     /// it, although the others stay open until the next audit.
     private boolean isNeedless(JsonNode finding, String name) {
-        if (name.equals(END_ORDER) || KEEPING.contains(name)) {
+        if (name.equals(END_ORDER) || KEEP_REPAIRS.contains(name)) {
             var done = repairsOf(finding.get("subject").asString());
-            return done.contains(END_ORDER) || !Collections.disjoint(done, KEEPING);
+            return done.contains(END_ORDER) || !Collections.disjoint(done, KEEP_REPAIRS);
         }
         return tried.contains(pathOf(finding) + name);
     }

@@ -174,8 +174,8 @@ class RestoreIT {
     }
 
     private static void awaitMore(SteadyOrders orders) {
-        int wanted = orders.placed().size() + ORDERS_BETWEEN_STEPS;
-        eventually().until(() -> orders.placed().size() >= wanted);
+        int target = orders.placed().size() + ORDERS_BETWEEN_STEPS;
+        eventually().until(() -> orders.placed().size() >= target);
     }
 
     private static OffsetDateTime now() throws SQLException {

@@ -51,7 +51,7 @@ class RollIT {
             orders.end();
             OUT.println(service + " rolled: " + orders.summary());
             assertThat(orders.failed()).isEmpty();
-            eachOrderIsThereOnce(orders);
+            assertEachOrderExistsOnce(orders);
         }
     }
 
@@ -72,7 +72,7 @@ class RollIT {
             OUT.println("one of two of " + service + " killed: " + orders.summary());
             assertThat(orders.failed()).allMatch(failed -> failed.began().isBefore(detectedAt));
             orders.placeLost();
-            eachOrderIsThereOnce(orders);
+            assertEachOrderExistsOnce(orders);
         }
         restoreInstances(service);
     }
@@ -101,7 +101,7 @@ class RollIT {
                         assertThat(Set.copyOf(orders.statuses().values()))
                                 .containsOnly("PREPARING");
                     });
-            eachOrderIsThereOnce(orders);
+            assertEachOrderExistsOnce(orders);
             assertThat(ledger.totals().captured() - capturedBefore)
                     .isEqualTo(orders.placed().size() * OfferClient.PRICE);
         } finally {
@@ -135,7 +135,7 @@ class RollIT {
         return orders;
     }
 
-    private void eachOrderIsThereOnce(SteadyOrders orders) {
+    private void assertEachOrderExistsOnce(SteadyOrders orders) {
         eventually()
                 .untilAsserted(() ->
                         assertThat(Set.copyOf(orders.statuses().values()))

@@ -47,7 +47,7 @@ class UpdateIT {
     private ShopCalls shop;
 
     @Test
-    void what_the_previous_release_has_begun_ends_rightly_and_the_shop_can_go_back(Page page)
+    void what_the_previous_release_has_started_ends_correctly_and_the_shop_can_roll_back(Page page)
             throws Exception {
         loadBalancer = ReverseProxy.loadBalancer(directory);
         mall.startPrevious();

@@ -17,9 +17,9 @@ class YearOfOrdersBenchmark extends YearOfOrdersIT {
 
     @Override
     void checkResponses(String path, Map<String, Integer> calls) {
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         super.checkResponses(path, calls);
-        var elapsed = Duration.ofNanos(System.nanoTime() - begun);
+        var elapsed = Duration.ofNanos(System.nanoTime() - start);
         MallExtension.OUT.printf("%5d ms  %s%n", elapsed.toMillis(), path);
         if (elapsed.compareTo(TARGET) > 0) {
             slowPages.add(path);

@@ -21,7 +21,7 @@ public final class TestSubscriber implements AutoCloseable {
 
     private final HttpServer server;
     private final BlockingQueue<Message> messages = new LinkedBlockingQueue<>();
-    private final Queue<Integer> refusals = new ConcurrentLinkedQueue<>();
+    private final Queue<Integer> rejections = new ConcurrentLinkedQueue<>();
 
     public TestSubscriber() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -34,8 +34,8 @@ public final class TestSubscriber implements AutoCloseable {
     }
 
     /// Responds to the next message with this status.
-    public void refuse(int status) {
-        refusals.add(status);
+    public void reject(int status) {
+        rejections.add(status);
     }
 
     public BlockingQueue<Message> messages() {
@@ -53,7 +53,7 @@ public final class TestSubscriber implements AutoCloseable {
                     new Message(
                             exchange.getRequestHeaders(),
                             new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-            var rejection = refusals.poll();
+            var rejection = rejections.poll();
             if (rejection == null) {
                 messages.add(message);
             }

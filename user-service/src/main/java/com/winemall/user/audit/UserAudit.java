@@ -104,7 +104,7 @@ class UserAudit {
 
     @Bean
     Resync deleteUserAgain(DeleteAccountHandler handler) {
-        return new Resync("deleted-user", gap -> handler.deleteAgain(new CustomerId(gap.id())));
+        return new Resync("deleted-user", gap -> handler.reapplyDeletion(new CustomerId(gap.id())));
     }
 
     @Bean

@@ -61,7 +61,7 @@ public class DeleteAccountHandler {
     /// Deletes an account again whose deletion the database has lost.
     ///
     /// @throws ProblemException `LAST_ADMINISTRATOR`
-    public void deleteAgain(CustomerId id) {
+    public void reapplyDeletion(CustomerId id) {
         administrators.lock();
         users.findLockedById(id.value()).ifPresent(this::delete);
     }

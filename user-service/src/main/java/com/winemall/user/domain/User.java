@@ -352,7 +352,7 @@ public final class User extends EntityWithAssignedId<UUID> {
     }
 
     /// @return whether the user was in the group
-    public boolean leave(CustomerGroupId group) {
+    public boolean leaveGroup(CustomerGroupId group) {
         int before = groupIds.length;
         groupIds = Stream.of(groupIds).filter(it -> !it.equals(group.value())).toArray(UUID[]::new);
         return groupIds.length < before;

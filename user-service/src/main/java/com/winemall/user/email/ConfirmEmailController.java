@@ -92,7 +92,7 @@ class ConfirmEmailController {
     @PostMapping("/me/confirmations")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void sendLinkAgain(Caller caller) {
-        if (!confirmEmail.requestAgain(caller.id())) {
+        if (!confirmEmail.resendLink(caller.id())) {
             throw new RetryLaterException(
                     CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());
         }

@@ -101,7 +101,7 @@ public class ConfirmEmailHandler {
     /// Sends the link to the user's own address once more, unless it is confirmed.
     ///
     /// @return false if no link was sent, because the limit of links is reached
-    boolean requestAgain(CustomerId id) {
+    boolean resendLink(CustomerId id) {
         var user = users.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
         return user.emailConfirmed() || request(user, new EmailAddress(user.email()));
     }

@@ -133,7 +133,7 @@ public class CustomerGroupService {
         List<User> changed = new ArrayList<>();
         for (var batch : sorted.gather(Gatherers.windowFixed(USERS_PER_QUERY)).toList()) {
             for (var user : users.findLockedByIdInOrderById(batch)) {
-                if (toAdd.contains(user.getId()) ? join(user, group) : user.leave(group)) {
+                if (toAdd.contains(user.getId()) ? join(user, group) : user.leaveGroup(group)) {
                     changed.add(user);
                 }
             }

@@ -21,24 +21,24 @@ class ProofOfWorkServiceIT {
 
     private final Api api;
     private final ProofOfWorkService proofs;
-    private final Settings usual;
+    private final Settings originalSettings;
     private final String email = Api.anAddress();
 
-    ProofOfWorkServiceIT(Api api, ProofOfWorkService proofs, Settings usual) {
+    ProofOfWorkServiceIT(Api api, ProofOfWorkService proofs, Settings originalSettings) {
         this.api = api;
         this.proofs = proofs;
-        this.usual = usual;
+        this.originalSettings = originalSettings;
     }
 
     /// A property would need a Spring context of its own, which takes long to start.
     @BeforeEach
-    void ask_for_proofs() {
+    void require_proofs() {
         ReflectionTestUtils.setField(proofs, "settings", new Settings(1_000));
     }
 
     @AfterEach
-    void stop_asking() {
-        ReflectionTestUtils.setField(proofs, "settings", usual);
+    void restore_the_settings() {
+        ReflectionTestUtils.setField(proofs, "settings", originalSettings);
     }
 
     @Test

@@ -72,8 +72,8 @@ class SharedTransactionsIT {
         transaction.executeWithoutResult(_ -> {
             assertThat(users.findLockedById(id)).isPresent();
 
-            assertThat(elsewhere(() -> canLock(id, "no key update"))).isFalse();
-            assertThat(elsewhere(() -> canLock(id, "key share"))).isTrue();
+            assertThat(onOtherThread(() -> canLock(id, "no key update"))).isFalse();
+            assertThat(onOtherThread(() -> canLock(id, "key share"))).isTrue();
         });
     }
 
@@ -156,11 +156,11 @@ class SharedTransactionsIT {
     private void loseConnection() {
         int process = jdbc.sql("select pg_backend_pid()").query(Integer.class).single();
         var terminate = jdbc.sql("select pg_terminate_backend(?, 10000)").param(process);
-        assertThat(elsewhere(() -> terminate.query(Boolean.class).single())).isTrue();
+        assertThat(onOtherThread(() -> terminate.query(Boolean.class).single())).isTrue();
     }
 
     /// Runs a query on another thread, and so outside of the current transaction.
-    private static boolean elsewhere(Supplier<Boolean> query) {
+    private static boolean onOtherThread(Supplier<Boolean> query) {
         return CompletableFuture.supplyAsync(query).join();
     }
 }

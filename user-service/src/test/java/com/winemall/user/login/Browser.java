@@ -27,7 +27,7 @@ final class Browser {
         return post("/providers/" + provider, Map.of()).text("url");
     }
 
-    Response comeBack(String provider, Map<String, String> query) {
+    Response returnFromProvider(String provider, Map<String, String> query) {
         return post("/providers/" + provider + "/code", query);
     }
 

@@ -152,7 +152,7 @@ class GuestIT {
     void a_guest_session_can_add_no_credential_and_no_other_address() {
         stranger.signUpAsGuest(email);
         var bearer = stranger.bearer();
-        comeFromProvider(stranger);
+        logInWithProvider(stranger);
 
         assertThat(
                         List.of(
@@ -257,7 +257,7 @@ class GuestIT {
             case "imported" -> api.importCustomers("", "Email\n" + email);
             case "password" -> api.aUser(email);
             case "provider" -> {
-                comeFromProvider(owner);
+                logInWithProvider(owner);
                 owner.signUp(email);
             }
             case "staff" -> {
@@ -269,8 +269,8 @@ class GuestIT {
         }
     }
 
-    private void comeFromProvider(Browser browser) {
-        browser.comeBack(
+    private void logInWithProvider(Browser browser) {
+        browser.returnFromProvider(
                 "naver", providers.logIn(browser.begin("naver"), new FakeProviders.Person(email)));
     }
 

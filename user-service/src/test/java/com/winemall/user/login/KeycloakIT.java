@@ -114,12 +114,12 @@ class KeycloakIT {
     @Test
     void a_new_customer_signs_up_and_comes_again() throws Exception {
         var browser = new Browser(api);
-        var first = browser.comeBack("town", logIn(browser.begin("town"), "mina"));
+        var first = browser.returnFromProvider("town", logIn(browser.begin("town"), "mina"));
         assertThat(first.text("name")).isEqualTo("mina Kim");
         browser.signUp(first.text("email"));
 
         var again = new Browser(api);
-        again.comeBack("town", logIn(again.begin("town"), "mina"));
+        again.returnFromProvider("town", logIn(again.begin("town"), "mina"));
 
         assertThat(again.me().body()).contains("mina@town.test", "\"emailConfirmed\":true");
     }
@@ -129,7 +129,7 @@ class KeycloakIT {
         var user = api.aUser("jun@town.test");
         var browser = new Browser(api);
 
-        var callback = browser.comeBack("town", logIn(browser.begin("town"), "jun"));
+        var callback = browser.returnFromProvider("town", logIn(browser.begin("town"), "jun"));
 
         assertThat(callback.text("outcome")).isEqualTo("ADDRESS_KNOWN");
         assertThat(browser.isLoggedIn()).isFalse();
@@ -140,7 +140,7 @@ class KeycloakIT {
     @Test
     void an_address_that_keycloak_has_not_verified_is_not_confirmed() throws Exception {
         var browser = new Browser(api);
-        browser.comeBack("town", logIn(browser.begin("town"), "sora"));
+        browser.returnFromProvider("town", logIn(browser.begin("town"), "sora"));
 
         browser.signUp("sora@town.test");
 
@@ -153,7 +153,7 @@ class KeycloakIT {
         var thief = new Browser(api);
         var state = Browser.query(thief.begin("town")).get("state");
 
-        var callback = thief.comeBack("town", Map.of("code", code, "state", state));
+        var callback = thief.returnFromProvider("town", Map.of("code", code, "state", state));
 
         assertThat(callback.outcome()).isEqualTo("401 PROVIDER_LOGIN_FAILED");
     }

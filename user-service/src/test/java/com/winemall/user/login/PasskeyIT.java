@@ -96,7 +96,7 @@ class PasskeyIT {
     }
 
     @Test
-    void a_challenge_adds_one_passkey_to_the_account_that_asked_for_it() {
+    void a_challenge_adds_one_passkey_to_the_account_that_requested_it() {
         var options = options();
 
         assertThat(finish(options, api.confirmed(api.aUser()))).isEqualTo(REJECTED);
@@ -211,7 +211,7 @@ class PasskeyIT {
     @Test
     void a_new_password_ends_the_passkeys_and_the_open_challenges() {
         add();
-        var begun = options();
+        var started = options();
 
         api.patch(
                 "/api/users/me",
@@ -219,11 +219,11 @@ class PasskeyIT {
                 user.bearer());
 
         assertThat(device.logIn(api).outcome()).isEqualTo(UNKNOWN);
-        assertThat(finish(begun, user)).isEqualTo(REJECTED);
+        assertThat(finish(started, user)).isEqualTo(REJECTED);
     }
 
     @Test
-    void a_reset_of_the_password_takes_the_account_back_from_a_strangers_passkey() {
+    void a_reset_of_the_password_recovers_the_account_from_a_strangers_passkey() {
         add();
 
         try (var events = new UserEvents(jdbc)) {

@@ -209,7 +209,7 @@ class ProviderLoginIT {
     }
 
     @Test
-    void a_provider_is_no_way_around_two_factor_authentication() {
+    void a_provider_does_not_bypass_two_factor_authentication() {
         var user = linkedUser();
         api.confirmed(user);
         api.post("/api/users/me/two-factor", Map.of("password", PASSWORD), user.bearer());
@@ -221,7 +221,7 @@ class ProviderLoginIT {
     }
 
     @Test
-    void a_provider_is_no_way_around_a_block() {
+    void a_provider_does_not_bypass_a_block() {
         var path = "/api/users/" + linkedUser().id() + "/block";
 
         api.put(path, Map.of("reason", "Resells wine"), Api.bearer(api.administratorToken()));
@@ -279,10 +279,10 @@ class ProviderLoginIT {
     void a_code_counts_only_in_the_browser_that_began_its_login(String provider) {
         var stolen = providers.logIn(new Browser(api).begin(provider), person);
 
-        assertThat(browser.comeBack(provider, stolen).outcome()).isEqualTo(FAILED);
+        assertThat(browser.returnFromProvider(provider, stolen).outcome()).isEqualTo(FAILED);
         var state = Browser.query(browser.begin(provider)).get("state");
         var injected = Map.of("code", stolen.get("code"), "state", state);
-        assertThat(browser.comeBack(provider, injected).outcome()).isEqualTo(FAILED);
+        assertThat(browser.returnFromProvider(provider, injected).outcome()).isEqualTo(FAILED);
     }
 
     @Test
@@ -290,15 +290,15 @@ class ProviderLoginIT {
         var callback = providers.logIn(browser.begin("kakao"), person);
         var forged = Map.of("code", callback.get("code"), "state", "another");
 
-        assertThat(browser.comeBack("kakao", forged).outcome()).isEqualTo(FAILED);
-        assertThat(browser.comeBack("kakao", callback).outcome()).isEqualTo(FAILED);
+        assertThat(browser.returnFromProvider("kakao", forged).outcome()).isEqualTo(FAILED);
+        assertThat(browser.returnFromProvider("kakao", callback).outcome()).isEqualTo(FAILED);
     }
 
     @Test
     void a_code_is_not_shown_to_another_provider() {
         var callback = providers.logIn(browser.begin("kakao"), person);
 
-        assertThat(browser.comeBack("other", callback).outcome()).isEqualTo(FAILED);
+        assertThat(browser.returnFromProvider("other", callback).outcome()).isEqualTo(FAILED);
     }
 
     @ParameterizedTest
@@ -331,10 +331,10 @@ class ProviderLoginIT {
 
     @Test
     void over_https_no_script_and_no_other_host_reaches_the_cookie() {
-        var begun =
+        var started =
                 api.post("/api/session/providers/kakao", Map.of(), "X-Forwarded-Proto", "https");
 
-        assertThat(begun.header("Set-Cookie"))
+        assertThat(started.header("Set-Cookie"))
                 .startsWith("__Host-pending=")
                 .contains("Secure", "HttpOnly", "SameSite=Strict");
     }
@@ -386,7 +386,7 @@ class ProviderLoginIT {
     }
 
     private Response arrive(Browser in, String provider) {
-        return in.comeBack(provider, providers.logIn(in.begin(provider), person));
+        return in.returnFromProvider(provider, providers.logIn(in.begin(provider), person));
     }
 
     private Api.Account linkedUser() {

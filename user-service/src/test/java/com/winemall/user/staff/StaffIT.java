@@ -234,7 +234,7 @@ class StaffIT {
     }
 
     @Test
-    void a_member_of_the_staff_gets_another_role_at_once() {
+    void a_staff_member_gets_another_role_at_once() {
         var user = anAdministrator();
 
         assertThat(invite(user.email(), "SUPPORT").text("status")).isEqualTo("ACTIVE");

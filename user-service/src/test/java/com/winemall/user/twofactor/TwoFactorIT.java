@@ -219,13 +219,13 @@ class TwoFactorIT {
         var password = Map.of("password", PASSWORD);
         var device = new Device();
         assertThat(device.addTo(api, user.bearer(), password).outcome()).isEqualTo("201");
-        var begun = api.post("/api/users/me/passkeys/challenge", password, user.bearer());
+        var started = api.post("/api/users/me/passkeys/challenge", password, user.bearer());
 
         var code = confirm(user, enrol(user)).json().at("/recoveryCodes/0").asString();
 
         assertThat(device.logIn(api).outcome()).isEqualTo("401 PASSKEY_UNKNOWN");
         assertThat(
-                        api.post("/api/users/me/passkeys", device.create(begun), user.bearer())
+                        api.post("/api/users/me/passkeys", device.create(started), user.bearer())
                                 .outcome())
                 .isEqualTo("401 PASSKEY_REJECTED");
         assertThat(device.addTo(api, user.bearer(), password).outcome())

@@ -65,7 +65,7 @@ public sealed interface OrderEvent extends Message {
         }
 
         /// Returns whether this is a replacement order. No other order has an agreed price of 0.
-        public boolean replacesBottles() {
+        public boolean replacesEarlierOrder() {
             return lines.stream().anyMatch(line -> Objects.equals(line.unitPrice(), 0L));
         }
     }

@@ -115,7 +115,7 @@ public class EntryWriter implements CommitOwner {
                 throw e;
             }
             Map<String, String> rejections = new HashMap<>();
-            entries.forEach(entry -> rejections.putAll(writeAlone(entry)));
+            entries.forEach(entry -> rejections.putAll(writeIndividually(entry)));
             return rejections;
         }
     }
@@ -144,7 +144,7 @@ public class EntryWriter implements CommitOwner {
     }
 
     /// An entry that fails stays in the pool's stream, where a `PoolReconciliationJob` finds it.
-    private Map<String, String> writeAlone(StreamEntry entry) {
+    private Map<String, String> writeIndividually(StreamEntry entry) {
         try {
             return commits.commit(List.of(entry));
         } catch (RuntimeException e) {
@@ -258,7 +258,7 @@ public class EntryWriter implements CommitOwner {
                 switch (decision.change()) {
                     case ADMITTED -> admit(decision, rejection.orElse(null));
                     case JOINED -> join(decision, pool);
-                    case LEFT -> leave(decision);
+                    case LEFT -> markLeft(decision);
                 }
             }
         }
@@ -310,7 +310,7 @@ public class EntryWriter implements CommitOwner {
             }
         }
 
-        private void leave(StreamEntry.Changed entry) {
+        private void markLeft(StreamEntry.Changed entry) {
             var row = row(Ticket.of(entry.admission()));
             if (row == null || row.state() == AdmissionState.WAITLISTED) {
                 change(entry.admission(), AdmissionState.LEFT, entry.unserved() ? UNSERVED : null);
@@ -361,7 +361,7 @@ public class EntryWriter implements CommitOwner {
             notifyOwner(
                     inState(AdmissionState.WAITLISTED).stream().map(this::position).toList(),
                     owner::joined);
-            notifyOwner(inState(AdmissionState.LEFT, row -> row.code() == null), owner::left);
+            notifyOwner(inState(AdmissionState.LEFT, row -> row.code() == null), owner::leftWaitlist);
             notifyOwner(
                     inState(AdmissionState.LEFT, row -> UNSERVED.equals(row.code())),
                     owner::unserved);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/// The callbacks of the service whose units a pool allocates. Except for [#moved], each method is
+/// The callbacks of the service whose units a pool allocates. Except for [#waitlistMoved], each method is
 /// called once for each change, in the transaction that stores the change.
 public interface PoolOwner {
 
@@ -19,7 +19,7 @@ public interface PoolOwner {
     void joined(List<WaitlistPosition> people);
 
     /// Called when people have left the waitlist.
-    void left(List<Admission> admissions);
+    void leftWaitlist(List<Admission> admissions);
 
     /// Called when people have left the waitlist without units: the pool closed, or they wanted
     /// more units than can still become free.
@@ -28,7 +28,7 @@ public interface PoolOwner {
     /// Returns whether a person whose confirmed admission the database has lost is admitted again,
     /// if there are still enough units. That is safe only if no other service has worked on what
     /// the admission stood for. A preview calls this outside any transaction.
-    default boolean admitsAgainAfterLoss() {
+    default boolean readmitsAfterDataLoss() {
         return false;
     }
 
@@ -42,7 +42,7 @@ public interface PoolOwner {
     ///
     /// @param head the first people on each waitlist, in order
     /// @param at when they had these positions; they may have been admitted since
-    void moved(List<WaitlistPosition> head, Instant at);
+    void waitlistMoved(List<WaitlistPosition> head, Instant at);
 
     /// Called before the pool is locked to settle items, perhaps more than once. If the owner
     /// changes pools elsewhere while it holds a lock of its own, it must take that lock here. The

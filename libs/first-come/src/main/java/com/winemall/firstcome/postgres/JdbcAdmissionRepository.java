@@ -153,7 +153,7 @@ public class JdbcAdmissionRepository {
         record Line(UUID reference, UUID itemId, int units) {}
         List<Line> lines = new ArrayList<>();
         remaining.forEach((reference, items) ->
-                items.forEach((itemId, left) -> lines.add(new Line(reference, itemId, left))));
+                items.forEach((itemId, units) -> lines.add(new Line(reference, itemId, units))));
         Map<ItemKey, Long> units = new HashMap<>();
         jdbc.sql(
                         """

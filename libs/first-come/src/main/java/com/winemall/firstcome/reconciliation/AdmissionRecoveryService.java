@@ -93,7 +93,7 @@ public class AdmissionRecoveryService {
                         hasWaitlist && !hasReentered
                                 ? AdmissionState.WAITLISTED
                                 : AdmissionState.LEFT);
-            } else if (owner.admitsAgainAfterLoss()
+            } else if (owner.readmitsAfterDataLoss()
                     && !hasReentered
                     && fit(lines)
                     && owner.admitted(lines).isEmpty()) {

@@ -45,12 +45,12 @@ public record PoolAudit(UUID poolId, long quantity, long drift, Side redis, Side
         }
 
         static Side of(ItemRow item, int epoch, JdbcAdmissionRepository.Sums sums) {
-            long left = item.quantity() - sums.held() - sums.sold();
+            long remaining = item.quantity() - sums.held() - sums.sold();
             return new Side(
-                    item.isOver() ? 0 : left,
+                    item.isOver() ? 0 : remaining,
                     sums.held(),
                     sums.sold(),
-                    item.isOver() ? left : 0,
+                    item.isOver() ? remaining : 0,
                     sums.waiting(),
                     sums.unsynced(),
                     epoch);

@@ -267,7 +267,7 @@ public class PoolReconciler {
         var at = clock.instant();
         var head = scripts.waitlistHead(poolId);
         if (!head.isEmpty()) {
-            transaction.executeWithoutResult(_ -> owner.moved(head, at));
+            transaction.executeWithoutResult(_ -> owner.waitlistMoved(head, at));
         }
     }
 

@@ -65,7 +65,7 @@ public class PoolRepair implements Repair {
         List<RepairStep> steps = new ArrayList<>();
         if (admitted > 0) {
             steps.add(
-                    owner.admitsAgainAfterLoss()
+                    owner.readmitsAfterDataLoss()
                             ? RepairStep.of(TEXTS.inAllLanguages("admittedAgain", admitted))
                             : RepairStep.of(TEXTS.inAllLanguages("winnersNotified", admitted)));
         }

@@ -126,7 +126,7 @@ public class PoolService {
     }
 
     /// Returns the units of the stored admissions that are held or sold.
-    public long taken(UUID itemId) {
+    public long takenUnits(UUID itemId) {
         return poolRepository
                 .ofItem(itemId)
                 .flatMap(pool -> pool.item(itemId))

@@ -39,8 +39,8 @@ public abstract class BatchListener<M extends Message> implements PollListener<M
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<M>> poll) {
-        handle(poll.stream().map(Received::message).toList());
+    public List<Outgoing> onPoll(List<Received<M>> messages) {
+        handle(messages.stream().map(Received::message).toList());
         return List.of();
     }
 }

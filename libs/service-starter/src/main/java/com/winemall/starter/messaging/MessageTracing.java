@@ -43,10 +43,10 @@ public final class MessageTracing {
 
     /// Opens a span for each sampled record of a poll. The database statements, which serve all
     /// records, appear under the first span; the others link to it.
-    <M extends Message> Traced<M> open(String topic, List<Received<M>> poll) {
+    <M extends Message> Traced<M> open(String topic, List<Received<M>> batch) {
         List<Span> spans = new ArrayList<>();
-        List<Received<M>> messages = new ArrayList<>(poll.size());
-        for (var received : poll) {
+        List<Received<M>> messages = new ArrayList<>(batch.size());
+        for (var received : batch) {
             var parent = received.traceparent();
             if (parent == null || !isSampled(parent)) {
                 messages.add(received);

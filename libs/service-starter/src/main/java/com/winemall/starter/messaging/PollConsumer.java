@@ -102,7 +102,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
     /// Handles the record in the caller's transaction, without retries.
     ///
     /// @return the replies, for the caller to send
-    List<Outgoing> handleAgain(DeadRecord letter) {
+    List<Outgoing> redrive(DeadRecord letter) {
         return listener.onPoll(List.of(codec.decode(topic, letter.raw())));
     }
 
@@ -123,18 +123,18 @@ final class PollConsumer<M extends Message> implements RecordListener {
                     .addKeyValue("records", decoded.size())
                     .setCause(e)
                     .log("poll failed; handling its records one by one");
-            decoded.forEach(alone -> handleAlone(alone, undeliverable));
+            decoded.forEach(alone -> handleIndividually(alone, undeliverable));
         }
         // Dead letters are sent last. If an outage ends this method earlier, the whole poll is
         // redelivered, and each delivery would otherwise write the same dead letters again.
         undeliverable.forEach(this::sendToDeadLetters);
     }
 
-    private void handle(List<Received<M>> poll) {
-        if (poll.isEmpty()) {
+    private void handle(List<Received<M>> messages) {
+        if (messages.isEmpty()) {
             return;
         }
-        try (var traced = tracing.open(topic.name(), poll)) {
+        try (var traced = tracing.open(topic.name(), messages)) {
             try {
                 publisher.sendAndAwait(
                         transaction.execute(_ -> listener.onPoll(traced.messages())));
@@ -145,7 +145,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
         }
     }
 
-    private void handleAlone(Decoded<M> decoded, List<Undeliverable> undeliverable) {
+    private void handleIndividually(Decoded<M> decoded, List<Undeliverable> undeliverable) {
         try {
             retries.execute(() -> {
                 handle(List.of(decoded.received()));

@@ -1,6 +1,6 @@
 package com.winemall.starter.messaging;
 
-import com.winemall.starter.messaging.ConsumerGroupLeaver.Member;
+import com.winemall.starter.messaging.StaticMemberRemover.Member;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
     private final List<PollConsumer<?>> consumers;
     private final List<KafkaMessageListenerContainer<String, byte[]>> containers =
             new ArrayList<>();
-    private final ConsumerGroupLeaver groups;
+    private final StaticMemberRemover groups;
     private final HandledOffsetRepository handled;
     private final AuthenticationFailureDetector authenticationFailures;
 
@@ -87,7 +87,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
                 containers.add(container(service, member, filtered, factory, properties));
             }
         }
-        this.groups = new ConsumerGroupLeaver(admin);
+        this.groups = new StaticMemberRemover(admin);
         this.handled = handled;
         this.authenticationFailures = new AuthenticationFailureDetector(containers, clock);
     }
@@ -106,7 +106,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
                         new IllegalStateException(
                                 "this service has no consumer %s of %s any more"
                                         .formatted(letter.consumer(), letter.topic())))
-                .handleAgain(letter);
+                .redrive(letter);
     }
 
     @Override
@@ -121,7 +121,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
             containers.forEach(container -> threads.execute(container::stop));
         }
         handled.storeAdded();
-        groups.leave(containers.stream().flatMap(PollConsumerRegistry::member).toList());
+        groups.remove(containers.stream().flatMap(PollConsumerRegistry::member).toList());
     }
 
     /// Empty for a consumer without an instance ID, which leaves its group by itself.

@@ -38,5 +38,5 @@ public interface PollListener<M extends Message> {
     /// dead-lettered: at once for an [IllegalStateException] (a broken invariant), after a few
     /// retries for any other exception. During an outage of the database or of Kafka the whole poll
     /// is retried until the outage is over.
-    List<Outgoing> onPoll(List<Received<M>> poll);
+    List<Outgoing> onPoll(List<Received<M>> messages);
 }

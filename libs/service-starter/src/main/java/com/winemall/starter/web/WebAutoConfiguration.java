@@ -39,11 +39,11 @@ public class WebAutoConfiguration {
         return new WebMvcConfigurer() {
             @Override
             public void configureMessageConverters(HttpMessageConverters.ServerBuilder builder) {
-                var unwanted = List.of(MediaType.APPLICATION_YAML, MediaType.APPLICATION_CBOR);
+                var excludedTypes = List.of(MediaType.APPLICATION_YAML, MediaType.APPLICATION_CBOR);
                 builder.configureMessageConvertersList(converters ->
                         converters.removeIf(converter ->
                                 !Collections.disjoint(
-                                        converter.getSupportedMediaTypes(), unwanted)));
+                                        converter.getSupportedMediaTypes(), excludedTypes)));
                 builder.configureMessageConverters(converter -> {
                     if (converter instanceof JacksonJsonHttpMessageConverter json) {
                         Patch.register(json);

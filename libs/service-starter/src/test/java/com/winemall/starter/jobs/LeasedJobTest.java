@@ -77,20 +77,20 @@ class LeasedJobTest {
     void a_row_whose_lease_ended_while_it_waited_is_left_to_others() {
         transaction.executeWithoutResult(
                 _ -> calls.callAfterCommit(IntStream.range(0, CALLS_MAX + 1).boxed().toList()));
-        await().until(() -> calls.begun.size() == CALLS_MAX);
+        await().until(() -> calls.started.size() == CALLS_MAX);
 
         clock.advance(LEASE);
         calls.responses.release(100);
         calls.stop();
 
-        assertThat(calls.begun).hasSize(CALLS_MAX);
+        assertThat(calls.started).hasSize(CALLS_MAX);
     }
 
     @Test
     void stopping_waits_for_calls_in_flight() throws Exception {
         calls.addDue(1);
         handleDue();
-        await().until(() -> calls.begun.size() == 1);
+        await().until(() -> calls.started.size() == 1);
         var stopped = new CountDownLatch(1);
 
         Thread.ofVirtual()
@@ -114,7 +114,7 @@ class LeasedJobTest {
     private final class Calls extends LeasedJob<Integer> {
 
         private final Map<Integer, Instant> dueAt = new HashMap<>();
-        private final List<Integer> begun = new CopyOnWriteArrayList<>();
+        private final List<Integer> started = new CopyOnWriteArrayList<>();
         private final List<Integer> finished = new CopyOnWriteArrayList<>();
         private final Semaphore responses = new Semaphore(0);
         private volatile boolean fails;
@@ -145,7 +145,7 @@ class LeasedJobTest {
 
         @Override
         protected void call(Integer row) {
-            begun.add(row);
+            started.add(row);
             responses.acquireUninterruptibly();
             synchronized (this) {
                 if (fails) {

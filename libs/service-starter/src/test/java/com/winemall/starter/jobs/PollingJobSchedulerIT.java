@@ -130,11 +130,11 @@ class PollingJobSchedulerIT {
                 var statement = migration.createStatement()) {
             migration.setAutoCommit(false);
             statement.execute("alter table chore add column note text");
-            long began = System.nanoTime();
+            long start = System.nanoTime();
 
             tick();
 
-            assertThat(Duration.ofNanos(System.nanoTime() - began))
+            assertThat(Duration.ofNanos(System.nanoTime() - start))
                     .isLessThan(Duration.ofSeconds(20));
             assertThat(job.left).isEmpty();
         }

@@ -65,7 +65,7 @@ class PodRoleTest {
     }
 
     @AfterEach
-    void leave_it() {
+    void clean_up() {
         pod.keySet().forEach(System::clearProperty);
         ses.close();
         sts.close();

@@ -231,9 +231,9 @@ class SmtpEmailGatewayTest {
     void an_email_is_in_doubt_if_the_server_has_its_text_and_does_not_reply()
             throws InterruptedException {
         server = new SmtpServer(it -> it);
-        server.keepSilent(Step.TEXT);
+        server.suspendReplies(Step.TEXT);
 
-        var result = sendAndGiveUp();
+        var result = sendAndInterrupt();
 
         assertThat(server.received()).hasSize(1);
         assertThat(result).isInstanceOf(SendResult.InDoubt.class);
@@ -243,10 +243,10 @@ class SmtpEmailGatewayTest {
     void an_email_that_was_postponed_is_not_sent_when_the_server_replies_late()
             throws InterruptedException {
         server = new SmtpServer(it -> it);
-        server.keepSilent(Step.RECIPIENT);
+        server.suspendReplies(Step.RECIPIENT);
 
-        var result = sendAndGiveUp();
-        server.speakAgain();
+        var result = sendAndInterrupt();
+        server.resumeReplies();
 
         assertThat(result).isInstanceOf(SendResult.Postponed.class);
         assertThat(server.received()).isEmpty();
@@ -283,7 +283,7 @@ class SmtpEmailGatewayTest {
     }
 
     /// Ends the wait for the silent server by an interrupt, which has the effect of the deadline.
-    private SendResult sendAndGiveUp() throws InterruptedException {
+    private SendResult sendAndInterrupt() throws InterruptedException {
         var result = new CompletableFuture<SendResult>();
         var gateway = gateway(relay(server.port()), LONG_TIMEOUT);
         var sending = Thread.ofVirtual().start(() -> result.complete(gateway.send(EMAIL)));

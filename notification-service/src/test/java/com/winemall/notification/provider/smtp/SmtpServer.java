@@ -35,7 +35,7 @@ final class SmtpServer implements AutoCloseable {
     private final List<MimeMessage> received = new CopyOnWriteArrayList<>();
     private final Map<SmtpRejection.Step, Behaviour> behaviours = new ConcurrentHashMap<>();
     private final CountDownLatch silent = new CountDownLatch(1);
-    private final CountDownLatch speaking = new CountDownLatch(1);
+    private final CountDownLatch resumed = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private final SMTPServer server;
 
@@ -101,34 +101,34 @@ final class SmtpServer implements AutoCloseable {
                 });
     }
 
-    /// Does not respond to this step until [#speakAgain] is called.
-    void keepSilent(SmtpRejection.Step step) {
+    /// Does not respond to this step until [#resumeReplies] is called.
+    void suspendReplies(SmtpRejection.Step step) {
         behaviours.put(
                 step,
                 () -> {
                     silent.countDown();
                     try {
-                        speaking.await();
+                        resumed.await();
                     } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 });
     }
 
-    /// Returns when a client waits for the reply that [#keepSilent] holds back.
+    /// Returns when a client waits for the reply that [#suspendReplies] holds back.
     void awaitSilence() throws InterruptedException {
         assertThat(silent.await(10, TimeUnit.SECONDS)).isTrue();
     }
 
     /// Replies at last, and returns when that dialogue has ended.
-    void speakAgain() throws InterruptedException {
-        speaking.countDown();
+    void resumeReplies() throws InterruptedException {
+        resumed.countDown();
         assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
     }
 
     @Override
     public void close() {
-        speaking.countDown();
+        resumed.countDown();
         server.stop();
     }
 

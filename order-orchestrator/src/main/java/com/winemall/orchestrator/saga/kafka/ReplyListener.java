@@ -35,17 +35,17 @@ class ReplyListener implements PollListener<SagaReply> {
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<SagaReply>> poll) {
+    public List<Outgoing> onPoll(List<Received<SagaReply>> messages) {
         var decisions =
                 handler.handle(
-                        poll.stream()
+                        messages.stream()
                                 .map(received -> new ReplyReceived(received.message()))
                                 .toList());
         earlyReplies.park(
-                IntStream.range(0, poll.size())
+                IntStream.range(0, messages.size())
                         .filter(i -> decisions.get(i).isEmpty())
-                        .mapToObj(poll::get)
+                        .mapToObj(messages::get)
                         .toList());
-        return SagaOutgoing.of(poll, decisions);
+        return SagaOutgoing.of(messages, decisions);
     }
 }

@@ -41,17 +41,17 @@ class SagaEventListener implements PollListener<OrderEvent> {
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<OrderEvent>> poll) {
+    public List<Outgoing> onPoll(List<Received<OrderEvent>> messages) {
         var decisions =
                 handler.handle(
-                        poll.stream()
+                        messages.stream()
                                 .map(received -> new EventReceived(received.message()))
                                 .toList());
-        for (int i = 0; i < poll.size(); i++) {
+        for (int i = 0; i < messages.size(); i++) {
             if (decisions.get(i).isEmpty()) {
-                throw new SagaNotFoundException(poll.get(i).message().orderId());
+                throw new SagaNotFoundException(messages.get(i).message().orderId());
             }
         }
-        return SagaOutgoing.of(poll, decisions);
+        return SagaOutgoing.of(messages, decisions);
     }
 }

@@ -141,9 +141,9 @@ class PollIT {
         var orders = Stream.of(mall.anOrder(), mall.anOrderWithCoupon(), mall.anOrder()).toList();
         orders.forEach(order -> mall.bringTo(SagaState.ORDER_COMPLETED, order));
         var waiting = mall.bringTo(SagaState.AWAIT_STOCK, mall.anOrderThatWaits());
-        var asked = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
-        var all = Stream.concat(orders.stream(), Stream.of(waiting, asked)).toList();
-        var still = Stream.concat(orders.stream(), Stream.of(asked)).toList();
+        var awaitingCoupon = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
+        var all = Stream.concat(orders.stream(), Stream.of(waiting, awaitingCoupon)).toList();
+        var still = Stream.concat(orders.stream(), Stream.of(awaitingCoupon)).toList();
         var before = rows(still);
 
         consumers.stop();
@@ -158,10 +158,10 @@ class PollIT {
         assertThat(rows(still)).isEqualTo(before);
         assertThat(mall.awaitOutcomes(2, waiting, OrderBackordered.class))
                 .as("its position is published again")
-                .allSatisfy(told -> assertThat(told.position()).isEqualTo(1));
+                .allSatisfy(outcome -> assertThat(outcome.position()).isEqualTo(1));
         for (var order : orders) {
-            var told = mall.awaitOutcomes(2, order, OrderCompleted.class);
-            assertThat(told.stream().distinct()).hasSize(1);
+            var completions = mall.awaitOutcomes(2, order, OrderCompleted.class);
+            assertThat(completions.stream().distinct()).hasSize(1);
         }
         for (var order : all) {
             assertThat(mall.commands(order).stream().distinct())
@@ -170,8 +170,8 @@ class PollIT {
         }
         assertThat(mall.deadLettersAbout(all)).isZero();
         // The saga can continue.
-        mall.reply(redeemed(asked, 1_000));
-        assertThat(mall.awaitOutcome(asked, OrderCompleted.class).total()).isEqualTo(59_000);
+        mall.reply(redeemed(awaitingCoupon, 1_000));
+        assertThat(mall.awaitOutcome(awaitingCoupon, OrderCompleted.class).total()).isEqualTo(59_000);
     }
 
     // Impossible messages.
@@ -229,18 +229,18 @@ class PollIT {
     private static Map<TopicPartition, Long> ends(String topic)
             throws ExecutionException, InterruptedException {
         try (var admin = admin()) {
-            Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
+            Map<TopicPartition, OffsetSpec> offsetSpecs = new HashMap<>();
             admin.describeTopics(List.of(topic))
                     .allTopicNames()
                     .get()
                     .get(topic)
                     .partitions()
                     .forEach(partition ->
-                            wanted.put(
+                            offsetSpecs.put(
                                     new TopicPartition(topic, partition.partition()),
                                     OffsetSpec.latest()));
             Map<TopicPartition, Long> ends = new HashMap<>();
-            admin.listOffsets(wanted)
+            admin.listOffsets(offsetSpecs)
                     .all()
                     .get()
                     .forEach((partition, end) -> ends.put(partition, end.offset()));
@@ -260,10 +260,10 @@ class PollIT {
     private static long lag(String group, String topic)
             throws ExecutionException, InterruptedException {
         try (var admin = admin()) {
-            var done = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
+            var committed = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
             return ends(topic).entrySet().stream()
                     .mapToLong(end -> {
-                        var offset = done.get(end.getKey());
+                        var offset = committed.get(end.getKey());
                         return end.getValue() - (offset == null ? 0 : offset.offset());
                     })
                     .sum();

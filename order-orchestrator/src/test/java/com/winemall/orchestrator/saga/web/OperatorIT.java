@@ -339,11 +339,11 @@ class OperatorIT {
     @Test
     void a_backorder_is_stuck_only_if_there_is_no_reply_at_all() {
         var order = mall.bringTo(SagaState.AWAIT_STOCK, mall.anOrderThatWaits());
-        for (int asked = 2; asked <= 7; asked++) {
-            clock.advance(REPLY_TIMEOUT.multipliedBy(1 << (asked - 2)));
-            mall.awaitCommands(asked, order, ReserveStock.class);
-            mall.reply("asked " + asked, awaited(order, 1));
-            mall.awaitOutcomes(asked, order, OrderBackordered.class);
+        for (int attempt = 2; attempt <= 7; attempt++) {
+            clock.advance(REPLY_TIMEOUT.multipliedBy(1 << (attempt - 2)));
+            mall.awaitCommands(attempt, order, ReserveStock.class);
+            mall.reply("asked " + attempt, awaited(order, 1));
+            mall.awaitOutcomes(attempt, order, OrderBackordered.class);
         }
 
         assertThat(saga(order).at("/pendingCommand/attempts").asInt()).isEqualTo(7);

@@ -653,15 +653,15 @@ class TimelineIT {
         // without Kafka.
         mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         var order = mall.anOrder();
-        var asked =
+        var response =
                 CompletableFuture.supplyAsync(
                         () -> get(order.orderId(), TestTokens.customer(order.customerId())));
-        assertThatThrownBy(() -> asked.get(300, TimeUnit.MILLISECONDS))
+        assertThatThrownBy(() -> response.get(300, TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
 
         handler.handle(List.of(new EventReceived(order)));
 
-        asked.join().expectStatus().isOk();
+        response.join().expectStatus().isOk();
     }
 
     @ParameterizedTest
@@ -693,7 +693,7 @@ class TimelineIT {
 
     @ParameterizedTest
     @CsvSource({"ko, 주문이 접수되었습니다.", "la, We received your order."})
-    void a_page_can_ask_for_any_language_that_the_shop_offers(String language, String sentence) {
+    void a_page_can_request_any_language_that_the_shop_offers(String language, String sentence) {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         var token = TestTokens.customerWithLocale(order.customerId(), "en");
 
@@ -711,8 +711,8 @@ class TimelineIT {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
 
         get(order.orderId(), TestTokens.admin(someone())).expectStatus().isOk();
-        for (var notTheirs : List.of(order.orderId(), mall.anOrder().orderId())) {
-            get(notTheirs, TestTokens.customer(someone()))
+        for (var inaccessible : List.of(order.orderId(), mall.anOrder().orderId())) {
+            get(inaccessible, TestTokens.customer(someone()))
                     .expectStatus()
                     .isNotFound()
                     .expectBody()

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.audit;
 
 import com.winemall.audit.order.AuditTimingApi;
-import com.winemall.order.shop.ShippingStop;
+import com.winemall.order.shop.DataLossShippingGate;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
@@ -10,13 +10,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AuditTimingController implements AuditTimingApi {
 
-    private final ShippingStop shippingStop;
+    private final DataLossShippingGate shippingGate;
     private final ReleaseScheduleRepository schedule;
     private final Clock clock;
 
     AuditTimingController(
-            ShippingStop shippingStop, ReleaseScheduleRepository schedule, Clock clock) {
-        this.shippingStop = shippingStop;
+            DataLossShippingGate shippingGate, ReleaseScheduleRepository schedule, Clock clock) {
+        this.shippingGate = shippingGate;
         this.schedule = schedule;
         this.clock = clock;
     }
@@ -25,6 +25,6 @@ class AuditTimingController implements AuditTimingApi {
     @Override
     public AuditTiming timing() {
         return new AuditTiming(
-                shippingStop.readyForAudit(), schedule.isReleaseStarting(clock.instant()));
+                shippingGate.readyForAudit(), schedule.isReleaseStarting(clock.instant()));
     }
 }

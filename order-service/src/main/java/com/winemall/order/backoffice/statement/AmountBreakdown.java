@@ -73,16 +73,16 @@ public record AmountBreakdown(Map<Subject, Share> shares) {
     AmountBreakdown inProportion(long amount) {
         long all = shares.values().stream().mapToLong(it -> Math.max(0, it.amount())).sum();
         var result = NONE;
-        long weightSoFar = 0;
+        long cumulativeWeight = 0;
         for (var share : shares.entrySet()) {
             if (share.getValue().amount() > 0) {
-                weightSoFar += share.getValue().amount();
-                long soFar =
+                cumulativeWeight += share.getValue().amount();
+                long cumulativeAmount =
                         BigInteger.valueOf(amount)
-                                .multiply(BigInteger.valueOf(weightSoFar))
+                                .multiply(BigInteger.valueOf(cumulativeWeight))
                                 .divide(BigInteger.valueOf(all))
                                 .longValueExact();
-                result = result.plus(of(share.getKey(), 0, soFar - result.total()));
+                result = result.plus(of(share.getKey(), 0, cumulativeAmount - result.total()));
             }
         }
         return result.withTotal(amount);

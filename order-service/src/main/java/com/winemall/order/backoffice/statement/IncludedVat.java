@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 public final class IncludedVat {
 
     private final @Nullable BigDecimal percent;
-    private long grossSoFar;
-    private long vatSoFar;
+    private long cumulativeGross;
+    private long cumulativeVat;
 
     /// @param percent the VAT rate as a percentage of the net price; null counts as 0
     public IncludedVat(@Nullable BigDecimal percent) {
@@ -19,9 +19,9 @@ public final class IncludedVat {
 
     /// Returns the VAT of the next line. Both amounts are in minor units.
     public long add(long gross) {
-        long before = vatSoFar;
-        grossSoFar += gross;
-        vatSoFar = VatRate.vatIn(grossSoFar, percent);
-        return vatSoFar - before;
+        long before = cumulativeVat;
+        cumulativeGross += gross;
+        cumulativeVat = VatRate.vatIn(cumulativeGross, percent);
+        return cumulativeVat - before;
     }
 }

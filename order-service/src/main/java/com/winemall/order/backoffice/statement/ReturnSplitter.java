@@ -26,7 +26,7 @@ final class ReturnSplitter {
             return retained.withTotal(money.amount()).negated();
         }
         if (money.kind() == Kind.PAYMENT) {
-            return paidAgain(-money.amount());
+            return restoreCorrected(-money.amount());
         }
         if (money.amount() > 0) {
             completed.addFirst(returned(money, retained));
@@ -53,7 +53,7 @@ final class ReturnSplitter {
 
     /// Returns what a correction reversed, without the refunds that were set off since. These are
     /// the oldest ones that are due, and they are removed.
-    private AmountBreakdown paidAgain(long amount) {
+    private AmountBreakdown restoreCorrected(long amount) {
         var remaining = corrected;
         while (remaining.total() > amount && !due.isEmpty()) {
             remaining = remaining.minus(due.removeFirst());

@@ -72,7 +72,7 @@ class DeliveryQuoteController {
             var order = OrderAccess.asCustomer(orders, caller, id);
             var rate = order.conditions().rateInZoneOf(today);
             return new DeliveryQuote(
-                    FulfilmentRules.deliveryCostAlone(order, rate), rate.freeFrom(), export);
+                    FulfilmentRules.standaloneDeliveryCost(order, rate), rate.freeFrom(), export);
         }
         if (body.bottles() == null || body.subtotal() == null) {
             throw ProblemException.invalid(

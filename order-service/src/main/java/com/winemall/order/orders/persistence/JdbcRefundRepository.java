@@ -83,7 +83,7 @@ class JdbcRefundRepository implements RefundRepository {
     }
 
     @Override
-    public void book(List<ReturnedMoney> entries) {
+    public void addLedgerEntries(List<ReturnedMoney> entries) {
         if (!entries.isEmpty()) {
             jdbc.sql(LEDGER.insert()).params(LEDGER.parameters(entries)).update();
         }

@@ -118,7 +118,7 @@ class CustomerOrderController {
         var customer = new CustomerId(id);
         duties.requireNotBarredFrom(customer);
         requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
-        var order = newOrders.of(body, customer, new Order.Staff(staff.id(), staff.name()));
+        var order = newOrders.buildOrder(body, customer, new Order.Staff(staff.id(), staff.name()));
         var accepted =
                 ResponseEntity.accepted()
                         .location(URI.create("/api/orders/" + order.id()))

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 class NewOrderService {
 
     private final TermsVersionResolver termsVersions;
-    private final PlaceOrderHandler placing;
+    private final PlaceOrderHandler placeOrderHandler;
     private final IdempotencyService idempotency;
     private final DataLossGate dataLossGate;
     private final MessageTracing tracing;
@@ -39,7 +39,7 @@ class NewOrderService {
 
     NewOrderService(
             TermsVersionResolver termsVersions,
-            PlaceOrderHandler placing,
+            PlaceOrderHandler placeOrderHandler,
             IdempotencyService idempotency,
             DataLossGate dataLossGate,
             MessageTracing tracing,
@@ -47,7 +47,7 @@ class NewOrderService {
             IdGenerator ids,
             Clock clock) {
         this.termsVersions = termsVersions;
-        this.placing = placing;
+        this.placeOrderHandler = placeOrderHandler;
         this.idempotency = idempotency;
         this.dataLossGate = dataLossGate;
         this.tracing = tracing;
@@ -59,10 +59,10 @@ class NewOrderService {
 
     /// @param placedBy the staff member, or null if the customer places the order
     /// @throws ProblemException if the shop does not offer its fulfilment, or has no such terms
-    Order of(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
+    Order buildOrder(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
         // The customer of an order by staff accepts the terms when paying.
         var terms = placedBy == null ? termsVersions.resolve(body.termsVersion()) : null;
-        var coupon = body.promoCode() == null ? null : new PromoCode(body.promoCode());
+        var promoCode = body.promoCode() == null ? null : new PromoCode(body.promoCode());
         var current = settings.get();
         var fulfilment = body.fulfilment();
         return Order.placed(
@@ -71,7 +71,7 @@ class NewOrderService {
                 body.lines().stream().map(NewOrder.Line::item).toList(),
                 Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
                 new Checkout(
-                        coupon, terms, body.confirmedAge(), tracing.sampledTraceparent(), placedBy),
+                        promoCode, terms, body.confirmedAge(), tracing.sampledTraceparent(), placedBy),
                 fulfilment == null
                         ? null
                         : fulfilment.resolve(
@@ -92,16 +92,16 @@ class NewOrderService {
             Order order,
             ResponseEntity<OrderView> accepted) {
         // Orders are rejected after a database has lost commits, until staff have checked it.
-        dataLossGate.requireSelling();
+        dataLossGate.requireNoDataLoss();
         if (body.promoCode() != null) {
-            dataLossGate.requireCoupons();
+            dataLossGate.requireNoCouponDataLoss();
         }
         var key = idempotency.keyOf(caller, request);
         var response =
                 key == null
                         ? null
                         : idempotency.stored(key, idempotency.fingerprint(request, body), accepted);
-        return switch (placing.handle(new PlaceOrder(order, response))) {
+        return switch (placeOrderHandler.handle(new PlaceOrder(order, response))) {
             case PlaceOrder.Outcome.Placed _ -> null;
             case PlaceOrder.Outcome.Replayed(var stored) ->
                     idempotency.replay(stored, idempotency.fingerprint(request, body));

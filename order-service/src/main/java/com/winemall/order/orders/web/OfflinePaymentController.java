@@ -124,7 +124,7 @@ class OfflinePaymentController {
     @PutMapping("/api/orders/{id}/payment-method")
     OrderView choose(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentMethodChoice body) {
-        dataLossGate.requireSelling();
+        dataLossGate.requireNoDataLoss();
         var choice = choiceOf(body);
         Predicate<Order> mayChoose = it -> isOwn(it, caller) || caller.has(Role.SUPPORT);
         orders.find(new OrderId(id))
@@ -192,7 +192,7 @@ class OfflinePaymentController {
         if (order.status().isEnded()) {
             throw OrderProblem.of(
                     order.status() == OrderStatus.TIMEOUT
-                            ? new PayOrder.Outcome.WindowClosed(order)
+                            ? new PayOrder.Outcome.DeadlinePassed(order)
                             : new PayOrder.Outcome.NotPayable(order));
         }
         return order;

@@ -6,7 +6,7 @@ import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.shop.OpeningGate;
+import com.winemall.order.shop.ShopOpenGate;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -43,17 +43,17 @@ import org.springframework.web.bind.annotation.RestController;
 class OrderController {
 
     private final NewOrderService newOrders;
-    private final OpeningGate opening;
+    private final ShopOpenGate shopOpenGate;
     private final OrderRepository orders;
     private final OrderWatcherRegistry watchers;
 
     OrderController(
             NewOrderService newOrders,
-            OpeningGate opening,
+            ShopOpenGate shopOpenGate,
             OrderRepository orders,
             OrderWatcherRegistry watchers) {
         this.newOrders = newOrders;
-        this.opening = opening;
+        this.shopOpenGate = shopOpenGate;
         this.orders = orders;
         this.watchers = watchers;
     }
@@ -119,18 +119,18 @@ class OrderController {
             HttpServletRequest request,
             @RequestHeader(name = "Prefer", required = false) @Nullable String prefer,
             @Valid @RequestBody NewOrder body) {
-        opening.requireOpenFor(caller);
+        shopOpenGate.requireOpenFor(caller);
         body.requireOneLineToBackorder();
         if (body.whenOutOfStock() == WhenOutOfStock.BACKORDER) {
             caller.requireConfirmedEmail();
         }
-        var order = newOrders.of(body, caller.id(), null);
+        var order = newOrders.buildOrder(body, caller.id(), null);
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {
             var accepted = accepted(order, null);
             var replayed = newOrders.placeOnce(caller, request, body, order, accepted);
             if (replayed != null) {
-                return timeout == null ? replayed : awaitDecision(replayed, timeout);
+                return timeout == null ? replayed : awaitOutcome(replayed, timeout);
             }
             return timeout == null ? accepted : accepted(watch.await(timeout, order), timeout);
         }
@@ -145,7 +145,7 @@ class OrderController {
     }
 
     /// A retry with `Prefer: wait` also waits for the saga's outcome.
-    private ResponseEntity<?> awaitDecision(ResponseEntity<?> replayed, Duration timeout) {
+    private ResponseEntity<?> awaitOutcome(ResponseEntity<?> replayed, Duration timeout) {
         var location = Objects.requireNonNull(replayed.getHeaders().getLocation()).getPath();
         var id = new OrderId(UUID.fromString(location.substring(location.lastIndexOf('/') + 1)));
         try (var watch = watchers.watch(id)) {

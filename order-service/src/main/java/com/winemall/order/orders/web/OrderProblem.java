@@ -126,7 +126,7 @@ public interface OrderProblem {
                             PAYMENT_UNAVAILABLE,
                             "The payment provider did not respond. Try again in a moment; an order is never charged twice",
                             order);
-            case PayOrder.Outcome.WindowClosed _ ->
+            case PayOrder.Outcome.DeadlinePassed _ ->
                     rejected(
                             PAYMENT_WINDOW_CLOSED,
                             "The order could be paid until " + order.paymentDueAt(),

@@ -132,9 +132,9 @@ class ReinstatementController {
     }
 
     private void requireOrdering(Order lapsed) {
-        dataLossGate.requireSelling();
+        dataLossGate.requireNoDataLoss();
         if (lapsed.checkout().promoCode() != null) {
-            dataLossGate.requireCoupons();
+            dataLossGate.requireNoCouponDataLoss();
         }
         var customer = lapsed.customerId();
         if (!buyers.findDeleted(List.of(customer)).isEmpty()

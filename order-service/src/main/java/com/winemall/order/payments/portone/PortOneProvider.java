@@ -149,11 +149,11 @@ class PortOneProvider implements PaymentProvider {
     /// Only checks whether the payment was charged. PortOne reserves no money, so there is nothing
     /// to release. If a confirmation is still in progress, its webhook causes another check.
     @Override
-    public Release release(Charge charge) {
+    public VoidResponse voidAuthorization(Charge charge) {
         return switch (find(charge)) {
             case Intent intent ->
-                    intent.money() == Money.CAPTURED ? new AlreadyCaptured() : new Released();
-            case IntentNotFound _ -> new Released();
+                    intent.status() == IntentStatus.CAPTURED ? new AlreadyCaptured() : new Voided();
+            case IntentNotFound _ -> new Voided();
             case Unknown unknown -> unknown;
         };
     }
@@ -234,7 +234,7 @@ class PortOneProvider implements PaymentProvider {
                     if (event.path("type").asString("").equals("PAID")) {
                         return new LedgerEntry(
                                 order,
-                                Money.CAPTURED,
+                                IntentStatus.CAPTURED,
                                 amount,
                                 0,
                                 PortOneResponseMapper.mode(event));
@@ -244,21 +244,21 @@ class PortOneProvider implements PaymentProvider {
                     return switch (find(new Charge(order, amount, 1, null))) {
                         case Intent it -> it.entry(order);
                         case IntentNotFound _ ->
-                                new LedgerEntry(order, Money.NONE, 0, 0, mode.get());
+                                new LedgerEntry(order, IntentStatus.NONE, 0, 0, mode.get());
                         case Unknown(var reason) -> throw new LedgerUnavailableException(reason);
                     };
                 });
     }
 
     @Override
-    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
+    public ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body) {
         if (!signatures.areValid(headers::get, body)) {
             return new BadSignature();
         }
         try {
             var webhook = json.readTree(body);
             return PortOneResponseMapper.orderId(webhook.path("data"))
-                    .<ProviderNotification>map(order ->
+                    .<ProviderWebhook>map(order ->
                             switch (webhook.path("type").asString("")) {
                                 case "Transaction.Paid" ->
                                         new PaymentUpdated(

@@ -5,7 +5,7 @@ import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
@@ -33,11 +33,11 @@ final class PortOneResponseMapper {
 
     /// @return empty if the payment's status does not show yet whether it was charged
     static Optional<Intent> intent(JsonNode payment) {
-        return money(payment)
-                .map(money -> {
+        return intentStatus(payment)
+                .map(intentStatus -> {
                     long total = payment.path("amount").path("total").asLong();
                     return new Intent(
-                            money,
+                            intentStatus,
                             0,
                             payment.path("id").asString(),
                             total,
@@ -48,11 +48,11 @@ final class PortOneResponseMapper {
                 });
     }
 
-    private static Optional<Money> money(JsonNode payment) {
+    private static Optional<IntentStatus> intentStatus(JsonNode payment) {
         return switch (payment.path("status").asString("")) {
-            case "READY", "FAILED", "VIRTUAL_ACCOUNT_ISSUED" -> Optional.of(Money.NONE);
-            case "PAID", "PARTIAL_CANCELLED" -> Optional.of(Money.CAPTURED);
-            case "CANCELLED" -> Optional.of(Money.RETURNED);
+            case "READY", "FAILED", "VIRTUAL_ACCOUNT_ISSUED" -> Optional.of(IntentStatus.NONE);
+            case "PAID", "PARTIAL_CANCELLED" -> Optional.of(IntentStatus.CAPTURED);
+            case "CANCELLED" -> Optional.of(IntentStatus.RETURNED);
             default -> Optional.empty();
         };
     }

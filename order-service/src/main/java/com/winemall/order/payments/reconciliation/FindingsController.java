@@ -19,7 +19,7 @@ class FindingsController implements OrderFindingsApi {
     @RolesAllowed({"ADMIN", "AUDITOR"})
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    public void replace(OrderFindings doubts) {
-        inDoubt.replace(doubts);
+    public void replace(OrderFindings orderFindings) {
+        inDoubt.replace(orderFindings);
     }
 }

@@ -17,7 +17,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
@@ -65,7 +65,7 @@ class LedgerReconciler implements Comparison {
     /// returned, so the later entry is the one that is further along.
     private static final BinaryOperator<LedgerEntry> LATER =
             BinaryOperator.maxBy(
-                    Comparator.comparing(LedgerEntry::money)
+                    Comparator.comparing(LedgerEntry::status)
                             .thenComparingLong(LedgerEntry::refunded));
 
     private final OrderRepository orders;
@@ -232,7 +232,7 @@ class LedgerReconciler implements Comparison {
                         && payment.status() == PaymentStatus.RETURNED
                         && !payment.isOffline()
                         && latest != null
-                        && latest.money() == Money.CAPTURED
+                        && latest.status() == IntentStatus.CAPTURED
                         && latest.amount() - latest.refunded() <= notRefunded;
         return isLeftToRefunds
                 ? Optional.empty()

@@ -3,7 +3,7 @@ package com.winemall.order.payments.reconciliation;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.order.shop.ShippingStop;
+import com.winemall.order.shop.DataLossShippingGate;
 import com.winemall.starter.database.dataloss.DataLoss;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,17 +22,17 @@ class LostPeriodRepository {
     /// no harm if two instances compare the same payments.
     private static final Duration LEASE = Duration.ofMinutes(1);
 
-    private final ShippingStop shippingStop;
+    private final DataLossShippingGate shippingGate;
     private final ReconciliationSettings settings;
     private final JdbcClient jdbc;
     private final Clock clock;
 
     LostPeriodRepository(
-            ShippingStop shippingStop,
+            DataLossShippingGate shippingGate,
             ReconciliationSettings settings,
             JdbcClient jdbc,
             Clock clock) {
-        this.shippingStop = shippingStop;
+        this.shippingGate = shippingGate;
         this.settings = settings;
         this.jdbc = jdbc;
         this.clock = clock;
@@ -42,7 +42,7 @@ class LostPeriodRepository {
     /// yet.
     List<DataLoss> uncompared() {
         var auditedFrom = clock.instant().minus(settings.auditWindow());
-        return shippingStop.ownUnaudited().stream()
+        return shippingGate.unauditedLocalLosses().stream()
                 .filter(it -> it.lostAfter().isBefore(auditedFrom) && !isCompared(it))
                 .toList();
     }

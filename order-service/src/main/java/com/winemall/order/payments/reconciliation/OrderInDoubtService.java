@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.payments.RefundTrigger;
-import com.winemall.order.shop.ShippingStop;
+import com.winemall.order.shop.DataLossShippingGate;
 import java.util.HashSet;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -16,19 +16,19 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 class OrderInDoubtService {
 
-    private final ShippingStop shippingStop;
+    private final DataLossShippingGate shippingGate;
     private final OrderRepository orders;
     private final OrderChangeService orderChanges;
     private final PaymentDifferenceRepository differences;
     private final RefundTrigger refunds;
 
     OrderInDoubtService(
-            ShippingStop shippingStop,
+            DataLossShippingGate shippingGate,
             OrderRepository orders,
             OrderChangeService orderChanges,
             PaymentDifferenceRepository differences,
             RefundTrigger refunds) {
-        this.shippingStop = shippingStop;
+        this.shippingGate = shippingGate;
         this.orders = orders;
         this.orderChanges = orderChanges;
         this.differences = differences;
@@ -45,10 +45,10 @@ class OrderInDoubtService {
     /// Applies the state of the audit. All other orders are released, and their refunds go on. The
     /// holds begin in the same commit in which the stop after a data loss ends. Orders that do not
     /// exist are ignored.
-    public void replace(OrderFindings doubts) {
-        shippingStop.recordAudit(doubts.audited());
-        differences.setAcknowledged(doubts.accepted());
-        Set<OrderId> held = new HashSet<>(doubts.held());
+    public void replace(OrderFindings orderFindings) {
+        shippingGate.recordAudit(orderFindings.audited());
+        differences.setAcknowledged(orderFindings.accepted());
+        Set<OrderId> held = new HashSet<>(orderFindings.held());
         held.addAll(differences.open());
         Set<OrderId> concerned = new HashSet<>(orders.inDoubt());
         concerned.addAll(held);

@@ -12,11 +12,11 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -52,7 +52,7 @@ class OrderRepairController implements OrderRepairApi {
         var intent = intentOf(id);
         return new OrderAndMoney(
                 orderChanges.change(new OrderId(id), it -> describe(it, intent)).orElse(null),
-                intent == null ? 0 : intent.atProvider());
+                intent == null ? 0 : intent.providerBalance());
     }
 
     @RolesAllowed("ADMIN")
@@ -89,16 +89,16 @@ class OrderRepairController implements OrderRepairApi {
     /// A payment needs an order, and an order needs a customer. So nothing is stored about money
     /// whose customer no service knows. The name of the refund keeps it from being made twice.
     private void returnDirectly(OrderId order, @Nullable Intent intent) {
-        if (intent == null || intent.atProvider() == 0) {
+        if (intent == null || intent.providerBalance() == 0) {
             return;
         }
         var charge = new Charge(order, intent.amount(), 1, intent.reference());
-        long left = intent.atProvider();
+        long remaining = intent.providerBalance();
         Object response =
-                intent.money() == Money.AUTHORIZED
-                        ? provider.release(charge)
-                        : provider.refund(charge, new RefundRequest("rest", left, left));
-        if (!(response instanceof Released
+                intent.status() == IntentStatus.AUTHORIZED
+                        ? provider.voidAuthorization(charge)
+                        : provider.refund(charge, new RefundRequest("rest", remaining, remaining));
+        if (!(response instanceof Voided
                 || response instanceof Refunded
                 || response instanceof RefundPending)) {
             throw unavailable(response.toString());

@@ -5,7 +5,7 @@ import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ record PaymentDifference(
         Kind kind,
         @Nullable PaymentStatus status,
         long amount,
-        Money providerStatus,
+        IntentStatus providerStatus,
         long providerAmount,
         @Nullable String reference) {
 
@@ -66,9 +66,9 @@ record PaymentDifference(
         }
         var entry =
                 providerEntry == null || providerEntry.mode().test() != mode.test()
-                        ? new LedgerEntry(orderId, Money.NONE, 0, 0, mode)
+                        ? new LedgerEntry(orderId, IntentStatus.NONE, 0, 0, mode)
                         : providerEntry;
-        boolean hasMoney = entry.money() == Money.AUTHORIZED || entry.money() == Money.CAPTURED;
+        boolean hasMoney = entry.status() == IntentStatus.AUTHORIZED || entry.status() == IntentStatus.CAPTURED;
         if (payment == null) {
             return hasMoney
                     ? Optional.of(difference(Kind.UNKNOWN_HERE, null, entry))
@@ -89,7 +89,7 @@ record PaymentDifference(
                 kind,
                 payment == null ? null : payment.status(),
                 payment == null ? 0 : payment.amount(),
-                entry.money(),
+                entry.status(),
                 entry.amount(),
                 entry.reference());
     }
@@ -97,24 +97,24 @@ record PaymentDifference(
     /// Returns whether both records agree. It allows for steps that the provider has taken and that
     /// this service has not stored yet.
     private static boolean agree(Payment payment, LedgerEntry entry) {
-        var money = entry.money();
+        var intentStatus = entry.status();
         boolean sameAmount = entry.amount() == payment.amount();
         return switch (payment.status()) {
             // The request to the provider is still in progress.
             case AUTHORIZING, RETURNING -> true;
             // An abandoned authorisation may have arrived late; it is released when the order
             // ends.
-            case FAILED -> money == Money.NONE || money == Money.AUTHORIZED;
+            case FAILED -> intentStatus == IntentStatus.NONE || intentStatus == IntentStatus.AUTHORIZED;
             case AUTHORIZED ->
                     sameAmount
-                            && money
+                            && intentStatus
                                     == (payment.capturedAt() == null
-                                            ? Money.AUTHORIZED
-                                            : Money.CAPTURED);
-            case CAPTURING -> sameAmount && money != Money.NONE;
+                                            ? IntentStatus.AUTHORIZED
+                                            : IntentStatus.CAPTURED);
+            case CAPTURING -> sameAmount && intentStatus != IntentStatus.NONE;
             case CAPTURED -> sameAmount && capturedAlike(payment, entry);
             // If nothing was charged, some providers have no intent to close, and report no money.
-            case RETURNED -> money == Money.RETURNED || money == Money.NONE;
+            case RETURNED -> intentStatus == IntentStatus.RETURNED || intentStatus == IntentStatus.NONE;
         };
     }
 
@@ -122,13 +122,13 @@ record PaymentDifference(
     /// because a refund may still be pending. It reports RETURNED once everything is refunded.
     private static boolean capturedAlike(Payment payment, LedgerEntry entry) {
         return entry.refunded() <= payment.refunded()
-                && (entry.money() == Money.CAPTURED
-                        || (entry.money() == Money.RETURNED
+                && (entry.status() == IntentStatus.CAPTURED
+                        || (entry.status() == IntentStatus.RETURNED
                                 && entry.refunded() == payment.amount()));
     }
 
     private static Kind kind(Payment payment, LedgerEntry entry) {
-        return switch (entry.money()) {
+        return switch (entry.status()) {
             case NONE -> Kind.MONEY_MISSING;
             case RETURNED -> Kind.MONEY_RETURNED;
             case AUTHORIZED, CAPTURED ->
@@ -143,7 +143,7 @@ record PaymentDifference(
     }
 
     private static Kind kindOfSameAmount(Payment payment, LedgerEntry entry) {
-        if (entry.money() == Money.AUTHORIZED) {
+        if (entry.status() == IntentStatus.AUTHORIZED) {
             return Kind.MONEY_MISSING;
         }
         return payment.capturedAt() == null ? Kind.MONEY_LEFT : Kind.MONEY_RETURNED;
@@ -156,7 +156,7 @@ record PaymentDifference(
                         ? "no payment"
                         : "a payment of %d that is %s".formatted(amount, status);
         var providerSide =
-                providerStatus == Money.NONE
+                providerStatus == IntentStatus.NONE
                         ? "no money"
                         : "%d as %s".formatted(providerAmount, providerStatus);
         return "%s has %s in the shop, and the provider has %s"

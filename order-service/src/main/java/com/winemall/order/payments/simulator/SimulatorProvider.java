@@ -112,8 +112,8 @@ class SimulatorProvider implements PaymentProvider {
         var response = post(charge, "authorization", charge.key("authorization"), body);
         if (response.isSuccessful()) {
             var reference = charge.orderId().toString();
-            return money(response.body()).orElse(Money.AUTHORIZED) == Money.CAPTURED
-                    ? new Charged(reference)
+            return intentStatus(response.body()).orElse(IntentStatus.AUTHORIZED) == IntentStatus.CAPTURED
+                    ? new AutoCaptured(reference)
                     : new Authorized(reference);
         }
         if (response.isRetryable()) {
@@ -133,10 +133,10 @@ class SimulatorProvider implements PaymentProvider {
     }
 
     @Override
-    public Release release(Charge charge) {
+    public VoidResponse voidAuthorization(Charge charge) {
         var response = post(charge, "void", charge.key("void"), Map.of());
         if (response.isSuccessful()) {
-            return new Released();
+            return new Voided();
         }
         return response.status() == CONFLICT ? new AlreadyCaptured() : response.unknown();
     }
@@ -197,14 +197,14 @@ class SimulatorProvider implements PaymentProvider {
     private LedgerEntry entry(JsonNode intent) {
         return new LedgerEntry(
                 new OrderId(UUID.fromString(intent.path("id").asString())),
-                money(intent).orElseThrow(),
+                intentStatus(intent).orElseThrow(),
                 intent.path("amount").asLong(),
                 intent.path("refunded").asLong(),
                 mode(intent));
     }
 
     @Override
-    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
+    public ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body) {
         if (signatures == null || !signatures.areValid(headers::get, body)) {
             return new BadSignature();
         }
@@ -219,10 +219,10 @@ class SimulatorProvider implements PaymentProvider {
     }
 
     private IntentLookup intent(JsonNode intent) {
-        return money(intent)
-                .<IntentLookup>map(money ->
+        return intentStatus(intent)
+                .<IntentLookup>map(intentStatus ->
                         new Intent(
-                                money,
+                                intentStatus,
                                 intent.path("attempt").asInt(0),
                                 intent.path("id").asString(""),
                                 intent.path("amount").asLong(0),
@@ -258,12 +258,12 @@ class SimulatorProvider implements PaymentProvider {
                                         }));
     }
 
-    private static Optional<Money> money(JsonNode intent) {
+    private static Optional<IntentStatus> intentStatus(JsonNode intent) {
         return switch (intent.path("status").asString("")) {
-            case "REQUIRES_PAYMENT" -> Optional.of(Money.NONE);
-            case "AUTHORIZED" -> Optional.of(Money.AUTHORIZED);
-            case "CAPTURED" -> Optional.of(Money.CAPTURED);
-            case "VOIDED", "REFUNDED" -> Optional.of(Money.RETURNED);
+            case "REQUIRES_PAYMENT" -> Optional.of(IntentStatus.NONE);
+            case "AUTHORIZED" -> Optional.of(IntentStatus.AUTHORIZED);
+            case "CAPTURED" -> Optional.of(IntentStatus.CAPTURED);
+            case "VOIDED", "REFUNDED" -> Optional.of(IntentStatus.RETURNED);
             default -> Optional.empty();
         };
     }

@@ -9,9 +9,9 @@ import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
-import com.winemall.order.orders.core.provider.PaymentProvider.ProviderNotification;
+import com.winemall.order.orders.core.provider.PaymentProvider.ProviderWebhook;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import java.time.Clock;
 import java.util.List;
@@ -48,12 +48,12 @@ final class StripeEventParser {
 
     /// @param aboutIntent the order lookup by PaymentIntent ID, needed because disputes carry no
     ///   order ID
-    static ProviderNotification read(
+    static ProviderWebhook read(
             Map<String, String> headers,
             byte[] body,
             String secret,
             Clock clock,
-            Function<String, ProviderNotification> aboutIntent) {
+            Function<String, ProviderWebhook> aboutIntent) {
         try {
             var text = new String(body, UTF_8);
             var signature = headers.getOrDefault("stripe-signature", "");
@@ -74,7 +74,7 @@ final class StripeEventParser {
                             ? new PaymentToken(object.path("id").asString(""))
                             : null;
             return orderId(object)
-                    .<ProviderNotification>map(order -> new PaymentUpdated(order, approved))
+                    .<ProviderWebhook>map(order -> new PaymentUpdated(order, approved))
                     .orElseGet(Irrelevant::new);
         } catch (SignatureVerificationException _) {
             return new BadSignature();
@@ -88,19 +88,19 @@ final class StripeEventParser {
     ///   undecided
     static Optional<LedgerEntry> entry(String object) {
         var json = JSON.readTree(object);
-        var money =
+        var intentStatus =
                 isCharge(json)
                         ? Optional.of(
-                                json.path("refunded").asBoolean() ? Money.RETURNED : Money.CAPTURED)
-                        : money(json.path("status").asString(""));
-        return orderId(json).flatMap(order -> money.map(it -> entry(order, it, json)));
+                                json.path("refunded").asBoolean() ? IntentStatus.RETURNED : IntentStatus.CAPTURED)
+                        : intentStatus(json.path("status").asString(""));
+        return orderId(json).flatMap(order -> intentStatus.map(it -> entry(order, it, json)));
     }
 
-    private static LedgerEntry entry(OrderId order, Money money, JsonNode object) {
+    private static LedgerEntry entry(OrderId order, IntentStatus intentStatus, JsonNode object) {
         var currency = object.path("currency").asString();
         return new LedgerEntry(
                 order,
-                money,
+                intentStatus,
                 StripeAmounts.fromStripe(object.path("amount").asLong(), currency),
                 StripeAmounts.fromStripe(object.path("amount_refunded").asLong(0), currency),
                 mode(currency, object.path("livemode").asBoolean()),
@@ -117,13 +117,13 @@ final class StripeEventParser {
 
     /// @param status the PaymentIntent status
     /// @return empty if it is not decided yet
-    static Optional<Money> money(String status) {
+    static Optional<IntentStatus> intentStatus(String status) {
         return switch (status) {
             case "requires_payment_method", "requires_confirmation", "requires_action" ->
-                    Optional.of(Money.NONE);
-            case "requires_capture" -> Optional.of(Money.AUTHORIZED);
-            case "succeeded" -> Optional.of(Money.CAPTURED);
-            case "canceled" -> Optional.of(Money.RETURNED);
+                    Optional.of(IntentStatus.NONE);
+            case "requires_capture" -> Optional.of(IntentStatus.AUTHORIZED);
+            case "succeeded" -> Optional.of(IntentStatus.CAPTURED);
+            case "canceled" -> Optional.of(IntentStatus.RETURNED);
             default -> Optional.empty();
         };
     }

@@ -197,7 +197,7 @@ class StripeProvider implements PaymentProvider {
     private static Authorization authorization(PaymentIntent intent) {
         return switch (intent.getStatus()) {
             case "requires_capture" -> new Authorized(intent.getId());
-            case "succeeded" -> new Charged(intent.getId());
+            case "succeeded" -> new AutoCaptured(intent.getId());
             case "requires_action" -> {
                 var redirect = intent.getNextAction().getRedirectToUrl();
                 yield redirect == null
@@ -228,21 +228,21 @@ class StripeProvider implements PaymentProvider {
     }
 
     @Override
-    public Release release(Charge charge) {
+    public VoidResponse voidAuthorization(Charge charge) {
         // A card is authorised only after the PaymentIntent's id is stored, so without an id there
         // is nothing to release.
         if (charge.reference() == null) {
-            return new Released();
+            return new Voided();
         }
         try {
             var intent = cancel(charge.reference());
             return switch (intent.getStatus()) {
-                case "canceled" -> new Released();
+                case "canceled" -> new Voided();
                 case "succeeded" -> new AlreadyCaptured();
                 default -> new Unknown(intent.getStatus());
             };
         } catch (StripeApiClient.CallFailedException e) {
-            return e.isMissing() ? new Released() : new Unknown(e.reason());
+            return e.isMissing() ? new Voided() : new Unknown(e.reason());
         }
     }
 
@@ -364,17 +364,17 @@ class StripeProvider implements PaymentProvider {
     }
 
     @Override
-    public ProviderNotification parseWebhook(Map<String, String> headers, byte[] body) {
+    public ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body) {
         return StripeEventParser.read(headers, body, webhookSecret, clock, this::aboutIntent);
     }
 
-    private ProviderNotification aboutIntent(String id) {
+    private ProviderWebhook aboutIntent(String id) {
         try {
             return retrieve(id)
                     .flatMap(intent ->
                             StripeEventParser.orderId(
                                     intent.getMetadata().getOrDefault(StripeEventParser.ORDER, "")))
-                    .<ProviderNotification>map(order -> new PaymentUpdated(order, null))
+                    .<ProviderWebhook>map(order -> new PaymentUpdated(order, null))
                     .orElseGet(Irrelevant::new);
         } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());

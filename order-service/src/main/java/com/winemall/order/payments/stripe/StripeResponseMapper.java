@@ -6,7 +6,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentLookup;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
@@ -28,13 +28,13 @@ final class StripeResponseMapper {
 
     /// @param intent the PaymentIntent, with its latest charge and that charge's refunds expanded
     static IntentLookup intent(PaymentIntent intent, List<com.stripe.model.Dispute> disputes) {
-        var money = StripeEventParser.money(intent.getStatus()).orElse(null);
-        if (money == null) {
+        var intentStatus = StripeEventParser.intentStatus(intent.getStatus()).orElse(null);
+        if (intentStatus == null) {
             return new Unknown(intent.getStatus());
         }
         // Only a captured payment's charge is read, because Stripe also reports a released
         // authorisation as refunded.
-        var paid = money == Money.CAPTURED ? intent.getLatestChargeObject() : null;
+        var paid = intentStatus == IntentStatus.CAPTURED ? intent.getLatestChargeObject() : null;
         long refunded = paid == null ? 0 : paid.getAmountRefunded();
         Map<String, RefundResponse> refunds = new HashMap<>();
         if (paid != null) {
@@ -47,7 +47,7 @@ final class StripeResponseMapper {
         }
         var currency = intent.getCurrency();
         return new Intent(
-                refunded == intent.getAmount() ? Money.RETURNED : money,
+                refunded == intent.getAmount() ? IntentStatus.RETURNED : intentStatus,
                 0,
                 intent.getId(),
                 StripeAmounts.fromStripe(intent.getAmount(), currency),

@@ -66,7 +66,7 @@ class PaymentController {
     private final PayOrderHandler payHandler;
     private final PaymentProvider provider;
     private final DataLossGate dataLossGate;
-    private final CheckoutGroupCommitter checkouts;
+    private final CheckoutGroupCommitter groupCommitter;
     private final PayerListener payers;
 
     PaymentController(
@@ -77,7 +77,7 @@ class PaymentController {
             PayOrderHandler payHandler,
             PaymentProvider provider,
             DataLossGate dataLossGate,
-            CheckoutGroupCommitter checkouts,
+            CheckoutGroupCommitter groupCommitter,
             PayerListener payers) {
         this.orders = orders;
         this.methods = methods;
@@ -86,7 +86,7 @@ class PaymentController {
         this.payHandler = payHandler;
         this.provider = provider;
         this.dataLossGate = dataLossGate;
-        this.checkouts = checkouts;
+        this.groupCommitter = groupCommitter;
         this.payers = payers;
     }
 
@@ -129,20 +129,20 @@ class PaymentController {
             @Valid @RequestBody(required = false) @Nullable Start body,
             HttpServletRequest request) {
         requireProvider(caller, id);
-        dataLossGate.requireSelling();
+        dataLossGate.requireNoDataLoss();
         var terms = termsVersions.resolve(body == null ? null : body.termsVersion());
         var age = body == null ? null : body.confirmedAge();
         var fulfilment = resolve(body == null ? null : body.fulfilment());
         boolean opensWindow = body != null && Boolean.TRUE.equals(body.opensWindow());
         var checkout =
-                checkouts
+                groupCommitter
                         .change(
                                 new OrderId(id),
                                 caller.id(),
                                 it -> {
                                     var rejection = it.payment().checkOut(fulfilment, terms, age);
                                     if (opensWindow && rejection.isEmpty()) {
-                                        it.payment().windowOpened();
+                                        it.payment().providerPopupOpened();
                                     }
                                     return new CheckedOut(it.order(), rejection.orElse(null));
                                 })
@@ -219,7 +219,7 @@ class PaymentController {
     ResponseEntity<OrderView> pay(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody NewPayment body) {
         requireProvider(caller, id);
-        dataLossGate.requireSelling();
+        dataLossGate.requireNoDataLoss();
         var command =
                 new PayOrder(
                         new OrderId(id),

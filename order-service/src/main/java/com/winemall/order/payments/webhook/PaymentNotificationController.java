@@ -30,11 +30,11 @@ class PaymentNotificationController {
     private static final byte[] NOTHING = {};
 
     private final PaymentProvider provider;
-    private final PaymentNoticeHandler notices;
+    private final PaymentWebhookHandler webhookHandler;
 
-    PaymentNotificationController(PaymentProvider provider, PaymentNoticeHandler notices) {
+    PaymentNotificationController(PaymentProvider provider, PaymentWebhookHandler webhookHandler) {
         this.provider = provider;
-        this.notices = notices;
+        this.webhookHandler = webhookHandler;
     }
 
     /// @param headers the request headers, including the provider's signature
@@ -57,8 +57,8 @@ class PaymentNotificationController {
                 (name, values) -> first.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
         boolean isSettled =
                 switch (provider.parseWebhook(first, body == null ? NOTHING : body)) {
-                    case PaymentUpdated notice -> notices.handle(notice);
-                    case DisputeOpened notice -> notices.handle(notice);
+                    case PaymentUpdated webhook -> webhookHandler.handle(webhook);
+                    case DisputeOpened webhook -> webhookHandler.handle(webhook);
                     case Unknown _ -> false;
                     case Irrelevant _ -> true;
                     case BadSignature _ ->

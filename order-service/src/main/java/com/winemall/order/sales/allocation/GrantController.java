@@ -110,7 +110,7 @@ class GrantController {
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewGrant body) {
         holidays.requireOpen();
-        dataLossGate.requireSelling();
+        dataLossGate.requireNoDataLoss();
         var user =
                 users
                         .withEmails(

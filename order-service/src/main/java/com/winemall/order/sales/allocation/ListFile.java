@@ -100,7 +100,7 @@ final class ListFile {
                 isInOrder
                         ? pasted.stream().map(this::inOrder)
                         : table.allRows().stream().map(it -> mapped(it, table));
-        return Stream.concat(rows, file.stream().filter(ListFile::isTyped).map(this::typed))
+        return Stream.concat(rows, file.stream().filter(ListFile::isTyped).map(this::parseTypedRow))
                 .sorted(Comparator.comparingInt(Row::number))
                 .toList();
     }
@@ -128,7 +128,7 @@ final class ListFile {
                 && TYPED_SEPARATOR.matcher(row.cell(0)).find();
     }
 
-    private Row typed(SpreadsheetReader.Row row) {
+    private Row parseTypedRow(SpreadsheetReader.Row row) {
         var words = List.of(TYPED_SEPARATOR.split(row.cell(0)));
         var numbers = words.stream().filter(COUNT.asMatchPredicate()).toList();
         return new Row(

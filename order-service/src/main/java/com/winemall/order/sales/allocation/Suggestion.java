@@ -22,7 +22,7 @@ final class Suggestion {
                                         i -> -buyers.get(i).spent() / (2.0 * shares[i] + 1))
                                 .thenComparingInt(i -> i));
         IntStream.range(0, shares.length).forEach(next::add);
-        for (int left = units; left > 0 && !next.isEmpty(); left--) {
+        for (int remaining = units; remaining > 0 && !next.isEmpty(); remaining--) {
             int buyer = next.remove();
             shares[buyer]++;
             if (shares[buyer] < most) {

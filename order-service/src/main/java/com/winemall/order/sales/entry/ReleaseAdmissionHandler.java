@@ -231,7 +231,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
                 byCustomer.values().stream()
                         .map(lines -> SaleChangeService.outgoing(closed(lines, now)))
                         .toList());
-        left(admissions);
+        leftWaitlist(admissions);
     }
 
     /// One email covers all waitlists that end together, and then names no wine.
@@ -252,7 +252,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
     }
 
     @Override
-    public void left(List<Admission> admissions) {
+    public void leftWaitlist(List<Admission> admissions) {
         broadcastStatus(
                 admissions.stream().filter(it -> hasOneWine(it.poolId())).toList(),
                 "LEFT",
@@ -260,7 +260,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
     }
 
     @Override
-    public void moved(List<WaitlistPosition> head, Instant at) {
+    public void waitlistMoved(List<WaitlistPosition> head, Instant at) {
         broadcast.publish(
                 head.stream()
                         .filter(it -> hasOneWine(it.poolId()))

@@ -48,12 +48,12 @@ class ProductReplyListener implements PollListener<OrderReply> {
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<OrderReply>> poll) {
+    public List<Outgoing> onPoll(List<Received<OrderReply>> messages) {
         List<AllotmentReply> ofSales = new ArrayList<>();
         List<ExtensionReply> ofOrders = new ArrayList<>();
         List<ShortageChanged> reports = new ArrayList<>();
         List<WinnerNotified> winners = new ArrayList<>();
-        for (var received : poll) {
+        for (var received : messages) {
             switch (received.message()) {
                 case AllotmentReply ofSale -> ofSales.add(ofSale);
                 case ShortageChanged report -> reports.add(report);

@@ -30,13 +30,13 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
     private static final Duration LEASE = Duration.ofSeconds(30);
 
     private final ReviewRepository reviews;
-    private final PaymentSteps.Attempts payments;
+    private final PaymentSteps.StoredPayments payments;
     private final PaymentProvider provider;
     private final OrderChangeService orderChanges;
 
     OrderReviewJob(
             ReviewRepository reviews,
-            PaymentSteps.Attempts payments,
+            PaymentSteps.StoredPayments payments,
             PaymentProvider provider,
             OrderChangeService orderChanges,
             Clock clock) {

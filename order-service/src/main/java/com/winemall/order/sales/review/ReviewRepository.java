@@ -97,7 +97,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     @Override
     public void stored(OrderBatch batch) {
         var orders =
-                batch.visiblyChangedOrders().stream()
+                batch.ordersToNotifyAbout().stream()
                         .filter(it ->
                                 isPaid(it.status())
                                         || isPaid(it.statusBefore())

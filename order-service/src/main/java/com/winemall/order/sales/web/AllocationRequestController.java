@@ -13,7 +13,7 @@ import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.CustomerActionHandler.OwnAllocationRequest;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.HolidayCache;
-import com.winemall.order.shop.OpeningGate;
+import com.winemall.order.shop.ShopOpenGate;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -59,7 +59,7 @@ class AllocationRequestController {
     private final ActionsByKind actions;
     private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
-    private final OpeningGate opening;
+    private final ShopOpenGate shopOpenGate;
     private final IdGenerator ids;
 
     AllocationRequestController(
@@ -70,7 +70,7 @@ class AllocationRequestController {
             ActionsByKind actions,
             HolidayCache holidays,
             DataLossGate dataLossGate,
-            OpeningGate opening,
+            ShopOpenGate shopOpenGate,
             IdGenerator ids) {
         this.requests = requests;
         this.grantHandler = grantHandler;
@@ -79,7 +79,7 @@ class AllocationRequestController {
         this.actions = actions;
         this.holidays = holidays;
         this.dataLossGate = dataLossGate;
-        this.opening = opening;
+        this.shopOpenGate = shopOpenGate;
         this.ids = ids;
     }
 
@@ -138,7 +138,7 @@ class AllocationRequestController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewAllocationRequest body) {
-        opening.requireOpenFor(caller);
+        shopOpenGate.requireOpenFor(caller);
         holidays.requireOpen();
         var sale = SaleFinder.itemOf(saleFinder.offer(id), productId);
         actions.of(sale).request(sale, caller, body.quantity());
@@ -225,7 +225,7 @@ class AllocationRequestController {
             @PathVariable UUID allocationRequestId,
             @Valid @RequestBody NewAllocationRequest body) {
         holidays.requireOpen();
-        dataLossGate.requireSelling();
+        dataLossGate.requireNoDataLoss();
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
             return switch (grantHandler.handle(

@@ -65,14 +65,14 @@ public class EntryWarmUpJob {
     @Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.SECONDS)
     void runIfReleaseIsNear() {
         if (!hasRun) {
-            var soon = clock.instant().plus(AHEAD);
+            var horizon = clock.instant().plus(AHEAD);
             Offer.of(sales.currentReleases()).stream()
                     .filter(offer ->
                             offer.items().stream()
                                     .allMatch(it -> it.status() == SaleStatus.SCHEDULED))
                     .map(Offer::first)
                     .filter(it -> it.isRelease() && it.item().position() == 0)
-                    .filter(it -> it.opensAt().isBefore(soon))
+                    .filter(it -> it.opensAt().isBefore(horizon))
                     .findAny()
                     .ifPresent(this::run);
         }

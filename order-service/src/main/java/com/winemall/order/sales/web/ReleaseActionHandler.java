@@ -60,16 +60,16 @@ class ReleaseActionHandler implements CustomerActionHandler {
     /// Leaves the waitlist, the entry queue or the lottery.
     @Override
     public void leave(Sale release, Caller caller) {
-        requireLeft(admissions.leave(release.id().value(), caller.id().value()));
+        requireLeaveSucceeded(admissions.leave(release.id().value(), caller.id().value()));
     }
 
     @Override
     public void leaveItem(Sale sale, Caller caller) {
         var item = sale.item();
-        requireLeft(admissions.leave(item.offerId().value(), caller.id().value(), item.position()));
+        requireLeaveSucceeded(admissions.leave(item.offerId().value(), caller.id().value(), item.position()));
     }
 
-    private static void requireLeft(LeaveResult result) {
+    private static void requireLeaveSucceeded(LeaveResult result) {
         switch (result) {
             case LEFT -> {}
             case NOT_WAITING ->

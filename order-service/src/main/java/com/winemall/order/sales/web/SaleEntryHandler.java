@@ -19,7 +19,7 @@ import com.winemall.order.sales.web.EntryController.NewEntry;
 import com.winemall.order.sales.web.EntryController.NewEntryItem;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.HolidayCache;
-import com.winemall.order.shop.OpeningGate;
+import com.winemall.order.shop.ShopOpenGate;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
@@ -49,7 +49,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
     private final SaleFinder saleFinder;
     private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
-    private final OpeningGate opening;
+    private final ShopOpenGate shopOpenGate;
     private final EntryResponseMapper responseMapper;
     private final AgeCheck age;
     private final StaffDecisionRepository decisions;
@@ -62,7 +62,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
             SaleFinder saleFinder,
             HolidayCache holidays,
             DataLossGate dataLossGate,
-            OpeningGate opening,
+            ShopOpenGate shopOpenGate,
             EntryResponseMapper responseMapper,
             AgeCheck age,
             StaffDecisionRepository decisions) {
@@ -73,7 +73,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
         this.saleFinder = saleFinder;
         this.holidays = holidays;
         this.dataLossGate = dataLossGate;
-        this.opening = opening;
+        this.shopOpenGate = shopOpenGate;
         this.responseMapper = responseMapper;
         this.age = age;
         this.decisions = decisions;
@@ -120,9 +120,9 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
         }
         age.requireForOrdering(caller);
         caller.requireConfirmedEmail();
-        opening.requireOpenFor(caller);
+        shopOpenGate.requireOpenFor(caller);
         holidays.requireOpen();
-        dataLossGate.requireSelling();
+        dataLossGate.requireNoDataLoss();
         var offer = saleFinder.offer(saleId);
         if (caller.isStaff() && offer.first().isBallot()) {
             throw new ProblemException(

@@ -187,7 +187,7 @@ class SaleLookupController implements SaleLookupApi {
         return sale.isRelease()
                 && !sale.isOver(now)
                 && !now.isBefore(sale.opensAt())
-                && sale.tierSchedule().keptAt(now) == 0;
+                && sale.tierSchedule().holdbackUnitsAt(now) == 0;
     }
 
     /// The first tier opens with the release, which an operator may have opened earlier than

@@ -236,7 +236,7 @@ record SaleView(
                 null,
                 null,
                 null,
-                Math.max(0, free(release, pool) - release.tierSchedule().keptAt(now)),
+                Math.max(0, free(release, pool) - release.tierSchedule().holdbackUnitsAt(now)),
                 pool.waiting(),
                 pool.held(),
                 lotteryHash,
@@ -260,7 +260,7 @@ record SaleView(
         if (now.isBefore(release.opensAt())) {
             return Status.SCHEDULED;
         }
-        return pool.soldOut() || free(release, pool) <= release.tierSchedule().keptAt(now)
+        return pool.soldOut() || free(release, pool) <= release.tierSchedule().holdbackUnitsAt(now)
                 ? Status.SOLD_OUT
                 : Status.OPEN;
     }

@@ -173,11 +173,11 @@ public class SaleViewAssembler {
                             SaleProblem.ALREADY_ENTERED,
                             "You have taken your whole share, or have an unpaid order of it",
                             Map.of("orderId", orderId));
-            case SaleRejection.MoreThanTheShare(var wine, var left) ->
+            case SaleRejection.MoreThanTheShare(var wine, var remaining) ->
                     ProblemException.invalid(
                             "quantity",
                             "must be at most "
-                                    + left
+                                    + remaining
                                     + (wine.equals(sale.plan().productId())
                                             ? ""
                                             : " for the wine " + wine));

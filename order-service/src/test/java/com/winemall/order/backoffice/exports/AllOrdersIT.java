@@ -147,9 +147,9 @@ class AllOrdersIT {
         var second = place(kim);
         place(kim);
 
-        var rest = kim.get("/api/orders?size=1&after=" + second);
+        var nextPage = kim.get("/api/orders?size=1&after=" + second);
 
-        assertThat(ids(rest)).containsExactly(first);
+        assertThat(ids(nextPage)).containsExactly(first);
     }
 
     @Test

@@ -153,7 +153,7 @@ class SpreadsheetsIT {
     }
 
     @Test
-    void a_month_that_is_over_stays_as_it_was_when_a_refund_comes_back() throws IOException {
+    void a_month_that_is_over_stays_as_it_was_when_a_refund_fails_later() throws IOException {
         var order = shop.delivered();
         var refund = shop.refund(order, 5_000).text("id");
         shop.awaitRefunds(order, "REFUNDED");
@@ -449,13 +449,13 @@ class SpreadsheetsIT {
 
     private static List<List<String>> sheet(TestResponse response, String name) throws IOException {
         var file = response.expect(200).response().body();
-        var shown = new DataFormatter(Locale.US);
+        var formatter = new DataFormatter(Locale.US);
         List<List<String>> rows = new ArrayList<>();
         try (var workbook = new XSSFWorkbook(new ByteArrayInputStream(file))) {
             for (var row : workbook.getSheet(name)) {
                 List<String> cells = new ArrayList<>();
                 for (int column = 0; column < row.getLastCellNum(); column++) {
-                    cells.add(shown.formatCellValue(row.getCell(column)));
+                    cells.add(formatter.formatCellValue(row.getCell(column)));
                 }
                 rows.add(cells);
             }

@@ -118,7 +118,7 @@ class PaidOrderTest {
     }
 
     @Test
-    void a_refund_that_comes_back_and_is_paid_by_staff_counts_once() {
+    void a_refund_that_fails_later_and_is_paid_by_staff_counts_once() {
         adjusted(200, bill(0, a(1, 0), b(1, 0)), bill(0, a(1, 0), b(0, 0)));
         returned(Kind.REFUND, 200);
         returned(Kind.REFUND, -200);

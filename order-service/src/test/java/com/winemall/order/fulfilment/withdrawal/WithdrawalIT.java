@@ -239,7 +239,7 @@ class WithdrawalIT {
     }
 
     @Test
-    void wine_is_returned_before_staff_record_its_delivery_and_is_then_not_on_its_way() {
+    void wine_is_returned_before_staff_record_its_delivery_and_is_then_not_in_transit() {
         var order = shop.paid();
         shop.admin.post(order, "shipment", Shop.PARCEL);
         var list = "/api/orders?scope=all&status=SHIPPING&q=" + order + "&refunded=";

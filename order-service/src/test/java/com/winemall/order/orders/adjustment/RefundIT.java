@@ -32,7 +32,7 @@ class RefundIT {
     }
 
     @AfterEach
-    void bring_the_provider_back() {
+    void restore_the_provider() {
         provider.down(false);
     }
 

@@ -30,7 +30,7 @@ class ChangedOrdersIT {
     private static final String CHANGES = "/api/orders/changes?cursor=";
 
     @AutoClose private final Shop shop;
-    private final Client program;
+    private final Client integration;
     private final JdbcClient jdbc;
     private final Map<String, JsonNode> copy = new HashMap<>();
     private String cursor = "";
@@ -38,7 +38,7 @@ class ChangedOrdersIT {
     ChangedOrdersIT(JdbcClient jdbc, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.shop = new Shop(port);
-        this.program = Client.newPerson(port, id -> TestTokens.apiKey(id, "CELLAR", "SUPPORT"));
+        this.integration = Client.newPerson(port, id -> TestTokens.apiKey(id, "CELLAR", "SUPPORT"));
     }
 
     @BeforeEach
@@ -100,8 +100,8 @@ class ChangedOrdersIT {
             jdbc.sql("select record_data_loss()").query().singleRow();
             awaitAsTimePasses().until(() -> dataLosses.open().isPresent());
 
-            program.get(CHANGES + cursor).assertProblem(410, "CURSOR_INVALIDATED");
-            program.get(CHANGES + program.get(CHANGES).text("cursor")).expect(200);
+            integration.get(CHANGES + cursor).assertProblem(410, "CURSOR_INVALIDATED");
+            integration.get(CHANGES + integration.get(CHANGES).text("cursor")).expect(200);
         } finally {
             jdbc.sql("delete from database_data_loss").update();
             awaitAsTimePasses().until(() -> dataLosses.open().isEmpty());
@@ -110,16 +110,16 @@ class ChangedOrdersIT {
 
     @Test
     void a_malformed_cursor_and_too_large_a_size_are_rejected() {
-        assertThat(program.get(CHANGES + "yesterday").invalidField()).isEqualTo("cursor");
-        program.get(CHANGES + "&size=101").expect(400);
+        assertThat(integration.get(CHANGES + "yesterday").invalidField()).isEqualTo("cursor");
+        integration.get(CHANGES + "&size=101").expect(400);
     }
 
     @Test
     void the_history_of_an_order_names_the_key_that_has_changed_it() {
         var order = shop.paid();
 
-        program.post(order, "shipment", Shop.PARCEL).expect(200);
-        program.post(order, "refunds", Shop.refundOf(1_000)).expect(201);
+        integration.post(order, "shipment", Shop.PARCEL).expect(200);
+        integration.post(order, "refunds", Shop.refundOf(1_000)).expect(201);
 
         var actions = shop.admin.get("/api/orders/" + order + "/actions").body();
         assertThat(actions.findValuesAsString("by")).containsOnly("Till (API)");
@@ -129,7 +129,7 @@ class ChangedOrdersIT {
 
     @Test
     void a_key_cannot_place_an_order_of_its_own() {
-        program.order(Shop.BAROLO, 1).assertProblem(403, "FORBIDDEN");
+        integration.order(Shop.BAROLO, 1).assertProblem(403, "FORBIDDEN");
     }
 
     /// Changes a row without touching its order.
@@ -150,7 +150,7 @@ class ChangedOrdersIT {
     private void read(int size) {
         TestResponse response;
         do {
-            response = program.get(CHANGES + cursor + "&size=" + size).expect(200);
+            response = integration.get(CHANGES + cursor + "&size=" + size).expect(200);
             response.at("changes").forEach(it -> copy.put(it.at("/order/id").asString(), it));
             cursor = response.text("cursor");
         } while (response.at("hasMore").asBoolean());

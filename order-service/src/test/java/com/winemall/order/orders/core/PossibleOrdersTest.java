@@ -277,7 +277,7 @@ class PossibleOrdersTest {
         if (order.status() == OrderStatus.NOTPAYED) {
             return List.of(canceled(version, CancelReason.SOLD_AT_POS));
         }
-        if (!order.status().isUndecided()) {
+        if (!order.status().awaitsSagaOutcome()) {
             return List.of();
         }
         var lines =
@@ -337,7 +337,7 @@ class PossibleOrdersTest {
             case RETURNING ->
                     List.of(
                             payment.capturedAt() == null
-                                    ? new PaymentProvider.Released()
+                                    ? new PaymentProvider.Voided()
                                     : new PaymentProvider.RefundDue(payment.refundableAmount()));
             default -> List.of();
         };

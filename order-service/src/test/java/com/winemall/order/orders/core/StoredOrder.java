@@ -343,7 +343,7 @@ public final class StoredOrder {
     }
 
     public StoredOrder paying() {
-        if (order.status().isUndecided()) {
+        if (order.status().awaitsSagaOutcome()) {
             paymentRequested();
         }
         return then(it -> assertThat(it.payment().start(CARD)).isPresent());
@@ -435,7 +435,7 @@ public final class StoredOrder {
                                 batch.changedRefunds(),
                                 batch.changedDisputes(),
                                 batch.changedWithdrawals(),
-                                batch.returnedMoney(),
+                                batch.refundLedgerEntries(),
                                 batch.events()))
                 .allMatch(List::isEmpty);
     }

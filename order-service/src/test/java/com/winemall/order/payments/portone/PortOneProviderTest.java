@@ -18,7 +18,7 @@ import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
-import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeOpened;
@@ -27,13 +27,13 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
@@ -88,9 +88,9 @@ class PortOneProviderTest {
 
     @Test
     void the_page_gets_the_parameters_of_the_window() {
-        var begun = provider.begin(CHARGE, URI.create("https://shop.example/orders/" + ORDER));
+        var started = provider.begin(CHARGE, URI.create("https://shop.example/orders/" + ORDER));
 
-        assertThat(begun)
+        assertThat(started)
                 .isEqualTo(
                         new PaymentPage(
                                 URI.create("/pay/" + ORDER),
@@ -114,7 +114,7 @@ class PortOneProviderTest {
         portOne.respond(CONFIRM, 200, PortOneResponses.confirmed());
         portOne.respond(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
 
-        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new Charged(ID));
+        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new AutoCaptured(ID));
 
         var request = portOne.requests().getFirst();
         var body = read(ConfirmPaymentBody.Companion.serializer(), request.body());
@@ -152,7 +152,7 @@ class PortOneProviderTest {
         portOne.respond(CONFIRM, 409, rejectedConfirmation("ALREADY_PAID"));
         portOne.respond(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
 
-        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new Charged(ID));
+        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new AutoCaptured(ID));
     }
 
     @Test
@@ -167,8 +167,8 @@ class PortOneProviderTest {
     @Test
     void a_lost_response_is_unknown_and_so_is_a_request_in_progress() {
         portOne.neverRespond(CONFIRM);
-        var impatient = provider("store-1", Duration.ofSeconds(1));
-        assertThat(impatient.authorize(CHARGE, TOKEN)).isInstanceOf(Unknown.class);
+        var withShortTimeout = provider("store-1", Duration.ofSeconds(1));
+        assertThat(withShortTimeout.authorize(CHARGE, TOKEN)).isInstanceOf(Unknown.class);
         assertThat(portOne.requests()).hasSize(1);
 
         portOne.respond(CANCEL, 409, "{\"type\": \"IDEMPOTENCY_OUTSTANDING_REQUEST\"}");
@@ -203,9 +203,9 @@ class PortOneProviderTest {
         portOne.respond(PAYMENT, 200, payment("READY", 55_000, 0, ""));
         portOne.respond(PAYMENT, 404, rejectedConfirmation("PAYMENT_NOT_FOUND"));
 
-        assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
-        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
-        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
+        assertThat(provider.voidAuthorization(CHARGE)).isEqualTo(new AlreadyCaptured());
+        assertThat(provider.voidAuthorization(CHARGE)).isEqualTo(new Voided());
+        assertThat(provider.voidAuthorization(CHARGE)).isEqualTo(new Voided());
     }
 
     @ParameterizedTest
@@ -240,7 +240,7 @@ class PortOneProviderTest {
 
         assertThat(provider.authorize(CHARGE, new PaymentToken(ID)))
                 .isEqualTo(new Declined("nothing was paid"));
-        assertThat(provider.authorize(CHARGE, new PaymentToken(ID))).isEqualTo(new Charged(ID));
+        assertThat(provider.authorize(CHARGE, new PaymentToken(ID))).isEqualTo(new AutoCaptured(ID));
 
         assertThat(portOne.requests())
                 .extracting(ScriptedServer.Request::line)
@@ -300,13 +300,13 @@ class PortOneProviderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UNRESOLVED", "RESOLVED"})
-    void a_dispute_has_no_deadline_and_no_winner(String theirs) throws Exception {
+    void a_dispute_has_no_deadline_and_no_winner(String portOneStatus) throws Exception {
         var webhook =
                 "{\"type\": \"Transaction.DisputeCreated\", \"data\": {\"paymentId\": \"%s\"}}"
                         .formatted(ID);
         assertThat(provider.parseWebhook(signed(webhook), webhook.getBytes(UTF_8)))
                 .isEqualTo(new DisputeOpened(ORDER));
-        portOne.respond(PAYMENT, 200, PortOneResponses.disputed(theirs));
+        portOne.respond(PAYMENT, 200, PortOneResponses.disputed(portOneStatus));
         var openedAt = Instant.parse("2026-12-21T09:00:00Z");
 
         assertThat(((Intent) provider.find(CHARGE)).disputes())
@@ -323,14 +323,14 @@ class PortOneProviderTest {
         "PARTIAL_CANCELLED, CAPTURED, 5000",
         "CANCELLED, RETURNED, 55000"
     })
-    void a_payment_shows_where_its_money_is(String status, Money money, long refunded) {
+    void a_payment_shows_where_its_money_is(String status, IntentStatus intentStatus, long refunded) {
         portOne.respond(PAYMENT, 200, payment(status, 55_000, refunded, ""));
 
         assertThat(provider.find(CHARGE))
                 .isInstanceOfSatisfying(
                         Intent.class,
                         intent -> {
-                            assertThat(intent.money()).isEqualTo(money);
+                            assertThat(intent.status()).isEqualTo(intentStatus);
                             assertThat(intent.amount()).isEqualTo(55_000);
                             assertThat(intent.refunded()).isEqualTo(refunded);
                         });
@@ -363,8 +363,8 @@ class PortOneProviderTest {
         assertThat(page.entries())
                 .containsExactly(
                         new LedgerEntry(
-                                new OrderId(new UUID(0, 2)), Money.CAPTURED, 30_000, 0, WON),
-                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 5_000, WON));
+                                new OrderId(new UUID(0, 2)), IntentStatus.CAPTURED, 30_000, 0, WON),
+                        new LedgerEntry(ORDER, IntentStatus.CAPTURED, 55_000, 5_000, WON));
         var query = String.valueOf(portOne.requests().getFirst().query());
         var body =
                 read(
@@ -386,7 +386,7 @@ class PortOneProviderTest {
                         .formatted(ID);
         var headers = signed(body);
 
-        var theirs =
+        var officialWebhook =
                 new WebhookVerifier(KEY)
                         .verify(
                                 body,
@@ -394,7 +394,7 @@ class PortOneProviderTest {
                                 headers.get("webhook-signature"),
                                 headers.get("webhook-timestamp"));
 
-        assertThat(theirs).isInstanceOf(WebhookTransactionPaid.class);
+        assertThat(officialWebhook).isInstanceOf(WebhookTransactionPaid.class);
         assertThat(provider.parseWebhook(headers, body.getBytes(UTF_8)))
                 .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken(ID)));
         assertThat(provider.parseWebhook(headers, "{}".getBytes(UTF_8)))

@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.payments.reconciliation.PaymentDifference.Kind;
 import java.time.Instant;
 import java.util.Optional;
@@ -48,15 +48,15 @@ class PaymentDifferenceTest {
         "RETURNED,    0, CAPTURED,   100, 0,   MONEY_LEFT"
     })
     void what_differs_is_named(
-            PaymentStatus ours,
-            long refundedHere,
-            Money theirs,
+            PaymentStatus shopStatus,
+            long refundedInShop,
+            IntentStatus providerMoney,
             long amount,
-            long refundedThere,
+            long refundedAtProvider,
             String kind) {
-        var captured = ours == PaymentStatus.CAPTURED ? AT : null;
-        var payment = payment(ours, refundedHere, captured);
-        var entry = new LedgerEntry(ORDER, theirs, amount, refundedThere, WON);
+        var captured = shopStatus == PaymentStatus.CAPTURED ? AT : null;
+        var payment = payment(shopStatus, refundedInShop, captured);
+        var entry = new LedgerEntry(ORDER, providerMoney, amount, refundedAtProvider, WON);
 
         var difference = difference(payment, entry);
 
@@ -67,15 +67,15 @@ class PaymentDifferenceTest {
     void money_charged_at_once_is_right_before_the_stock_is_committed() {
         var charged = payment(PaymentStatus.AUTHORIZED, 0, AT);
 
-        assertThat(difference(charged, entry(Money.CAPTURED, WON))).isEmpty();
+        assertThat(difference(charged, entry(IntentStatus.CAPTURED, WON))).isEmpty();
     }
 
     @Test
     void a_payment_that_only_one_side_knows_differs_if_there_is_money() {
-        var entry = entry(Money.CAPTURED, WON);
+        var entry = entry(IntentStatus.CAPTURED, WON);
 
         assertThat(difference(null, entry).orElseThrow().kind()).isEqualTo(Kind.UNKNOWN_HERE);
-        assertThat(difference(null, entry(Money.RETURNED, WON))).isEmpty();
+        assertThat(difference(null, entry(IntentStatus.RETURNED, WON))).isEmpty();
         assertThat(difference(payment(PaymentStatus.CAPTURED, 0, AT), null))
                 .map(PaymentDifference::kind)
                 .contains(Kind.MONEY_MISSING);
@@ -85,7 +85,7 @@ class PaymentDifferenceTest {
     @CsvSource({"EUR, false, CURRENCY_DIFFERS", "KRW, true, MONEY_MISSING"})
     void the_same_number_in_another_currency_or_as_a_test_is_not_the_same_money(
             String currency, boolean test, Kind kind) {
-        var entry = entry(Money.CAPTURED, new PaymentMode(currency, test));
+        var entry = entry(IntentStatus.CAPTURED, new PaymentMode(currency, test));
 
         assertThat(difference(payment(PaymentStatus.CAPTURED, 0, AT), entry))
                 .map(PaymentDifference::kind)
@@ -94,7 +94,7 @@ class PaymentDifferenceTest {
 
     @Test
     void test_payments_in_the_ledger_of_a_live_shop_are_left_out() {
-        var entry = entry(Money.CAPTURED, new PaymentMode("KRW", true));
+        var entry = entry(IntentStatus.CAPTURED, new PaymentMode("KRW", true));
 
         assertThat(difference(null, entry)).isEmpty();
     }
@@ -104,17 +104,17 @@ class PaymentDifferenceTest {
         var offline = payment(PaymentStatus.CAPTURED, 0, AT, PaymentMethod.TRANSFER);
 
         assertThat(difference(offline, null)).isEmpty();
-        assertThat(difference(offline, entry(Money.CAPTURED, WON)))
+        assertThat(difference(offline, entry(IntentStatus.CAPTURED, WON)))
                 .map(PaymentDifference::kind)
                 .contains(Kind.UNKNOWN_HERE);
     }
 
-    private static Optional<PaymentDifference> difference(Payment ours, LedgerEntry theirs) {
-        return PaymentDifference.between(ORDER, ours, theirs, WON);
+    private static Optional<PaymentDifference> difference(Payment shopPayment, LedgerEntry providerEntry) {
+        return PaymentDifference.between(ORDER, shopPayment, providerEntry, WON);
     }
 
-    private static LedgerEntry entry(Money money, PaymentMode mode) {
-        return new LedgerEntry(ORDER, money, 100, 0, mode);
+    private static LedgerEntry entry(IntentStatus intentStatus, PaymentMode mode) {
+        return new LedgerEntry(ORDER, intentStatus, 100, 0, mode);
     }
 
     private static Payment payment(

@@ -13,14 +13,14 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
@@ -29,7 +29,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
@@ -66,7 +66,7 @@ class SimulatorProviderTest {
     private static final String CAPTURE = "POST " + INTENT + "/capture";
     private static final String VOID = "POST " + INTENT + "/void";
     private static final String REFUND = "POST " + INTENT + "/refund";
-    private static final String LOOK = "GET " + INTENT;
+    private static final String LOOKUP = "GET " + INTENT;
     private static final String CHANGES = "GET /payment-changes";
 
     @AutoClose private final ScriptedServer simulator = new ScriptedServer();
@@ -81,7 +81,7 @@ class SimulatorProviderTest {
 
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized(ORDER.toString()));
         assertThat(provider.capture(CHARGE)).isEqualTo(new Captured());
-        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
+        assertThat(provider.voidAuthorization(CHARGE)).isEqualTo(new Voided());
         assertThat(provider.refund(CHARGE, PART)).isEqualTo(new Refunded());
 
         var requests = simulator.requests();
@@ -114,7 +114,7 @@ class SimulatorProviderTest {
     void a_provider_that_charges_at_once_says_so() {
         stubAllPosts(200, "{\"status\":\"CAPTURED\"}");
 
-        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Charged(ORDER.toString()));
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new AutoCaptured(ORDER.toString()));
     }
 
     @ParameterizedTest
@@ -125,8 +125,8 @@ class SimulatorProviderTest {
         "400, INVALID_REQUEST",
         "422, AMOUNT_MISMATCH"
     })
-    void a_card_is_declined_for_a_reason(int answered, String code) {
-        stubAllPosts(answered, "{\"code\":\"" + code + "\"}");
+    void a_card_is_declined_for_a_reason(int httpStatus, String code) {
+        stubAllPosts(httpStatus, "{\"code\":\"" + code + "\"}");
 
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Declined(code));
     }
@@ -136,7 +136,7 @@ class SimulatorProviderTest {
         stubAllPosts(409, "{\"code\":\"NO\"}");
 
         assertThat(provider.capture(CHARGE)).isEqualTo(new CaptureRejected("NO"));
-        assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
+        assertThat(provider.voidAuthorization(CHARGE)).isEqualTo(new AlreadyCaptured());
         assertThat(provider.refund(CHARGE, PART)).isEqualTo(new RefundRejected("NO"));
     }
 
@@ -200,25 +200,25 @@ class SimulatorProviderTest {
         "VOIDED, RETURNED",
         "REFUNDED, RETURNED"
     })
-    void the_state_of_an_intent_is_read(String answered, Money money) {
+    void the_state_of_an_intent_is_read(String intentStatus, IntentStatus expected) {
         simulator.respond(
-                LOOK,
+                LOOKUP,
                 200,
                 """
                 {"id":"%s","status":"%s","attempt":2,"amount":55000,"refunded":10}
                 """
-                        .formatted(ORDER, answered));
+                        .formatted(ORDER, intentStatus));
 
         assertThat(provider.find(CHARGE))
                 .isEqualTo(
                         new Intent(
-                                money, 2, ORDER.toString(), 55_000, 10, WON, Map.of(), List.of()));
+                                expected, 2, ORDER.toString(), 55_000, 10, WON, Map.of(), List.of()));
     }
 
     @Test
     void an_unknown_intent_is_not_a_failure() {
-        simulator.respond(LOOK, 404, "{\"code\":\"NOT_FOUND\"}");
-        simulator.respond(LOOK, 200, "{\"status\":\"WHATEVER\"}");
+        simulator.respond(LOOKUP, 404, "{\"code\":\"NOT_FOUND\"}");
+        simulator.respond(LOOKUP, 200, "{\"status\":\"WHATEVER\"}");
 
         assertThat(provider.find(CHARGE)).isEqualTo(new IntentNotFound());
         assertThat(provider.find(CHARGE)).isInstanceOf(Unknown.class);
@@ -249,9 +249,9 @@ class SimulatorProviderTest {
     void a_payment_begins_at_the_providers_page() {
         simulator.respond("POST /payment-sessions", 200, "{\"url\":\"http://pay.test/pay/pay_1\"}");
 
-        var begun = provider.begin(CHARGE, URI.create("http://shop.test/orders/1"));
+        var started = provider.begin(CHARGE, URI.create("http://shop.test/orders/1"));
 
-        assertThat(begun)
+        assertThat(started)
                 .isEqualTo(new PaymentPage(URI.create("http://pay.test/pay/pay_1"), Map.of()));
         assertThat(simulator.requests().getFirst().body())
                 .contains("\"amount\":55000", "\"returnTo\":\"http://shop.test/orders/1\"");
@@ -274,7 +274,7 @@ class SimulatorProviderTest {
         assertThat(page)
                 .isEqualTo(
                         new LedgerPage(
-                                List.of(new LedgerEntry(ORDER, Money.CAPTURED, 100, 10, WON)),
+                                List.of(new LedgerEntry(ORDER, IntentStatus.CAPTURED, 100, 10, WON)),
                                 "a b"));
         assertThat(simulator.requests().getFirst().query())
                 .isEqualTo("from=2026-12-01T00:00:00Z&until=2026-12-01T00:10:00Z&cursor=");

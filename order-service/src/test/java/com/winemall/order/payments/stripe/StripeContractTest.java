@@ -20,12 +20,12 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
 import com.winemall.settings.InitialSettings;
@@ -71,12 +71,12 @@ class StripeContractTest {
         var charge = open(1, null);
 
         assertThat(pay(charge, ACCEPTED_CARD)).isEqualTo(new Authorized(charge.reference()));
-        assertMoney(charge, Money.AUTHORIZED, 0);
+        assertMoney(charge, IntentStatus.AUTHORIZED, 0);
 
         assertThat(stripe.capture(charge)).isEqualTo(new Captured());
         assertThat(stripe.capture(charge)).isEqualTo(new Captured());
-        assertThat(stripe.release(charge)).isEqualTo(new AlreadyCaptured());
-        assertMoney(charge, Money.CAPTURED, 0);
+        assertThat(stripe.voidAuthorization(charge)).isEqualTo(new AlreadyCaptured());
+        assertMoney(charge, IntentStatus.CAPTURED, 0);
     }
 
     @Test
@@ -89,11 +89,11 @@ class StripeContractTest {
         assertThat(stripe.refund(charge, first)).isEqualTo(new Refunded());
         assertThat(stripe.refund(charge, new RefundRequest("excess", 3_001, 3_000)))
                 .isInstanceOf(RefundRejected.class);
-        assertMoney(charge, Money.CAPTURED, 2_000);
+        assertMoney(charge, IntentStatus.CAPTURED, 2_000);
 
         assertThat(stripe.refund(charge, new RefundRequest("rest", 3_000, 3_000)))
                 .isEqualTo(new Refunded());
-        assertMoney(charge, Money.RETURNED, TOTAL);
+        assertMoney(charge, IntentStatus.RETURNED, TOTAL);
         assertThat(find(charge).refunds()).containsOnlyKeys("first", "rest");
     }
 
@@ -113,11 +113,11 @@ class StripeContractTest {
     void a_cancelled_authorisation_cannot_be_captured() {
         var charge = authorised();
 
-        assertThat(stripe.release(charge)).isEqualTo(new Released());
-        assertThat(stripe.release(charge)).isEqualTo(new Released());
+        assertThat(stripe.voidAuthorization(charge)).isEqualTo(new Voided());
+        assertThat(stripe.voidAuthorization(charge)).isEqualTo(new Voided());
 
         assertThat(stripe.capture(charge)).isInstanceOf(CaptureRejected.class);
-        assertMoney(charge, Money.RETURNED, 0);
+        assertMoney(charge, IntentStatus.RETURNED, 0);
     }
 
     @Test
@@ -141,16 +141,16 @@ class StripeContractTest {
     }
 
     private void assertAnotherCardPays(Charge unpaid) {
-        assertMoney(unpaid, Money.NONE, 0);
+        assertMoney(unpaid, IntentStatus.NONE, 0);
         var next = open(2, unpaid.reference());
 
         assertThat(pay(next, ACCEPTED_CARD)).isEqualTo(new Authorized(unpaid.reference()));
-        assertThat(stripe.release(next)).isEqualTo(new Released());
+        assertThat(stripe.voidAuthorization(next)).isEqualTo(new Voided());
     }
 
-    private void assertMoney(Charge charge, Money money, long refunded) {
+    private void assertMoney(Charge charge, IntentStatus intentStatus, long refunded) {
         assertThat(find(charge).entry(order))
-                .isEqualTo(new LedgerEntry(order, money, TOTAL, refunded, MODE));
+                .isEqualTo(new LedgerEntry(order, intentStatus, TOTAL, refunded, MODE));
     }
 
     private Charge authorised() {

@@ -23,13 +23,13 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
@@ -67,7 +67,7 @@ class StripeProviderTest {
     private static final RefundRequest PART = new RefundRequest("r-1", 5_000, 55_000);
 
     private static final String CREATE = "POST /v1/payment_intents";
-    private static final String LOOK = "GET /v1/payment_intents/pi_1";
+    private static final String LOOKUP = "GET /v1/payment_intents/pi_1";
     private static final String CONFIRM = "POST /v1/payment_intents/pi_1/confirm";
     private static final String CAPTURE = "POST /v1/payment_intents/pi_1/capture";
     private static final String CANCEL = "POST /v1/payment_intents/pi_1/cancel";
@@ -116,7 +116,7 @@ class StripeProviderTest {
                         "next_action": {"type": "redirect_to_url", "redirect_to_url":
                           {"url": "https://hooks.stripe.com/3d", "return_url": "https://shop"}},\
                         """));
-        stripe.respond(LOOK, 200, intent("requires_capture", ""));
+        stripe.respond(LOOKUP, 200, intent("requires_capture", ""));
 
         assertThat(provider.authorize(CHARGE, CARD))
                 .isEqualTo(new ActionRequired(URI.create("https://hooks.stripe.com/3d")));
@@ -126,7 +126,7 @@ class StripeProviderTest {
         // The browser comes back with the payment's own id.
         assertThat(provider.authorize(CHARGE, new PaymentToken("pi_1")))
                 .isEqualTo(new Authorized("pi_1"));
-        assertThat(stripe.requests().getLast().line()).isEqualTo(LOOK);
+        assertThat(stripe.requests().getLast().line()).isEqualTo(LOOKUP);
     }
 
     @Test
@@ -174,8 +174,8 @@ class StripeProviderTest {
     @Test
     void a_lost_response_is_unknown() {
         stripe.neverRespond(CONFIRM);
-        var impatient = provider("pk_live_1", Duration.ofMillis(300));
-        assertThat(impatient.authorize(CHARGE, CARD)).isInstanceOf(Unknown.class);
+        var withShortTimeout = provider("pk_live_1", Duration.ofMillis(300));
+        assertThat(withShortTimeout.authorize(CHARGE, CARD)).isInstanceOf(Unknown.class);
 
         stripe.respond(CAPTURE, 500, "{\"error\": {\"type\": \"api_error\"}}");
         assertThat(provider.capture(CHARGE)).isInstanceOf(Unknown.class);
@@ -217,8 +217,8 @@ class StripeProviderTest {
         stripe.respond(
                 CANCEL, 400, error("payment_intent_unexpected_state", intent("succeeded", "")));
 
-        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
-        assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
+        assertThat(provider.voidAuthorization(CHARGE)).isEqualTo(new Voided());
+        assertThat(provider.voidAuthorization(CHARGE)).isEqualTo(new AlreadyCaptured());
     }
 
     /// The examples of https://docs.stripe.com/currencies: 10 USD, 500 JPY, 5 ISK, 5 UGX, 10.45
@@ -233,26 +233,26 @@ class StripeProviderTest {
         "HUF, 1045, 1045"
     })
     void page_charge_and_ledger_count_the_shops_currency_as_stripe_does(
-            String currency, long ours, long theirs) {
+            String currency, long shopAmount, long stripeAmount) {
         var mode = new PaymentMode(currency, false);
         var abroad = provider("pk_live_1", mode);
-        var charge = new Charge(ORDER, ours, 1, null);
+        var charge = new Charge(ORDER, shopAmount, 1, null);
         var code = currency.toLowerCase(Locale.ROOT);
         stripe.respond(
-                LOOK,
+                LOOKUP,
                 200,
-                intent("requires_capture", "").replace("55000", "" + theirs).replace("krw", code));
+                intent("requires_capture", "").replace("55000", "" + stripeAmount).replace("krw", code));
 
         var page = (PaymentPage) abroad.begin(charge, URI.create("https://shop.example"));
         abroad.open(charge);
 
         assertThat(page.parameters())
-                .containsEntry("amount", "" + theirs)
+                .containsEntry("amount", "" + stripeAmount)
                 .containsEntry("currency", code);
         assertThat(stripe.requests().getFirst().body().split("&"))
-                .contains("amount=" + theirs, "currency=" + code);
+                .contains("amount=" + stripeAmount, "currency=" + code);
         assertThat(((Intent) abroad.find(charge.withReference("pi_1"))).entry(ORDER))
-                .isEqualTo(new LedgerEntry(ORDER, Money.AUTHORIZED, ours, 0, mode));
+                .isEqualTo(new LedgerEntry(ORDER, IntentStatus.AUTHORIZED, shopAmount, 0, mode));
     }
 
     @ParameterizedTest
@@ -270,47 +270,47 @@ class StripeProviderTest {
 
     @Test
     void another_attempt_uses_the_same_payment_intent() {
-        stripe.respond(LOOK, 200, intent("requires_action", ""));
+        stripe.respond(LOOKUP, 200, intent("requires_action", ""));
 
         assertThat(provider.open(CHARGE)).isEqualTo(new Opened("pi_1"));
 
         assertThat(stripe.requests())
                 .extracting(ScriptedServer.Request::line)
-                .containsExactly(LOOK);
+                .containsExactly(LOOKUP);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"requires_action", "requires_capture"})
     void an_authorisation_of_an_earlier_total_is_released_before_the_next_one(String status) {
-        stripe.respond(LOOK, 200, intent(status, ""));
+        stripe.respond(LOOKUP, 200, intent(status, ""));
         stripe.respond(CANCEL, 500, "{\"error\": {\"type\": \"api_error\"}}");
         stripe.respond(CANCEL, 200, intent("canceled", ""));
-        var dearer = new Charge(ORDER, 58_000, 3, "pi_1");
+        var moreExpensive = new Charge(ORDER, 58_000, 3, "pi_1");
 
-        assertThat(provider.open(dearer)).isInstanceOf(NotProcessed.class);
-        assertThat(provider.open(dearer)).isInstanceOf(Opened.class);
+        assertThat(provider.open(moreExpensive)).isInstanceOf(NotProcessed.class);
+        assertThat(provider.open(moreExpensive)).isInstanceOf(Opened.class);
 
         assertThat(stripe.requests())
                 .extracting(ScriptedServer.Request::line)
-                .containsExactly(LOOK, CANCEL, LOOK, CANCEL, CREATE);
+                .containsExactly(LOOKUP, CANCEL, LOOKUP, CANCEL, CREATE);
         assertThat(stripe.requests().getLast().body()).contains("amount=58000");
     }
 
     @Test
     void a_payment_that_was_never_opened_is_not_made_by_looking_for_it() {
         assertThat(provider.find(UNOPENED)).isEqualTo(new IntentNotFound());
-        assertThat(provider.release(UNOPENED)).isEqualTo(new Released());
+        assertThat(provider.voidAuthorization(UNOPENED)).isEqualTo(new Voided());
 
         assertThat(stripe.requests()).isEmpty();
     }
 
     @Test
     void live_keys_do_not_know_test_payments() {
-        stripe.respond(LOOK, 404, error("resource_missing", "null"));
+        stripe.respond(LOOKUP, 404, error("resource_missing", "null"));
         stripe.respond(CANCEL, 404, error("resource_missing", "null"));
 
         assertThat(provider.find(CHARGE)).isEqualTo(new IntentNotFound());
-        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
+        assertThat(provider.voidAuthorization(CHARGE)).isEqualTo(new Voided());
     }
 
     @ParameterizedTest
@@ -324,7 +324,7 @@ class StripeProviderTest {
     void a_refund_is_found_again_by_its_name_in_each_of_its_statuses(
             String status, String meaning) {
         stripe.respond(REFUND, 200, refund(status, "r-1"));
-        stripe.respond(LOOK, 200, intent("succeeded", charge(5_000, refund(status, "r-1"))));
+        stripe.respond(LOOKUP, 200, intent("succeeded", charge(5_000, refund(status, "r-1"))));
 
         var response = provider.refund(CHARGE, PART);
 
@@ -370,7 +370,7 @@ class StripeProviderTest {
         "lost, LOST",
         "prevented, LOST"
     })
-    void a_dispute_leads_to_its_order_and_has_a_deadline(String theirs, DisputeStatus ours)
+    void a_dispute_leads_to_its_order_and_has_a_deadline(String stripeStatus, DisputeStatus expected)
             throws Exception {
         var dispute =
 """
@@ -378,11 +378,11 @@ class StripeProviderTest {
  "payment_intent": "pi_1", "created": 1000, "evidence_details": {"due_by": 2000},
  "is_charge_refundable": false, "metadata": {}, "reason": "fraudulent", "status": "%s"}\
 """
-                        .formatted(theirs);
+                        .formatted(stripeStatus);
         var created = event("charge.dispute.created", dispute);
-        stripe.respond(LOOK, 500, "{\"error\": {\"type\": \"api_error\"}}");
+        stripe.respond(LOOKUP, 500, "{\"error\": {\"type\": \"api_error\"}}");
         stripe.respond(
-                LOOK,
+                LOOKUP,
                 200,
                 intent(
                         "succeeded",
@@ -400,7 +400,7 @@ class StripeProviderTest {
                 .containsExactly(
                         new Dispute(
                                 "dp_1",
-                                ours,
+                                expected,
                                 55_000,
                                 "fraudulent",
                                 Instant.ofEpochSecond(2_000),
@@ -415,12 +415,12 @@ class StripeProviderTest {
         "succeeded, RETURNED, 55000",
         "canceled, RETURNED, 0"
     })
-    void a_payment_shows_where_its_money_is(String status, Money money, long refunded) {
-        stripe.respond(LOOK, 200, intent(status, charge(refunded, "")));
+    void a_payment_shows_where_its_money_is(String status, IntentStatus intentStatus, long refunded) {
+        stripe.respond(LOOKUP, 200, intent(status, charge(refunded, "")));
 
         assertThat(provider.find(CHARGE))
                 .isEqualTo(
-                        new Intent(money, 0, "pi_1", 55_000, refunded, WON, Map.of(), List.of()));
+                        new Intent(intentStatus, 0, "pi_1", 55_000, refunded, WON, Map.of(), List.of()));
     }
 
     @Test
@@ -442,8 +442,8 @@ class StripeProviderTest {
         assertThat(page.next()).isEqualTo("evt_1");
         assertThat(page.entries())
                 .containsExactly(
-                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 5_000, WON, "pi_1"),
-                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 0, WON, "pi_1"));
+                        new LedgerEntry(ORDER, IntentStatus.CAPTURED, 55_000, 5_000, WON, "pi_1"),
+                        new LedgerEntry(ORDER, IntentStatus.CAPTURED, 55_000, 0, WON, "pi_1"));
         assertThat(stripe.requests().getLast().query())
                 .contains("created[gte]=1000", "created[lte]=1600", "starting_after=evt_0");
     }

@@ -106,7 +106,7 @@ final class BottlingColumns {
                                         .anyMatch(SizeUnit::isPossible))
                         .findFirst();
         var units =
-                Stream.concat(titled.stream(), SizeUnit.shownBy(numbers).stream())
+                Stream.concat(titled.stream(), SizeUnit.inferredFrom(numbers).stream())
                         .distinct()
                         .toList();
         boolean isCertain = units.size() == 1 || (titled.isPresent() && title.equals(SIZE));
@@ -288,7 +288,7 @@ final class BottlingColumns {
         if (stated.packs.isEmpty() && !row.hasError(PACK)) {
             name.unclearCase()
                     .or(() ->
-                            PricePer.notedIn(row.text("price"))
+                            PricePer.statedIn(row.text("price"))
                                     .filter(PricePer.CASE::equals)
                                     .map(_ -> row.text("name")))
                     // A plus may join the wines of a set.

@@ -70,7 +70,7 @@ final class CasePriceResolver {
     /// @param named the bottles in a case, if the row states them
     /// @param isSoldAsCase whether its name or a variant names a case
     void putPack(WrittenRow row, Optional<Integer> named, boolean isSoldAsCase) {
-        var per = PricePer.notedIn(row.text("price")).map(PricePer::name);
+        var per = PricePer.statedIn(row.text("price")).map(PricePer::name);
         if (per.isEmpty() && (asksAboutPrices || named.orElse(1) > 1)) {
             per = row.ask(pricePer);
             if (per.isEmpty()) {

@@ -28,7 +28,7 @@ public final class QuestionResolver {
 
     private final Map<String, String> providedAnswers;
     private final Map<String, String> savedAnswers;
-    private final Map<String, Question> asked = new LinkedHashMap<>();
+    private final Map<String, Question> askedQuestions = new LinkedHashMap<>();
     private final Map<String, Integer> rows = new HashMap<>();
     private final Map<String, BigDecimal> lowest = new HashMap<>();
     private final Map<String, BigDecimal> highest = new HashMap<>();
@@ -74,7 +74,7 @@ public final class QuestionResolver {
 
     /// Like [#answer], and counts a row that depends on it.
     @Nullable String ask(Question question) {
-        asked.putIfAbsent(question.id(), question);
+        askedQuestions.putIfAbsent(question.id(), question);
         rows.merge(question.id(), 1, Integer::sum);
         return answer(question);
     }
@@ -92,7 +92,7 @@ public final class QuestionResolver {
     /// Returns the merchant's answers to the questions that the rows have raised.
     Map<String, String> answersUsed() {
         Map<String, String> used = new HashMap<>(providedAnswers);
-        used.keySet().retainAll(asked.keySet());
+        used.keySet().retainAll(askedQuestions.keySet());
         return used;
     }
 
@@ -100,7 +100,7 @@ public final class QuestionResolver {
     public List<ColumnReading> of(MappedFile file) {
         return Stream.concat(
                         NUMBERS.stream().filter(lowest::containsKey),
-                        asked.values().stream().map(Question::field))
+                        askedQuestions.values().stream().map(Question::field))
                 .distinct()
                 .map(field ->
                         new ColumnReading(
@@ -113,7 +113,7 @@ public final class QuestionResolver {
     }
 
     private List<ReadingQuestion> questions(String field) {
-        return asked.values().stream()
+        return askedQuestions.values().stream()
                 .filter(it -> it.field().equals(field))
                 .map(it ->
                         new ReadingQuestion(

@@ -47,18 +47,18 @@ final class TypeColumns {
                 PLACES.stream()
                         .filter(it -> asksPlaces && words(row.text(it)).namesStyle())
                         .toList();
-        var asked =
+        var questions =
                 Stream.concat(sources.stream(), places.stream())
                         .filter(it -> !row.text(it).isEmpty())
                         .map(it -> question(it, row.text(it)))
                         .toList();
         // If one column says beer, the merchant need not explain the words in the others.
         var skipping =
-                asked.stream()
+                questions.stream()
                         .filter(it -> Question.SKIP.equals(questionResolver.answer(it)))
                         .findFirst();
         var answers =
-                skipping.map(List::of).orElse(asked).stream().flatMap(it -> row.ask(it).stream());
+                skipping.map(List::of).orElse(questions).stream().flatMap(it -> row.ask(it).stream());
         var types =
                 Stream.concat(answers, Stream.of(row.text(HeadingReader.TYPE)))
                         .filter(it -> !it.isEmpty())

@@ -83,8 +83,8 @@ record TypeWords(Set<String> kinds) {
     private static PhraseMatcher phrases() {
         var lists = WordLists.read("types");
         var listed = new PhraseMatcher(lists);
-        var silent = Set.of(PhraseMatcher.UNKNOWN, "NEUTRAL", "AND");
-        lists.put("PLACE", Places.names().filter(it -> silent.containsAll(listed.in(it))).toList());
+        var ignored = Set.of(PhraseMatcher.UNKNOWN, "NEUTRAL", "AND");
+        lists.put("PLACE", Places.names().filter(it -> ignored.containsAll(listed.in(it))).toList());
         return new PhraseMatcher(lists);
     }
 }

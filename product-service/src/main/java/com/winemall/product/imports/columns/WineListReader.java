@@ -24,17 +24,17 @@ public class WineListReader {
     private static final PhraseMatcher OTHER_PRICES =
             new PhraseMatcher(WordLists.read("other-prices"));
 
-    private final SavedAnswerRepository remembered;
+    private final SavedAnswerRepository savedAnswerRepository;
     private final ColumnChoiceService choices;
     private final CurrentSettings settings;
     private final Clock clock;
 
     WineListReader(
-            SavedAnswerRepository remembered,
+            SavedAnswerRepository savedAnswerRepository,
             ColumnChoiceService choices,
             CurrentSettings settings,
             Clock clock) {
-        this.remembered = remembered;
+        this.savedAnswerRepository = savedAnswerRepository;
         this.choices = choices;
         this.settings = settings;
         this.clock = clock;
@@ -59,7 +59,7 @@ public class WineListReader {
         var questionResolver =
                 new QuestionResolver(
                         QuestionResolver.parse(answers),
-                        mapped.fingerprint().map(remembered::of).orElse(Map.of()));
+                        mapped.fingerprint().map(savedAnswerRepository::of).orElse(Map.of()));
         var mode = isGuided ? ImportMode.GUIDED : ImportMode.ROW_BY_ROW;
         return list(sheet, mapped, options, mode, questionResolver);
     }
@@ -77,7 +77,7 @@ public class WineListReader {
         choices.save(list.file());
         list.file()
                 .fingerprint()
-                .ifPresent(it -> remembered.add(it, list.readings().answersUsed()));
+                .ifPresent(it -> savedAnswerRepository.add(it, list.readings().answersUsed()));
     }
 
     /// Reads an integration's file by its titles alone, so that no choice in the console changes

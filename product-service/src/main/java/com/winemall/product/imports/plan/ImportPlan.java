@@ -315,7 +315,7 @@ public final class ImportPlan {
                     ? add(row, cells, remarks)
                     : PlannedRow.leftOut(row.number(), wine, remarks);
         }
-        remarks.removeIf(remark -> row.repeats(wine, remark.field()));
+        remarks.removeIf(remark -> row.matchesStored(wine, remark.field()));
         keepOnlyChanges(row, cells, wine);
         var stock = cells.remove(ProductSheet.INITIAL_STOCK);
         if (stock != null && !stock.equals("0")) {
@@ -358,7 +358,7 @@ public final class ImportPlan {
         cells.entrySet()
                 .removeIf(cell ->
                         cell.getValue().equals(wine.getOrDefault(cell.getKey(), ""))
-                                || row.repeats(wine, cell.getKey()));
+                                || row.matchesStored(wine, cell.getKey()));
         // An empty cell would bring back the default, and so publish a draft.
         List.of(ProductSheet.FOR_SALE, ProductSheet.STATUS, "featured")
                 .forEach(field -> cells.remove(field, ""));

@@ -31,7 +31,7 @@ public record ImportStep(
                 .collect(Collectors.toSet());
     }
 
-    public static List<ImportStep> holdingBack(List<ImportStep> steps, Set<ProductId> heldBack) {
+    public static List<ImportStep> withDrafts(List<ImportStep> steps, Set<ProductId> heldBack) {
         return steps.stream().map(it -> heldBack.contains(it.id()) ? it.asDraft() : it).toList();
     }
 

@@ -42,7 +42,7 @@ public record IncompleteWine(
     ///
     /// @return whether such a cell may hide the wine, so that a new one must not be published
     static boolean ignoreOptionalErrors(Map<String, String> cells, List<ImportRemark> remarks) {
-        boolean mayBeHidden = !Collections.disjoint(lacking(remarks), VISIBILITY);
+        boolean mayBeHidden = !Collections.disjoint(missingFields(remarks), VISIBILITY);
         remarks.replaceAll(remark -> {
             var field = remark.field();
             if (!remark.error() || ESSENTIAL.contains(field)) {
@@ -65,18 +65,18 @@ public record IncompleteWine(
             cells.put(ProductSheet.STATUS, WineStatus.DRAFT.name());
         }
         cells.putIfAbsent(ProductSheet.INITIAL_STOCK, "0");
-        var lacking = lacking(remarks);
-        cells.keySet().removeIf(it -> lacking.contains(it) && !it.equals("name"));
-        remarks.removeIf(it -> !it.error() && lacking.contains(it.field()));
+        var missingFields = missingFields(remarks);
+        cells.keySet().removeIf(it -> missingFields.contains(it) && !it.equals("name"));
+        remarks.removeIf(it -> !it.error() && missingFields.contains(it.field()));
         return step.with(cells);
     }
 
     /// Whether an error leaves open which wine the row means.
     static boolean lacksIdentity(List<ImportRemark> remarks) {
-        return !Collections.disjoint(lacking(remarks), IDENTITY);
+        return !Collections.disjoint(missingFields(remarks), IDENTITY);
     }
 
-    private static List<String> lacking(List<ImportRemark> remarks) {
+    private static List<String> missingFields(List<ImportRemark> remarks) {
         return remarks.stream().filter(ImportRemark::error).map(ImportRemark::field).toList();
     }
 

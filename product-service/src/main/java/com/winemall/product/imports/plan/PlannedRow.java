@@ -92,11 +92,11 @@ public record PlannedRow(
                         || (vintage.matches("[0-9]{4}")
                                 && Integer.parseInt(vintage)
                                         >= ConsumerLaw.FIRST_VINTAGE_WITH_INGREDIENTS);
-        return lacks("allergens")
-                || (isRecent && (lacks("ingredients") || lacks("energyKj") || lacks("energyKcal")));
+        return isMissing("allergens")
+                || (isRecent && (isMissing("ingredients") || isMissing("energyKj") || isMissing("energyKcal")));
     }
 
-    private boolean lacks(String field) {
+    private boolean isMissing(String field) {
         return Translations.namesOf(field).stream().allMatch(name -> after(name).isBlank());
     }
 

@@ -45,7 +45,7 @@ public record SheetRow(
     /// interpreted, so that the shop's own file comes back unchanged whatever the merchant entered.
     /// This does not hold for a price, whose unit depends on the file, nor for `nonVintage`, which
     /// `NV` in the column of vintages overrides.
-    public boolean repeats(Map<String, String> stored, String column) {
+    public boolean matchesStored(Map<String, String> stored, String column) {
         return !column.equals("price")
                 && !column.equals("nonVintage")
                 && written.apply(column).equals(stored.get(column));

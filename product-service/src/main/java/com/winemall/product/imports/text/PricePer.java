@@ -23,13 +23,13 @@ public enum PricePer {
         return Stream.of(values()).filter(it -> it.word.matcher(title).find()).toList();
     }
 
-    public static Optional<PricePer> notedIn(String price) {
+    public static Optional<PricePer> statedIn(String price) {
         var plain = NumberParser.plain(price);
         return Stream.of(values()).filter(it -> it.note.matcher(plain).find()).findFirst();
     }
 
     /// @param plain a price after [NumberParser#plain]
     public static String withoutNote(String plain) {
-        return notedIn(plain).map(it -> it.note.matcher(plain).replaceFirst("")).orElse(plain);
+        return statedIn(plain).map(it -> it.note.matcher(plain).replaceFirst("")).orElse(plain);
     }
 }

@@ -47,7 +47,7 @@ public enum SizeUnit {
 
     /// Returns the unit that makes usual sizes of at least half of the numbers, and of more than
     /// any other unit does.
-    public static Optional<SizeUnit> shownBy(List<String> numbers) {
+    public static Optional<SizeUnit> inferredFrom(List<String> numbers) {
         var usual =
                 Stream.of(values())
                         .map(unit ->

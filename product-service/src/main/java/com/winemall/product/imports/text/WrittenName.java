@@ -174,7 +174,7 @@ public record WrittenName(
                 .flatMap(number ->
                         group(found, "unit")
                                 .flatMap(SizeUnit::named)
-                                .or(() -> SizeUnit.shownBy(List.of(number)))
+                                .or(() -> SizeUnit.inferredFrom(List.of(number)))
                                 .map(unit -> unit.millilitres(number)));
     }
 

@@ -44,29 +44,29 @@ class StockCommandListener implements PollListener<ProductCommand> {
     /// Their sagas retry them, and end as OVERDUE unless the data loss is resolved in time. All
     /// other commands are handled, because cancellations and repairs need them.
     @Override
-    public List<Outgoing> onPoll(List<Received<ProductCommand>> poll) {
+    public List<Outgoing> onPoll(List<Received<ProductCommand>> messages) {
         return handleAll(
                 dataLosses.checkInTransaction()
-                        ? poll.stream()
+                        ? messages.stream()
                                 .filter(it -> !(it.message() instanceof ReserveStock))
                                 .toList()
-                        : poll);
+                        : messages);
     }
 
-    private List<Outgoing> handleAll(List<Received<ProductCommand>> poll) {
-        var replies = handler.handle(poll.stream().map(Received::message).toList());
-        List<Outgoing> traced = new ArrayList<>(poll.size());
-        for (int i = 0; i < poll.size(); i++) {
-            traced.add(replies.get(i).causedBy(poll.get(i)));
+    private List<Outgoing> handleAll(List<Received<ProductCommand>> messages) {
+        var replies = handler.handle(messages.stream().map(Received::message).toList());
+        List<Outgoing> traced = new ArrayList<>(messages.size());
+        for (int i = 0; i < messages.size(); i++) {
+            traced.add(replies.get(i).causedBy(messages.get(i)));
         }
         // Logging before the commit would prolong the stock's locks.
-        AfterCommit.run(() -> logReplies(poll, replies));
+        AfterCommit.run(() -> logReplies(messages, replies));
         return traced;
     }
 
-    private static void logReplies(List<Received<ProductCommand>> poll, List<Outgoing> replies) {
-        for (int i = 0; i < poll.size(); i++) {
-            var command = poll.get(i).message();
+    private static void logReplies(List<Received<ProductCommand>> messages, List<Outgoing> replies) {
+        for (int i = 0; i < messages.size(); i++) {
+            var command = messages.get(i).message();
             log.atInfo()
                     .addKeyValue(
                             command instanceof AllotmentCommand ? "saleId" : "orderId",

@@ -64,10 +64,10 @@ class JdbcStockRepository implements StockRepository {
             stocks.forEach(stock -> affectedSales.addAll(allotments.openSales(stock.productId())));
         }
         var batch = batch(stocks, claims, expired, affectedSales, now);
-        var mayLack =
+        var possiblyShort =
                 stocks.stream().filter(stock -> withAllClaims || stock.missing() > 0).toList();
-        if (!mayLack.isEmpty()) {
-            batch.loadUnsent(holds.unsent(mayLack));
+        if (!possiblyShort.isEmpty()) {
+            batch.loadUnsent(holds.unsent(possiblyShort));
         }
         return batch;
     }
@@ -208,7 +208,7 @@ class JdbcStockRepository implements StockRepository {
     }
 
     @Override
-    public Holds holds(Instant now, Instant soon) {
+    public Holds holds(Instant now, Instant horizon) {
         return jdbc.sql(
                         """
                         select held, expiring, overdue, waiting, waiting_since
@@ -223,7 +223,7 @@ class JdbcStockRepository implements StockRepository {
                               where state = 'BACKORDERED') as waiting
                         """)
                 .param("now", utc(now))
-                .param("soon", utc(soon))
+                .param("soon", utc(horizon))
                 .query(Holds.class)
                 .single();
     }

@@ -132,7 +132,7 @@ class ColumnReadingsTest {
     }
 
     @Test
-    void a_remembered_answer_gives_way_to_what_the_values_prove() {
+    void a_saved_answer_yields_to_what_the_values_prove() {
         var earlier =
                 Map.of(
                         question(preview(THREE_DECIMALS, Map.of(), Map.of()), "price").id(),

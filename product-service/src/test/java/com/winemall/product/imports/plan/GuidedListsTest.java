@@ -398,7 +398,7 @@ class GuidedListsTest {
     }
 
     @Test
-    void the_country_for_the_whole_list_gives_way_to_the_region_of_a_row() {
+    void the_country_for_the_whole_list_yields_to_the_region_of_a_row() {
         var file =
                 """
                 Name;Producer;Type;Region;Price

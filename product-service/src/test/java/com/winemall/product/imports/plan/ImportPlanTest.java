@@ -165,13 +165,13 @@ class ImportPlanTest {
 
     @Test
     void the_shops_own_file_and_those_of_integrations_have_minor_units() {
-        var program =
+        var fromIntegration =
                 shop.plan(
                         "sku,price\nEX-1,2100".getBytes(UTF_8),
                         ImportOptions.NONE,
                         ImportMode.ALL_OR_NOTHING);
 
-        assertThat(program.getFirst().after("price")).isEqualTo("2100");
+        assertThat(fromIntegration.getFirst().after("price")).isEqualTo("2100");
         assertThat(shop.plan("id,price\n" + id + ",2100").getFirst().after("price"))
                 .isEqualTo("2100");
         assertThat(verdict(shop.plan("id,price\n" + id + ",21.50").getFirst()))

@@ -84,7 +84,7 @@ class GrowthIT {
                 // The first run of a job catches up with the new rows.
                 jobs.byName().values().forEach(Runnable::run);
                 history.vacuum();
-                history.rewindAudit();
+                history.resetAuditCheckpoint();
                 var reading = measure(shop, requests, meter);
                 jobs.byName().forEach((name, job) -> reading.put(name, meter.measure(job)));
                 readings.add(reading);

@@ -77,7 +77,7 @@ final class OrderHistory {
 
     /// Makes the next incremental audit check the originals, however long the test has run. It
     /// deletes the findings about the copies, which it would recheck in full.
-    void rewindAudit() {
+    void resetAuditCheckpoint() {
         execute("order-orchestrator", "delete from audit_finding");
         execute("order-orchestrator", "update shop_audit set checked_until = '%s'".formatted(end));
     }

@@ -37,7 +37,7 @@ class AfterPayingIT extends Journey {
     }
 
     @Test
-    void a_customer_cancels_a_paid_order_and_gets_all_money_back() {
+    void a_customer_cancels_a_paid_order_and_gets_a_full_refund() {
         var wine = merchant.addWine(2);
         var order = shop.newShopper().buy(wine, 2);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class CountingIT extends Journey {
 
     @RepeatedTest(3)
-    void a_correct_count_right_after_a_hand_over_cancels_no_order() {
+    void a_correct_count_right_after_a_handover_cancels_no_order() {
         var wine = merchant.addWine(2);
         var paid = shop.newShopper().buy(wine, 1);
         var unpaid = shop.newShopper().order(wine, 1).awaitStatus("NOTPAYED");

@@ -90,9 +90,9 @@ class CouponsIT extends Journey {
     @Test
     void of_30_customers_at_once_10_get_a_coupon_and_the_first_on_the_waitlist_gets_the_next() {
         var campaign = merchant.startCampaign(10, DISCOUNT, Map.of());
-        var crowd = shop.newShoppers(30);
+        var shoppers = shop.newShoppers(30);
 
-        var claims = atOnce(crowd, shopper -> shopper.claim(campaign));
+        var claims = atOnce(shoppers, shopper -> shopper.claim(campaign));
         assertThat(claims).filteredOn(claim -> outcomeOf(claim).equals("ASSIGNED")).hasSize(10);
         var positions =
                 claims.stream().map(claim -> claim.body().path("position").asInt(0)).toList();
@@ -102,10 +102,10 @@ class CouponsIT extends Journey {
                 .doesNotHaveDuplicates();
 
         merchant.post("/api/coupon-campaigns/" + campaign + "/issues", Map.of("quantity", 1));
-        var first = crowd.get(positions.indexOf(1));
+        var first = shoppers.get(positions.indexOf(1));
         first.awaitEmails("COUPON_ARRIVED");
         assertThat(outcomeOf(first.claim(campaign))).isEqualTo("ASSIGNED");
-        assertThat(outcomeOf(crowd.get(positions.indexOf(2)).claim(campaign)))
+        assertThat(outcomeOf(shoppers.get(positions.indexOf(2)).claim(campaign)))
                 .isEqualTo("WAITLISTED");
     }
 

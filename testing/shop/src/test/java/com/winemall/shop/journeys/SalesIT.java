@@ -24,19 +24,19 @@ class SalesIT extends Journey {
     @Test
     void a_release_opens_at_its_time_and_admits_10_of_40_customers_for_its_10_bottles() {
         var wine = merchant.addWine(12);
-        var crowd = shop.newShoppers(40);
+        var shoppers = shop.newShoppers(40);
         var release =
                 merchant.planSale(wine, 10, shop.now().plus(Duration.ofMinutes(10)), Map.of());
-        assertThat(outcomeOf(crowd.getFirst().enter(release))).isEqualTo("SALE_NOT_OPEN");
+        assertThat(outcomeOf(shoppers.getFirst().enter(release))).isEqualTo("SALE_NOT_OPEN");
 
         shop.advanceClockTo(release.startsAt());
         merchant.awaitStatus(release, "OPEN");
-        var outcomes = atOnce(crowd, shopper -> outcomeOf(shopper.enter(release)));
+        var outcomes = atOnce(shoppers, shopper -> outcomeOf(shopper.enter(release)));
 
         assertThat(outcomes).containsOnly("ADMITTED", "SOLD_OUT");
         var winners =
-                crowd.stream()
-                        .filter(it -> outcomes.get(crowd.indexOf(it)).equals("ADMITTED"))
+                shoppers.stream()
+                        .filter(it -> outcomes.get(shoppers.indexOf(it)).equals("ADMITTED"))
                         .toList();
         assertThat(winners).hasSize(10);
         atOnce(winners, winner -> winner.orderOf(winner.entryIn(release)).pay());

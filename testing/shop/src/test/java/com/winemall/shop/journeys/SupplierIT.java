@@ -22,13 +22,13 @@ class SupplierIT extends Journey {
 
     @Test
     void the_supplier_fails_twice_and_its_delivery_then_fills_the_backorders() {
-        tellSupplier("/behaviour", Map.of("failNext", 2));
-        tellSupplier("/production", Map.of("time", "PT1H"));
+        configureSupplier("/behaviour", Map.of("failNext", 2));
+        configureSupplier("/production", Map.of("time", "PT1H"));
         var wine = sellOut();
         var waiting = shop.newShopper().backorder(wine);
 
         assertThat(retryUntil("ORDERED", wine).get("attempts").asInt()).isEqualTo(3);
-        tellSupplier("/production", Map.of("time", "PT0S"));
+        configureSupplier("/production", Map.of("time", "PT0S"));
 
         waiting.pay();
         merchant.awaitStock(wine, available(REORDERED - 1));
@@ -36,7 +36,7 @@ class SupplierIT extends Journey {
 
     @Test
     void the_stock_manager_gets_an_email_when_the_supplier_stays_down() {
-        tellSupplier("/behaviour", Map.of("down", true));
+        configureSupplier("/behaviour", Map.of("down", true));
         var wine = sellOut();
 
         retryUntil("FAILED", wine);
@@ -74,7 +74,7 @@ class SupplierIT extends Journey {
                         request -> request.path("status").asString("").equals(status));
     }
 
-    private void tellSupplier(String path, Map<String, ?> change) {
+    private void configureSupplier(String path, Map<String, ?> change) {
         var supplier = shop.simulator("supplier");
         var before = supplier.get(path, null).expect(200).body();
         supplier.put(path, null, change).expect(200);

@@ -51,9 +51,9 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
     private final WebSocket socket;
 
     /// @param profile an empty directory
-    RealPages(Path program, Path profile, Results results) throws IOException {
+    RealPages(Path executable, Path profile, Results results) throws IOException {
         List<String> command =
-                new ArrayList<>(List.of(program.toString(), "--user-data-dir=" + profile));
+                new ArrayList<>(List.of(executable.toString(), "--user-data-dir=" + profile));
         command.addAll(
                 List.of(
                         "--headless",
@@ -74,7 +74,7 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
                         .filter(line -> line.contains("ws://"))
                         .findFirst()
                         .map(line -> URI.create(line.substring(line.indexOf("ws://"))))
-                        .orElseThrow(() -> new IOException(program + " did not start"));
+                        .orElseThrow(() -> new IOException(executable + " did not start"));
         // The browser would stand still once the pipe is full.
         Thread.ofPlatform().daemon().start(() -> output.lines().forEach(_ -> {}));
         this.socket =

@@ -86,11 +86,11 @@ public final class Components {
                                 "--notifications-to=" + gateway + "/api/payments/notifications"));
         if (settings.oneProcess()) {
             var process = jvm(ALL_IN_ONE, List.of(), launcher::allInOne, () -> true);
-            var program = new AllInOneProcess(home, process, launcher::allInOneSettings);
+            var allInOne = new AllInOneProcess(home, process, launcher::allInOneSettings);
             for (var service : MallService.values()) {
                 services.put(
                         service.id,
-                        new ServiceInOneProcess(service.id, ports(service, 1), program));
+                        new ServiceInOneProcess(service.id, ports(service, 1), allInOne));
             }
             return;
         }

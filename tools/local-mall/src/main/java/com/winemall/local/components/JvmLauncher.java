@@ -120,10 +120,10 @@ final class JvmLauncher {
         }
     }
 
-    private List<String> cached(String program, List<String> options) {
+    private List<String> cached(String application, List<String> options) {
         List<String> command = new ArrayList<>(options);
         if (usesStartCaches) {
-            command.addAll(new StartCache(home, program, options).use());
+            command.addAll(new StartCache(home, application, options).use());
         }
         return command;
     }
@@ -235,19 +235,19 @@ final class JvmLauncher {
         return List.of("-Xmn" + young + "m", "-Xms" + initial + "m", "-Xmx" + max + "m");
     }
 
-    private List<String> options(String program, List<String> heap, String classPath) {
-        List<String> options = new ArrayList<>(optionsOfImage(home.project(), program));
+    private List<String> options(String application, List<String> heap, String classPath) {
+        List<String> options = new ArrayList<>(optionsOfImage(home.project(), application));
         options.addAll(heap);
         options.addAll(List.of("-cp", classPath));
         return options;
     }
 
     /// Returns the options with which an image would start this application on this machine.
-    static List<String> optionsOfImage(Path project, String program) {
+    static List<String> optionsOfImage(Path project, String application) {
         var script = project.resolve("deploy/images/jvm-options").toAbsolutePath().normalize();
         try {
             var process =
-                    new ProcessBuilder(script.toString(), program)
+                    new ProcessBuilder(script.toString(), application)
                             .redirectError(Redirect.INHERIT)
                             .start();
             try (var output = process.inputReader()) {

@@ -21,18 +21,18 @@ final class StartCache {
     private static final String LIST = ".classes";
 
     private final MallHome home;
-    private final String program;
+    private final String application;
     private final List<String> options;
     private final Path directory;
     private final Path cache;
 
     /// @param options the JVM options, ending with the class path. Different options, jars or JVMs
     ///   need separate caches.
-    StartCache(MallHome home, String program, List<String> options) {
+    StartCache(MallHome home, String application, List<String> options) {
         this.home = home;
-        this.program = program;
+        this.application = application;
         this.options = options;
-        this.directory = home.startCaches().resolve(program).resolve(fingerprint(options));
+        this.directory = home.startCaches().resolve(application).resolve(fingerprint(options));
         this.cache = directory.resolve("classes.jsa");
     }
 
@@ -46,7 +46,7 @@ final class StartCache {
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=0");
         }
-        replaceOlderCaches(home.startCaches().resolve(program), directory);
+        replaceOlderCaches(home.startCaches().resolve(application), directory);
         return List.of("-XX:DumpLoadedClassList=" + directory.resolve("%p" + LIST));
     }
 
@@ -61,7 +61,7 @@ final class StartCache {
     /// Starts a JVM with the lowest priority that makes the cache and ends, if classes are listed
     /// and there is no cache yet. It continues if this process ends.
     void makeInBackground() {
-        var name = "start-cache-" + program;
+        var name = "start-cache-" + application;
         var maker = new ProcessFile(home, name);
         if (Files.exists(cache) || Files.notExists(directory) || maker.process().isPresent()) {
             return;
@@ -76,7 +76,7 @@ final class StartCache {
                     List.of(
                             "-Xshare:dump",
                             "-XX:+AOTClassLinking",
-                            "-XX:SharedClassListFile=" + listedSoFar(),
+                            "-XX:SharedClassListFile=" + currentClassList(),
                             "-XX:SharedArchiveFile=" + cache + ".new"));
             var log = Redirect.to(home.log(name).toFile());
             var process =
@@ -91,7 +91,7 @@ final class StartCache {
     }
 
     /// A copy of the longest list, without a last line that its JVM is still writing.
-    private Path listedSoFar() throws IOException {
+    private Path currentClassList() throws IOException {
         try (var files = Files.list(directory)) {
             var longest =
                     files.filter(file -> file.toString().endsWith(LIST))

@@ -110,7 +110,7 @@ public final class BotsDemo extends Demo {
         closeAndVerify(limited);
 
         if (canConnectFrom(SCRIPT)) {
-            var contested = besideGreedyScript();
+            var contested = releaseWithGreedyScript();
             closeAndVerify(contested);
             checkLotsWereDrawn(contested);
         } else {
@@ -119,7 +119,7 @@ public final class BotsDemo extends Demo {
         return finish();
     }
 
-    private Release besideGreedyScript() throws IOException {
+    private Release releaseWithGreedyScript() throws IOException {
         step("With a lottery. The script enters, then exhausts its per-client quotas.");
         var before = quotaRejections();
         Release release;
@@ -130,7 +130,7 @@ public final class BotsDemo extends Demo {
                             .toList());
             var start = Instant.now().plus(LEAD).plus(LONG_LOTTERY);
             release = plan(Map.of("lotteryWindow", LONG_LOTTERY.toString()), start);
-            drawBeside(script, release, start);
+            drawWithScript(script, release, start);
             out.println("  responses to the script: " + script.responseCounts());
         }
         var rejections = quotaRejections();
@@ -150,7 +150,7 @@ public final class BotsDemo extends Demo {
         return release;
     }
 
-    private void drawBeside(GreedyScript script, Release release, Instant start)
+    private void drawWithScript(GreedyScript script, Release release, Instant start)
             throws IOException {
         var ofScript = List.of(new MallClient(gateway, SCRIPT));
         var ofPeople = CARRIERS.stream().map(it -> new MallClient(gateway, it)).toList();

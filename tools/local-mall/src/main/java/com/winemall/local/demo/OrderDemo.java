@@ -159,9 +159,9 @@ public final class OrderDemo extends Demo {
     }
 
     /// Other customers, such as those of the fault injection page, may be paying at the same time.
-    private LedgerClient.Totals paymentsOf(Cohort... crowds) {
+    private LedgerClient.Totals paymentsOf(Cohort... cohorts) {
         return ledger.totalsOf(
-                Stream.of(crowds)
+                Stream.of(cohorts)
                         .flatMap(cohort -> cohort.orders().stream())
                         .map(Cohort.Order::id)
                         .collect(toSet()));

@@ -17,7 +17,7 @@ class OutOfMemoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"all-in-one", "gateway", "simulators"})
-    void a_program_exits_without_direct_memory(String program) throws Exception {
+    void a_process_exits_without_direct_memory(String program) throws Exception {
         var options = JvmLauncher.optionsOfImage(Path.of("../.."), program);
         var classes =
                 Path.of(Program.class.getProtectionDomain().getCodeSource().getLocation().toURI());

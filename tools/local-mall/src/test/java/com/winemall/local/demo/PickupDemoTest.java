@@ -88,7 +88,7 @@ class PickupDemoTest {
     }
 
     @Test
-    void a_bottle_is_followed_from_the_sign_up_to_the_hand_over() throws InterruptedException {
+    void a_bottle_is_followed_from_the_sign_up_to_the_handover() throws InterruptedException {
         assertThat(run("ORDER")).isTrue();
 
         assertThat(output.toString())
@@ -123,13 +123,13 @@ class PickupDemoTest {
 
     private boolean run(String adultCheck) throws InterruptedException {
         var address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        var usual = Settings.DEFAULT;
+        var defaults = Settings.DEFAULT;
         var settings =
                 new Settings(
-                        usual.port(),
-                        usual.paymentWindow(),
-                        usual.unattendedPaymentWindow(),
-                        usual.limits(),
+                        defaults.port(),
+                        defaults.paymentWindow(),
+                        defaults.unattendedPaymentWindow(),
+                        defaults.limits(),
                         adultCheck,
                         true,
                         Map.of());

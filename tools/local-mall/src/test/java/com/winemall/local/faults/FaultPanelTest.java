@@ -43,13 +43,13 @@ class FaultPanelTest {
         stub("/api/sagas", token -> Map.of("readBy", token));
         gateway.start();
         var home = new MallHome(directory, directory.resolve("mall"));
-        var usual = Settings.DEFAULT;
+        var defaults = Settings.DEFAULT;
         new Settings(
                         gateway.getAddress().getPort(),
-                        usual.paymentWindow(),
-                        usual.unattendedPaymentWindow(),
-                        usual.limits(),
-                        usual.adultCheck(),
+                        defaults.paymentWindow(),
+                        defaults.unattendedPaymentWindow(),
+                        defaults.limits(),
+                        defaults.adultCheck(),
                         true,
                         Map.of())
                 .save(home);

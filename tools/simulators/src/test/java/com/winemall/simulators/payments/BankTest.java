@@ -115,7 +115,7 @@ class BankTest {
                 INTENT + "/refund", name, "{\"amount\":10,\"name\":\"%s\"}".formatted(name));
     }
 
-    private static Reply bank(String what, String status) {
-        return simulator.call("PUT", INTENT + what, "{\"status\":\"%s\"}".formatted(status));
+    private static Reply bank(String subject, String status) {
+        return simulator.call("PUT", INTENT + subject, "{\"status\":\"%s\"}".formatted(status));
     }
 }

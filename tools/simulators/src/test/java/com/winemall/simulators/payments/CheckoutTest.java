@@ -180,14 +180,14 @@ class CheckoutTest {
 
     /// The path of the payment page.
     private static String begin() {
-        var begun =
+        var started =
                 simulator.call(
                         "POST",
                         "/payment-sessions",
                         "{\"orderId\":\"o-1\",\"amount\":%d,\"returnTo\":\"%s\"}"
                                 .formatted(AMOUNT, SHOP));
-        assertThat(begun.status()).isEqualTo(201);
-        return URI.create(begun.body().path("url").asString()).getPath();
+        assertThat(started.status()).isEqualTo(201);
+        return URI.create(started.body().path("url").asString()).getPath();
     }
 
     private static String approved() {

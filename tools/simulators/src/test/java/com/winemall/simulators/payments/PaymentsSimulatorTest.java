@@ -288,10 +288,10 @@ class PaymentsSimulatorTest {
         authorize("k-1", "o-1", 1, "tok_ok");
         var captured = capture("k-2", "o-1").body();
         refund("k-3", "o-1");
-        var refused = release("k-4", "o-1");
+        var rejected = release("k-4", "o-1");
 
         assertThat(capture("k-2", "o-1").body()).isEqualTo(captured);
-        assertThat(release("k-4", "o-1").http().body()).isEqualTo(refused.http().body());
+        assertThat(release("k-4", "o-1").http().body()).isEqualTo(rejected.http().body());
         assertThat(ledger()).isEqualTo("39000 39000 0 39000 in 1");
     }
 
@@ -441,7 +441,7 @@ class PaymentsSimulatorTest {
         authorize("k-1", "o-1", 1, "tok_ok");
         var captured = capture("k-2", "o-1").body();
         authorize("k-3", "o-2", 1, "tok_declined");
-        var refused = capture("k-4", "o-2");
+        var rejected = capture("k-4", "o-2");
         release("k-5", "o-3");
         var intents = simulator.call("GET", "/payment-intents").body();
         stop();
@@ -452,7 +452,7 @@ class PaymentsSimulatorTest {
         assertThat(simulator.call("GET", "/payment-intents").body()).isEqualTo(intents);
         assertThat(capture("k-2", "o-1").body()).isEqualTo(captured);
         assertThat(authorize("k-3", "o-2", 1, "tok_declined").code()).isEqualTo("CARD_DECLINED");
-        assertThat(capture("k-4", "o-2").http().body()).isEqualTo(refused.http().body());
+        assertThat(capture("k-4", "o-2").http().body()).isEqualTo(rejected.http().body());
         assertThat(authorize("k-3", "o-9", 1, "tok_ok").code()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
         assertThat(ledger()).isEqualTo("39000 39000 0 0 in 3");
     }

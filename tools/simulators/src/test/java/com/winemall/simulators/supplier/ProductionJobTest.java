@@ -90,7 +90,7 @@ class ProductionJobTest {
 
     @Test
     void a_delivery_without_a_response_is_retried() {
-        customer.refuse(503);
+        customer.reject(503);
         produce("{\"time\":\"PT0S\"}");
 
         order("key-1", ORDER);
@@ -101,7 +101,7 @@ class ProductionJobTest {
 
     @Test
     void a_rejected_delivery_is_not_retried() {
-        customer.refuse(400);
+        customer.reject(400);
         produce("{\"time\":\"PT0S\"}");
         order("key-1", ORDER);
         order("key-2", ORDER);

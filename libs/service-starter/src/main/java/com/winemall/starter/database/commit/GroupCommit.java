@@ -109,9 +109,9 @@ public final class GroupCommit<T, R> extends Worker {
                 batch.add(first);
                 awaitMoreItems();
                 queue.drainTo(batch, batchMax - 1);
-                long beganNanos = System.nanoTime();
+                long startNanos = System.nanoTime();
                 commitTogether(batch);
-                var elapsed = Duration.ofNanos(System.nanoTime() - beganNanos);
+                var elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
                 pauseEndNanos =
                         System.nanoTime() + linger.pauseAfter(batch.size(), elapsed).toNanos();
             } finally {

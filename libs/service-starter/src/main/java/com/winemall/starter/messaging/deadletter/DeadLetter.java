@@ -36,7 +36,7 @@ public record DeadLetter(UUID id, DeadRecord record, Status status, List<Action>
             return new Action(Kind.REDRIVE, by, at, null, null);
         }
 
-        static Action failedAgain(String by, Instant at, String error) {
+        static Action failedRedrive(String by, Instant at, String error) {
             return new Action(Kind.REDRIVE, by, at, null, error);
         }
 

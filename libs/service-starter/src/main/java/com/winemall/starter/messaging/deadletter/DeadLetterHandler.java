@@ -70,7 +70,7 @@ final class DeadLetterHandler {
         return new Outcome.Done(
                 letter.status() == Status.WAITING
                         ? deadLetterRepository.add(
-                                Action.failedAgain(by, clock.instant(), error),
+                                Action.failedRedrive(by, clock.instant(), error),
                                 letter,
                                 Status.WAITING)
                         : letter);

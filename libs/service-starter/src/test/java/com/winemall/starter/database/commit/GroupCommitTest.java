@@ -42,7 +42,7 @@ class GroupCommitTest {
     private final Transactions transactions = new Transactions();
     private final List<List<String>> batches = new CopyOnWriteArrayList<>();
     private final List<String> tracesSeen = new CopyOnWriteArrayList<>();
-    private final CountDownLatch firstMayGoOn = new CountDownLatch(1);
+    private final CountDownLatch firstMayProceed = new CountDownLatch(1);
     private final GroupCommit<String, String> commits =
             new GroupCommit<>(
                     "test",
@@ -54,7 +54,7 @@ class GroupCommitTest {
 
     @AfterEach
     void stop() {
-        firstMayGoOn.countDown();
+        firstMayProceed.countDown();
         if (commits.isRunning()) {
             commits.stop();
         }
@@ -78,7 +78,7 @@ class GroupCommitTest {
         var first = call(FIRST);
 
         var others = callOneAfterTheOther("a", "b", "c", "d");
-        firstMayGoOn.countDown();
+        firstMayProceed.countDown();
 
         assertThat(first.join()).isEqualTo("done first");
         assertThat(others).extracting(CompletableFuture::join).containsExactly(done("abcd"));
@@ -92,7 +92,7 @@ class GroupCommitTest {
         var first = call(FIRST);
 
         var others = callOneAfterTheOther("abcdefghijkl".split(""));
-        firstMayGoOn.countDown();
+        firstMayProceed.countDown();
 
         first.join();
         assertThat(others)
@@ -109,7 +109,7 @@ class GroupCommitTest {
         var first = call(FIRST);
 
         var others = callOneAfterTheOther("a", BAD, "c");
-        firstMayGoOn.countDown();
+        firstMayProceed.countDown();
 
         first.join();
         assertThat(others.get(0).join()).isEqualTo("done a");
@@ -134,7 +134,7 @@ class GroupCommitTest {
         var first = call(FIRST);
 
         var others = callOneAfterTheOther("a", AWAY, "c");
-        firstMayGoOn.countDown();
+        firstMayProceed.countDown();
 
         first.join();
         assertThat(others)
@@ -167,7 +167,7 @@ class GroupCommitTest {
         assertThatThrownBy(() -> commits.commit("one too many"))
                 .isInstanceOf(OverloadedException.class);
 
-        firstMayGoOn.countDown();
+        firstMayProceed.countDown();
         first.join();
         assertThat(waiting)
                 .extracting(CompletableFuture::join)
@@ -187,7 +187,7 @@ class GroupCommitTest {
         assertThatThrownBy(() -> commits.commit("too late"))
                 .isInstanceOf(OverloadedException.class);
         assertThat(stopping).isNotDone();
-        firstMayGoOn.countDown();
+        firstMayProceed.countDown();
 
         stopping.join();
         assertThat(first.join()).isEqualTo("done first");
@@ -245,7 +245,7 @@ class GroupCommitTest {
             }
         }
 
-        firstMayGoOn.countDown();
+        firstMayProceed.countDown();
         first.join();
         others.forEach(CompletableFuture::join);
 
@@ -285,7 +285,7 @@ class GroupCommitTest {
 
     private void awaitPermission() {
         try {
-            firstMayGoOn.await();
+            firstMayProceed.await();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

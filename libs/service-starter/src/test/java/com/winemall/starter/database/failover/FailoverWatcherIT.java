@@ -91,7 +91,7 @@ class FailoverWatcherIT {
     void only_the_connections_to_a_replaced_primary_end_even_if_it_still_responds()
             throws Exception {
         postgres.promoteReplica();
-        long began = System.nanoTime();
+        long start = System.nanoTime();
 
         try (var toNewPrimary = pool.getDataSource().getConnection()) {
             assertThatThrownBy(() -> jdbc.sql("insert into sold values ('old')").update())
@@ -100,8 +100,8 @@ class FailoverWatcherIT {
 
             System.out.printf(
                     "writing again %d ms after a primary that still responds was replaced%n",
-                    since(began).toMillis());
-            assertThat(since(began)).isLessThan(TARGET);
+                    since(start).toMillis());
+            assertThat(since(start)).isLessThan(TARGET);
             assertThat(toNewPrimary.isValid(30)).isTrue();
             assertThat(jdbc.sql("select bottle from sold").query(String.class).list())
                     .containsExactly("new");
@@ -117,14 +117,14 @@ class FailoverWatcherIT {
                 var statement = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
             postgres.network().blackhole();
-            long began = System.nanoTime();
+            long start = System.nanoTime();
 
             assertThatThrownBy(() -> statement.execute("select 1"))
                     .hasRootCauseInstanceOf(SocketTimeoutException.class);
 
             System.out.printf(
-                    "a timeout of %d ms took %d ms%n", timeout.toMillis(), since(began).toMillis());
-            assertThat(since(began)).isLessThan(timeout.multipliedBy(2));
+                    "a timeout of %d ms took %d ms%n", timeout.toMillis(), since(start).toMillis());
+            assertThat(since(start)).isLessThan(timeout.multipliedBy(2));
         }
     }
 

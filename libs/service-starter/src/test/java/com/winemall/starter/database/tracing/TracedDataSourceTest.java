@@ -17,7 +17,7 @@ class TracedDataSourceTest {
 
     private final Connection plain = connection();
     private final Connection traced = connection();
-    private final DataSource database = new TracedDataSource(handingOut(plain), handingOut(traced));
+    private final DataSource database = new TracedDataSource(dataSourceOf(plain), dataSourceOf(traced));
 
     @Test
     void without_a_trace_the_connection_is_not_traced() throws SQLException {
@@ -47,7 +47,7 @@ class TracedDataSourceTest {
                         TraceState.getDefault()));
     }
 
-    private static DataSource handingOut(Connection connection) {
+    private static DataSource dataSourceOf(Connection connection) {
         return new AbstractDataSource() {
             @Override
             public Connection getConnection() {

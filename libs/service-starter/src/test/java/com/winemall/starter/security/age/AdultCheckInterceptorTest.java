@@ -41,7 +41,7 @@ class AdultCheckInterceptorTest {
         "ACCESS, GET,  /api/products,          staff,    allowed",
         "ACCESS, POST, /api/orders,            customer, ADULT_CHECK_REQUIRED"
     })
-    void users_whose_age_was_not_checked_are_rejected_what_the_setting_says(
+    void users_whose_age_was_not_checked_are_rejected_as_configured(
             AdultsOnly setting, String method, String path, String caller, String outcome)
             throws Exception {
         logIn(caller);

@@ -55,10 +55,10 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
     /// Returns what an unpaid order adds to the delivery of the box. If the shop could supply none
     /// of the paid bottles, the price of the smallest parcel still counts as paid.
     private long increaseBy(BoxMember unpaid) {
-        var kept = kept();
+        var kept = keptTotals();
         long covered =
                 kept.bottles() == 0 && kept.counted() > 0 ? rate.lowestPrice() : tariff(kept);
-        return Math.max(0, tariff(kept.plus(unpaid.kept())) - covered);
+        return Math.max(0, tariff(kept.plus(unpaid.keptTotals())) - covered);
     }
 
     private static BoxMember billed(BoxMember member, long delivery) {
@@ -81,7 +81,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
 
     /// As with a coupon, keeping fewer units never costs more than keeping more of them would.
     private long deliveryBeforeGoodwill() {
-        if (tariff(kept()) == 0) {
+        if (tariff(keptTotals()) == 0) {
             return 0;
         }
         return Math.max(0, lowestTariff());
@@ -90,7 +90,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
     /// The orders are sorted, so that a search that is cut short always has the same result.
     private long lowestTariff() {
         if (!rate.canFallWithMoreBottles()) {
-            return tariff(kept());
+            return tariff(keptTotals());
         }
         var choices =
                 paid().sorted(Comparator.comparing(it -> it.id().value()))
@@ -100,7 +100,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
                         .mapToLong(it -> it.price() + tariff(it))
                         .min()
                         .orElseThrow();
-        return Math.min(tariff(kept()), cheapest - paid().mapToLong(BoxMember::price).sum());
+        return Math.min(tariff(keptTotals()), cheapest - paid().mapToLong(BoxMember::price).sum());
     }
 
     /// The delivery stays with the orders that have paid it. An increase is withheld from an order
@@ -142,12 +142,12 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
     /// Returns by how much ordering only the kept units would cost more than the earlier box did.
     long shortfallAgainst(Box before) {
         long goodwill =
-                paid().mapToLong(it -> Math.min(it.basis().goodwill(), it.kept().price())).sum();
+                paid().mapToLong(it -> Math.min(it.basis().goodwill(), it.keptTotals().price())).sum();
         long waived = Math.max(0, before.delivery() - before.deliveryCollected());
-        long delivery = Math.max(0, tariff(kept()) - waived - deliveryGoodwill());
+        long delivery = Math.max(0, tariff(keptTotals()) - waived - deliveryGoodwill());
         return Math.max(
                 0,
-                kept().price()
+                keptTotals().price()
                         + delivery
                         - goodwill
                         - before.paid().mapToLong(it -> it.bill().total()).sum());
@@ -157,8 +157,8 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
         return members.stream().filter(it -> it.id().equals(id)).findAny().orElseThrow();
     }
 
-    private UnitTotals kept() {
-        return paid().map(BoxMember::kept).reduce(UnitTotals.NONE, UnitTotals::plus);
+    private UnitTotals keptTotals() {
+        return paid().map(BoxMember::keptTotals).reduce(UnitTotals.NONE, UnitTotals::plus);
     }
 
     private Stream<BoxMember> paid() {

@@ -56,14 +56,14 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
         return stage == Stage.PAID;
     }
 
-    public UnitTotals kept() {
+    public UnitTotals keptTotals() {
         return bill.lines().stream()
-                .map(this::keptOf)
+                .map(this::keptTotalsOf)
                 .reduce(UnitTotals.NONE, UnitTotals::plus)
                 .withCouponFrom(basis.promoCodeMinimum());
     }
 
-    private UnitTotals keptOf(LineItem item) {
+    private UnitTotals keptTotalsOf(LineItem item) {
         var facts = basis.lineOf(item.productId());
         return UnitTotals.of(item, facts, facts.kept());
     }
@@ -84,14 +84,14 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
 
     /// Keeping fewer units never costs more than keeping more of them would.
     private long lowestPrice() {
-        var kept = kept();
+        var kept = keptTotals();
         return kept.counted() >= basis.promoCodeMinimum() || kept.price() == 0
                 ? kept.price()
                 : alternatives().stream().mapToLong(UnitTotals::price).min().orElseThrow();
     }
 
     boolean hasPromoCodeLapsed() {
-        var kept = kept();
+        var kept = keptTotals();
         return basis.promoCodeLapsed()
                 || (kept.bottles() > 0
                         && kept.counted() < basis.promoCodeMinimum()
@@ -106,7 +106,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
                 DiscountShares.remove(
                         withCoupon.lines(),
                         price - withCoupon.total(),
-                        it -> keptOf(it).priceWithoutCoupon() - it.price());
+                        it -> keptTotalsOf(it).priceWithoutCoupon() - it.price());
         if (hasPromoCodeLapsed()) {
             lines = lines.stream().map(LineItem::withDiscountAsGoodwill).toList();
         }

@@ -34,7 +34,7 @@ public record Pickup(
     }
 
     /// Returns the remaining lockout, or zero if a code can be entered now.
-    public Duration pauseLeft(Instant now) {
+    public Duration remainingLockout(Instant now) {
         return pausedUntil == null || !now.isBefore(pausedUntil)
                 ? Duration.ZERO
                 : Duration.between(now, pausedUntil);

@@ -22,13 +22,13 @@ public final class GracePeriod {
 
     /// Returns whether the customer left for 3-D Secure or the provider's payment window, and the
     /// result is still unknown.
-    public boolean isAtProvider() {
-        return state.isAtProvider;
+    public boolean isCustomerAtProvider() {
+        return state.isCustomerAtProvider;
     }
 
     @Internal
-    public void setAtProvider(boolean isAtProvider) {
-        order.revision().edit(Change.INTERNAL).isAtProvider = isAtProvider;
+    public void setCustomerAtProvider(boolean isCustomerAtProvider) {
+        order.revision().edit(Change.INTERNAL).isCustomerAtProvider = isCustomerAtProvider;
     }
 
     /// Returns null until the grace period starts. It is never cleared, which prevents a renewal.
@@ -39,7 +39,7 @@ public final class GracePeriod {
     /// Returns the time from which online payments are rejected. It includes the grace period
     /// before the deadline has moved, so that a customer who returns in between can pay.
     public Instant payableUntil() {
-        var end = state.isAtProvider && isAvailable() ? deadline().plus(LENGTH) : state.graceEndsAt;
+        var end = state.isCustomerAtProvider && isAvailable() ? deadline().plus(LENGTH) : state.graceEndsAt;
         return end != null && end.isAfter(deadline()) ? end : deadline();
     }
 

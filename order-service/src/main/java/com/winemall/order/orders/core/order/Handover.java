@@ -157,7 +157,7 @@ public final class Handover {
         }
         var pendingPickup =
                 state.offlinePayment == null ? null : state.offlinePayment.pendingPickup();
-        return pendingPickup == null || state.status.isEnded() || state.status.isUndecided()
+        return pendingPickup == null || state.status.isEnded() || state.status.awaitsSagaOutcome()
                 ? null
                 : pendingPickup
                         .in(Objects.requireNonNull(storeId()))
@@ -178,7 +178,7 @@ public final class Handover {
         order.move(OrderTransition.COLLECT, null);
     }
 
-    public boolean goesToCountryOf(Fulfilment other) {
+    public boolean hasSameCountryAs(Fulfilment other) {
         var address = state.fulfilment == null ? null : state.fulfilment.address();
         return address != null
                 && other.address() != null

@@ -55,7 +55,7 @@ public final class OfflinePaymentState {
     public long moneyBalance() {
         var offline = state.offlinePayment;
         return offline == null
-                        || state.status.isUndecided()
+                        || state.status.awaitsSagaOutcome()
                         || (order.awaitsPayment() && offline.used() == 0)
                 ? 0
                 : offline.received() - offline.used();

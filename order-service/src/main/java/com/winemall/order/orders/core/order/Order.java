@@ -194,7 +194,7 @@ public final class Order {
 
     /// Ends the order because the saga has compensated.
     @Internal
-    public void endWithSaga(Cancellation cancellation) {
+    public void endAfterCompensation(Cancellation cancellation) {
         move(OrderTransition.ofSagaCancellation(cancellation.reason()), null);
         recordEnd(cancellation);
     }

@@ -57,8 +57,8 @@ public final class OrderBuilder {
         return this;
     }
 
-    public OrderBuilder grace(boolean isAtProvider, @Nullable Instant endsAt) {
-        state().isAtProvider = isAtProvider;
+    public OrderBuilder grace(boolean isCustomerAtProvider, @Nullable Instant endsAt) {
+        state().isCustomerAtProvider = isCustomerAtProvider;
         state().graceEndsAt = endsAt;
         return this;
     }

@@ -39,8 +39,8 @@ final class OrderState {
     @Nullable Instant paymentDueAt;
     @Nullable Instant notifiedAt;
 
-    /// See [GracePeriod#isAtProvider].
-    boolean isAtProvider;
+    /// See [GracePeriod#isCustomerAtProvider].
+    boolean isCustomerAtProvider;
 
     /// See [GracePeriod#endsAt].
     @Nullable Instant graceEndsAt;

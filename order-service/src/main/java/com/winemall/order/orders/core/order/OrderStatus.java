@@ -20,7 +20,7 @@ public enum OrderStatus {
     CANCELLED;
 
     /// Whether the saga has yet to reserve the stock or reject the order.
-    public boolean isUndecided() {
+    public boolean awaitsSagaOutcome() {
         return this == PENDING || this == BACKORDERED;
     }
 

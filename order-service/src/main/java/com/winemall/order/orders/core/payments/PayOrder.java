@@ -45,7 +45,7 @@ public record PayOrder(
         record Unavailable(Order order) implements Rejection {}
 
         /// The deadline has passed.
-        record WindowClosed(Order order) implements Rejection {}
+        record DeadlinePassed(Order order) implements Rejection {}
 
         /// The order has no address, and the shop offers no pick-up.
         record AddressMissing(Order order) implements Rejection {}

@@ -107,13 +107,13 @@ public record Payment(
     }
 
     /// Returns whether staff had recorded this payment by mistake, so that no money has moved.
-    public boolean isWithdrawn() {
+    public boolean wasRecordedByMistake() {
         return isOffline() && status == PaymentStatus.FAILED;
     }
 
     /// Returns whether this attempt has no card, so it only checks whether the provider already has
     /// the payment.
-    public boolean isLookup() {
+    public boolean isStatusCheckOnly() {
         return PaymentToken.NONE.equals(token);
     }
 
@@ -123,7 +123,7 @@ public record Payment(
 
     /// Returns whether this is a test payment and the shop has gone live since. The shop's live
     /// keys cannot reach such a payment at the provider.
-    public boolean isFromTrialBefore(PaymentMode currentMode) {
+    public boolean isTestPaymentInLiveMode(PaymentMode currentMode) {
         return test && !currentMode.test();
     }
 
@@ -237,11 +237,11 @@ public record Payment(
                 method);
     }
 
-    public Payment released(Instant now) {
+    public Payment voided(Instant now) {
         return idle(PaymentStatus.RETURNED, capturedAt, reference, now);
     }
 
-    public Payment handedToRefund(Instant now) {
+    public Payment refundRequested(Instant now) {
         return idle(PaymentStatus.RETURNED, capturedOr(now), reference, now);
     }
 

@@ -11,18 +11,18 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
-import com.winemall.order.orders.core.provider.PaymentProvider.PaidTwice;
+import com.winemall.order.orders.core.provider.PaymentProvider.DuplicatePaymentFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
-import com.winemall.order.orders.core.provider.PaymentProvider.StockPending;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
+import com.winemall.order.orders.core.provider.PaymentProvider.AwaitingStockCommit;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import java.time.InstantSource;
@@ -37,11 +37,11 @@ import org.jspecify.annotations.Nullable;
 /// A [Charge] is one attempt to pay an order. An [Intent] (payment intent) is the provider's record
 /// of all attempts. An offline payment is made at pick-up or by bank transfer.
 public record PaymentSteps(
-        PaymentProvider provider, Attempts payments, PaymentMode mode, InstantSource clock) {
+        PaymentProvider provider, StoredPayments payments, PaymentMode mode, InstantSource clock) {
 
     /// Authorises a payment that has just started. If the response is lost, it queries the
     /// provider.
-    public Authorization pay(Payment payment) {
+    public Authorization authorizeOrRecover(Payment payment) {
         var response = authorize(payment);
         return response instanceof Unknown ? recover(payment) : response;
     }
@@ -50,12 +50,12 @@ public record PaymentSteps(
         var token = Objects.requireNonNull(payment.token());
         return switch (provider.open(payment.charge())) {
             case Opened(var reference) ->
-                    confirm(payment, payment.charge().withReference(reference), token);
-            case NotProcessed notDone -> notDone;
+                    sendAuthorization(payment, payment.charge().withReference(reference), token);
+            case NotProcessed notProcessed -> notProcessed;
         };
     }
 
-    private Authorization confirm(Payment payment, Charge charge, PaymentToken token) {
+    private Authorization sendAuthorization(Payment payment, Charge charge, PaymentToken token) {
         if (!charge.equals(payment.charge()) && !payments.storeReference(charge)) {
             return new NotProcessed("another instance has ended this attempt");
         }
@@ -84,7 +84,7 @@ public record PaymentSteps(
         }
         return switch (payment.status()) {
             case AUTHORIZING -> payment.isFree() ? new Authorized(null) : recover(payment);
-            case AUTHORIZED -> new StockPending();
+            case AUTHORIZED -> new AwaitingStockCommit();
             case CAPTURING -> capture(payment);
             // The order has ended, so its payment is reversed.
             case RETURNING -> voidOrRefund(payment);
@@ -96,10 +96,10 @@ public record PaymentSteps(
 
     /// An attempt treated as failed may still have been authorised or captured (ADR 87).
     private ProviderResponse closeEarlierAttempt(Payment offline) {
-        if (offline.isFromTrialBefore(mode)) {
-            return new Released();
+        if (offline.isTestPaymentInLiveMode(mode)) {
+            return new Voided();
         }
-        return release(offline, intent -> refundSecondPayment(offline, intent));
+        return voidAuthorization(offline, intent -> refundSecondPayment(offline, intent));
     }
 
     /// Refunds an online payment for an order that was also paid offline. The money was never
@@ -107,18 +107,18 @@ public record PaymentSteps(
     /// or cannot be refunded.
     private ProviderResponse refundSecondPayment(Payment offline, Intent intent) {
         var name = "paid-twice-" + offline.attempt();
-        long refundable = intent.atProvider();
+        long refundable = intent.providerBalance();
         var existing = intent.refunds().get(name);
         if (refundable == 0 || existing != null || !intent.disputes().isEmpty()) {
-            return new PaidTwice(intent.amount(), refundable > 0 && !isAccepted(existing));
+            return new DuplicatePaymentFound(intent.amount(), refundable > 0 && !isAccepted(existing));
         }
         var response =
                 provider.refund(
                         offline.charge().withReference(intent.reference()),
                         new RefundRequest(name, refundable, refundable));
-        return response instanceof ProviderResponse tryAgain
-                ? tryAgain
-                : new PaidTwice(intent.amount(), !isAccepted(response));
+        return response instanceof ProviderResponse retryable
+                ? retryable
+                : new DuplicatePaymentFound(intent.amount(), !isAccepted(response));
     }
 
     private static boolean isAccepted(@Nullable RefundResponse response) {
@@ -126,57 +126,57 @@ public record PaymentSteps(
     }
 
     /// Recovers the result of an authorisation whose response was lost.
-    private Authorization recover(Payment submitted) {
+    private Authorization recover(Payment paymentAtRequest) {
         // Reload the payment, because the earlier request may have stored the provider's reference.
         var payment =
-                payments.find(submitted.orderId())
-                        .filter(submitted::isSameAttemptAs)
-                        .orElse(submitted);
+                payments.find(paymentAtRequest.orderId())
+                        .filter(paymentAtRequest::isSameAttemptAs)
+                        .orElse(paymentAtRequest);
         return switch (provider.find(payment.charge())) {
             case Intent intent ->
                     intent.authorizationFor(payment.charge(), mode)
                             .orElseGet(() -> declineOrRetry(payment, intent));
-            case IntentNotFound _ -> authorizeAgain(payment);
+            case IntentNotFound _ -> retryAuthorization(payment);
             case Unknown unknown -> unknown;
         };
     }
 
     private Authorization declineOrRetry(Payment payment, Intent intent) {
-        return intent.money() == Money.NONE && intent.attempt() >= payment.attempt()
+        return intent.status() == IntentStatus.NONE && intent.attempt() >= payment.attempt()
                 ? new Declined("the card was declined")
-                : authorizeAgain(payment);
+                : retryAuthorization(payment);
     }
 
     /// Retries the authorisation with the same idempotency key, so the provider deduplicates a
     /// delayed original. The original may still succeed after the retry returns [NotProcessed]. The
     /// next attempt then finds that authorisation, or it is voided when the order ends.
-    private Authorization authorizeAgain(Payment payment) {
-        return !payment.isLookup() && clock.instant().isBefore(payment.authorizeUntil())
+    private Authorization retryAuthorization(Payment payment) {
+        return !payment.isStatusCheckOnly() && clock.instant().isBefore(payment.authorizeUntil())
                 ? authorize(payment)
                 : new NotProcessed("the deadline passed before the provider received the payment");
     }
 
     private ProviderResponse capture(Payment payment) {
-        boolean wasChargedAtOnce = payment.capturedAt() != null;
-        return wasChargedAtOnce || payment.isFree() || payment.isFromTrialBefore(mode)
+        boolean wasAutoCaptured = payment.capturedAt() != null;
+        return wasAutoCaptured || payment.isFree() || payment.isTestPaymentInLiveMode(mode)
                 ? new Captured()
                 : provider.capture(payment.charge());
     }
 
     private ProviderResponse voidOrRefund(Payment payment) {
-        if (payment.isFree() || payment.isFromTrialBefore(mode)) {
-            return new Released();
+        if (payment.isFree() || payment.isTestPaymentInLiveMode(mode)) {
+            return new Voided();
         }
         if (payment.capturedAt() != null) {
             return new RefundDue(payment.refundableAmount());
         }
-        return release(payment, intent -> new RefundDue(intent.amount()));
+        return voidAuthorization(payment, intent -> new RefundDue(intent.amount()));
     }
 
-    private ProviderResponse release(
+    private ProviderResponse voidAuthorization(
             Payment payment, Function<Intent, ProviderResponse> ifCaptured) {
-        return switch (provider.release(payment.charge())) {
-            case Released released -> released;
+        return switch (provider.voidAuthorization(payment.charge())) {
+            case Voided voided -> voided;
             // This service did not know of the capture, so it looks up the amount, which may differ
             // from the order's.
             case AlreadyCaptured _ ->
@@ -188,7 +188,7 @@ public record PaymentSteps(
     }
 
     /// Reads and updates stored payments outside any transaction.
-    public interface Attempts {
+    public interface StoredPayments {
 
         Optional<Payment> find(OrderId order);
 

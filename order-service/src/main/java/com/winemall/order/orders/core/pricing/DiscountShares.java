@@ -41,15 +41,15 @@ public final class DiscountShares {
             throw new IllegalArgumentException("no discount of %d on %d".formatted(amount, all));
         }
         List<LineItem> changed = new ArrayList<>(lines.size());
-        long weightSoFar = 0;
-        long amountSoFar = 0;
+        long cumulativeWeight = 0;
+        long cumulativeAmount = 0;
         for (var line : lines) {
             // The running total is rounded instead of each share, so no remainder is left at the
             // end.
-            weightSoFar += weight.applyAsLong(line);
-            long next = part(amount, weightSoFar, all);
-            changed.add(withPart.apply(line, next - amountSoFar));
-            amountSoFar = next;
+            cumulativeWeight += weight.applyAsLong(line);
+            long next = part(amount, cumulativeWeight, all);
+            changed.add(withPart.apply(line, next - cumulativeAmount));
+            cumulativeAmount = next;
         }
         return changed;
     }

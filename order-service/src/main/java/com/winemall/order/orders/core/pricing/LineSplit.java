@@ -21,19 +21,19 @@ public record LineSplit(List<LineItem> removed, List<LineItem> remaining) {
         Map<ProductId, Integer> units = new HashMap<>();
         requested.forEach(line -> units.merge(line.productId(), line.quantity(), Math::addExact));
         List<LineItem> removed = new ArrayList<>();
-        List<LineItem> rest = new ArrayList<>();
+        List<LineItem> remainingLines = new ArrayList<>();
         for (var line : lines) {
             int quantity = Math.min(units.getOrDefault(line.productId(), 0), line.quantity());
             if (quantity == 0) {
-                rest.add(line);
+                remainingLines.add(line);
                 continue;
             }
             units.merge(line.productId(), -quantity, Integer::sum);
             removed.add(line.withUnits(quantity));
-            rest.add(line.withUnits(line.quantity() - quantity));
+            remainingLines.add(line.withUnits(line.quantity() - quantity));
         }
         return units.values().stream().allMatch(remaining -> remaining == 0)
-                ? Optional.of(new LineSplit(removed, rest))
+                ? Optional.of(new LineSplit(removed, remainingLines))
                 : Optional.empty();
     }
 

@@ -39,7 +39,7 @@ public record VatRate(@Nullable String zone, @Nullable BigDecimal percent, boole
     }
 
     /// Returns whether this is the VAT of a zone, and not the shop's own.
-    public boolean comesFromZone() {
+    public boolean hasZone() {
         return zone != null;
     }
 

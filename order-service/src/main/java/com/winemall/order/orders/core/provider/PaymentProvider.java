@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// thread-safe.
 ///
 /// Some providers authorise first and capture later. Others capture automatically and return
-/// [Charged], so there is nothing to capture and only a refund can reverse the payment.
+/// [AutoCaptured], so there is nothing to capture and only a refund can reverse the payment.
 ///
 /// Amounts are in ISO 4217 minor units. An adapter converts them if its provider uses other units.
 public interface PaymentProvider {
@@ -49,7 +49,7 @@ public interface PaymentProvider {
     Capture capture(Charge charge);
 
     /// Voids any authorisation and closes the intent, so that a late authorisation is rejected.
-    Release release(Charge charge);
+    VoidResponse voidAuthorization(Charge charge);
 
     /// Refunds captured money. The caller has checked with [#find] that the provider has no refund
     /// with the request's name yet.
@@ -75,7 +75,7 @@ public interface PaymentProvider {
     /// state in the webhook, but fetches it from the provider.
     ///
     /// @param headers the request headers, with lower-case names
-    ProviderNotification parseWebhook(Map<String, String> headers, byte[] body);
+    ProviderWebhook parseWebhook(Map<String, String> headers, byte[] body);
 
     /// @param next the next page's cursor; null on the last page
     record LedgerPage(List<LedgerEntry> entries, @Nullable String next) {}
@@ -84,19 +84,19 @@ public interface PaymentProvider {
     /// @param reference the provider's own id of the payment, if [#find] cannot do without it
     record LedgerEntry(
             OrderId orderId,
-            Money money,
+            IntentStatus status,
             long amount,
             long refunded,
             PaymentMode mode,
             @Nullable String reference) {
 
         public LedgerEntry(
-                OrderId orderId, Money money, long amount, long refunded, PaymentMode mode) {
-            this(orderId, money, amount, refunded, mode, null);
+                OrderId orderId, IntentStatus status, long amount, long refunded, PaymentMode mode) {
+            this(orderId, status, amount, refunded, mode, null);
         }
 
         public LedgerEntry withReference(@Nullable String providerReference) {
-            return new LedgerEntry(orderId, money, amount, refunded, mode, providerReference);
+            return new LedgerEntry(orderId, status, amount, refunded, mode, providerReference);
         }
     }
 
@@ -115,13 +115,13 @@ public interface PaymentProvider {
 
     sealed interface Capture extends ProviderResponse {}
 
-    sealed interface Release {}
+    sealed interface VoidResponse {}
 
     sealed interface RefundResponse {}
 
     sealed interface IntentLookup {}
 
-    sealed interface ProviderNotification {}
+    sealed interface ProviderWebhook {}
 
     sealed interface CardLookup {}
 
@@ -143,7 +143,7 @@ public interface PaymentProvider {
     /// The provider authorised and captured the payment in one step (automatic capture).
     ///
     /// @param reference the provider's own id of the payment
-    record Charged(@Nullable String reference) implements Authorization {}
+    record AutoCaptured(@Nullable String reference) implements Authorization {}
 
     /// The provider declined the card, and confirmed that it took no money.
     record Declined(String reason) implements Authorization {}
@@ -163,7 +163,7 @@ public interface PaymentProvider {
     record NotProcessed(String reason) implements Authorization, BeginResponse, OpenResponse {}
 
     /// The lease of an authorised payment has expired before the saga committed the stock.
-    record StockPending() implements ProviderResponse {}
+    record AwaitingStockCommit() implements ProviderResponse {}
 
     record Captured() implements Capture {}
 
@@ -171,10 +171,10 @@ public interface PaymentProvider {
     record CaptureRejected(String reason) implements Capture {}
 
     /// The authorisation, if there was one, is voided, and the intent is closed.
-    record Released() implements Release, ProviderResponse {}
+    record Voided() implements VoidResponse, ProviderResponse {}
 
     /// The money was captured before and has to be refunded.
-    record AlreadyCaptured() implements Release {}
+    record AlreadyCaptured() implements VoidResponse {}
 
     /// The money of an order that has ended was captured, and a refund has to return it.
     record RefundDue(long amount) implements ProviderResponse {}
@@ -183,7 +183,7 @@ public interface PaymentProvider {
     ///
     /// @param isUnrefunded whether it cannot refund that money; otherwise it has accepted the
     ///   refund
-    record PaidTwice(long amount, boolean isUnrefunded) implements ProviderResponse {}
+    record DuplicatePaymentFound(long amount, boolean isUnrefunded) implements ProviderResponse {}
 
     record Refunded() implements RefundResponse {}
 
@@ -212,7 +212,7 @@ public interface PaymentProvider {
     /// @param refunded the refunded part of the captured amount, in minor units
     /// @param refunds the refund results, keyed by request name
     record Intent(
-            Money money,
+            IntentStatus status,
             int attempt,
             @Nullable String reference,
             long amount,
@@ -227,10 +227,10 @@ public interface PaymentProvider {
         ///
         /// @param expected the shop's payment mode
         public Optional<Authorization> authorizationFor(Charge charge, PaymentMode expected) {
-            if (money == Money.NONE) {
+            if (status == IntentStatus.NONE) {
                 return Optional.empty();
             }
-            if (money == Money.RETURNED) {
+            if (status == IntentStatus.RETURNED) {
                 return Optional.of(new Rejected("the payment was closed"));
             }
             if (mode.test() != expected.test()) {
@@ -241,22 +241,22 @@ public interface PaymentProvider {
                                         : "this shop is in trial mode, and takes test payments only"));
             }
             boolean matchesCharge = mode.equals(expected) && amount == charge.amount();
-            if (money == Money.AUTHORIZED) {
+            if (status == IntentStatus.AUTHORIZED) {
                 return matchesCharge ? Optional.of(new Authorized(reference)) : Optional.empty();
             }
             return Optional.of(
                     matchesCharge
-                            ? new Charged(reference)
+                            ? new AutoCaptured(reference)
                             : new Rejected("another amount was paid"));
         }
 
         /// Returns the amount that is authorised, or captured and not refunded, in minor units.
-        public long atProvider() {
-            return money == Money.AUTHORIZED || money == Money.CAPTURED ? amount - refunded : 0;
+        public long providerBalance() {
+            return status == IntentStatus.AUTHORIZED || status == IntentStatus.CAPTURED ? amount - refunded : 0;
         }
 
         public LedgerEntry entry(OrderId order) {
-            return new LedgerEntry(order, money, amount, refunded, mode);
+            return new LedgerEntry(order, status, amount, refunded, mode);
         }
     }
 
@@ -303,29 +303,29 @@ public interface PaymentProvider {
     record Unknown(String reason)
             implements Authorization,
                     Capture,
-                    Release,
+                    VoidResponse,
                     RefundResponse,
                     IntentLookup,
                     ProviderResponse,
-                    ProviderNotification,
+                    ProviderWebhook,
                     CardLookup {}
 
     /// @param approved the token of a payment that the customer has approved at the provider's
     ///   page, and that this service still has to confirm; null if the webhook is about something
     ///   else
     record PaymentUpdated(OrderId orderId, @Nullable PaymentToken approved)
-            implements ProviderNotification {}
+            implements ProviderWebhook {}
 
     /// A payment is disputed. The provider's record of the payment may not list the dispute.
-    record DisputeOpened(OrderId orderId) implements ProviderNotification {}
+    record DisputeOpened(OrderId orderId) implements ProviderWebhook {}
 
     /// The webhook is not about a payment of this shop, or reports a change that needs no action.
-    record Irrelevant() implements ProviderNotification {}
+    record Irrelevant() implements ProviderWebhook {}
 
-    record BadSignature() implements ProviderNotification {}
+    record BadSignature() implements ProviderWebhook {}
 
     /// The status of an [Intent].
-    enum Money {
+    enum IntentStatus {
         NONE,
         AUTHORIZED,
         CAPTURED,

@@ -8,7 +8,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Disputed;
 import com.winemall.order.orders.core.provider.PaymentProvider.InDoubt;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
@@ -91,7 +91,7 @@ public record Refund(
         }
         // A dispute takes precedence over a failure. Otherwise staff might pay a failed refund by
         // hand, and the bank might return the same money.
-        return responseOf(disputes, intent).or(() -> failure).or(() -> responseOf(intent.money()));
+        return responseOf(disputes, intent).or(() -> failure).or(() -> responseOf(intent.status()));
     }
 
     private static Optional<RefundResponse> responseOf(List<Dispute> disputes, Intent intent) {
@@ -113,12 +113,12 @@ public record Refund(
                                 "the bank has returned a part in a dispute: pay only the rest"));
     }
 
-    private Optional<RefundResponse> responseOf(Money money) {
+    private Optional<RefundResponse> responseOf(IntentStatus intentStatus) {
         if (state == RefundState.FAILED) {
             // A failed refund stays failed until staff begin another attempt.
             return Optional.of(new RefundFailed(Objects.requireNonNull(error)));
         }
-        return switch (money) {
+        return switch (intentStatus) {
             case NONE, AUTHORIZED -> Optional.of(new RefundFailed("no money is captured"));
             // Staff have already refunded the whole payment in the provider's dashboard.
             case RETURNED -> Optional.of(new Refunded());

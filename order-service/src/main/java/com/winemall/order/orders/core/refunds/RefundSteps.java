@@ -38,7 +38,7 @@ public record RefundSteps(
             Payment payment,
             Supplier<Collection<Refund>> ofOrder,
             boolean isInDoubt) {
-        if (payment.isFromTrialBefore(mode)) {
+        if (payment.isTestPaymentInLiveMode(mode)) {
             return new Refunded();
         }
         var before = ofOrder.get();

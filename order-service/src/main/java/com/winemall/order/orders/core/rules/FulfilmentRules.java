@@ -67,13 +67,13 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
     private long deliveryCostWith(Fulfilment requested) {
         return settings().chargesDelivery(requested)
-                ? deliveryCostAlone(order, settings().rateFor(order, requested))
+                ? standaloneDeliveryCost(order, settings().rateFor(order, requested))
                 : 0;
     }
 
     /// Returns what an unpaid order pays for delivery at this rate if it shares no box.
-    public static long deliveryCostAlone(Order order, DeliveryRate rate) {
-        return BoxMember.of(order).kept().deliveryAt(rate);
+    public static long standaloneDeliveryCost(Order order, DeliveryRate rate) {
+        return BoxMember.of(order).keptTotals().deliveryAt(rate);
     }
 
     /// Changes the address and the note, which is possible until the order is packed. The amount
@@ -159,7 +159,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
     /// An address can be corrected within its country, even if the shop has stopped sending there.
     private boolean staysInUnservedCountry(Fulfilment requested) {
-        return order.handover().goesToCountryOf(requested)
+        return order.handover().hasSameCountryAs(requested)
                 && settings().rateTo(order.fulfilment()).isEmpty();
     }
 
@@ -199,7 +199,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                 order.status() == OrderStatus.PAYING || order.status() == OrderStatus.PREPARING;
         return isPaid
                 && order.fulfilment() != null
-                && (!order.handover().goesToCountryOf(requested)
+                && (!order.handover().hasSameCountryAs(requested)
                         || new VatRules(order, batch).changesAt(requested));
     }
 

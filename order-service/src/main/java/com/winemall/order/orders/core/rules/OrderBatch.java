@@ -64,7 +64,7 @@ public final class OrderBatch {
     final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
     final List<DestinationChange> destinationChanges = new ArrayList<>();
     final Map<OrderId, SecondPayment> secondPayments = new LinkedHashMap<>();
-    private final List<ReturnedMoney> returnedMoney = new ArrayList<>();
+    private final List<ReturnedMoney> refundLedgerEntries = new ArrayList<>();
     private final List<Order> partlyRestocked = new ArrayList<>();
     private final Supplier<ClosedDays> closedDays;
     final PublicHolidays publicHolidays;
@@ -73,7 +73,7 @@ public final class OrderBatch {
 
     /// The orders whose change already reaches integrations through an order event or a saga
     /// outcome.
-    final Set<OrderId> reported = new HashSet<>();
+    final Set<OrderId> ordersWithEvent = new HashSet<>();
 
     private final Source<Order> boxes;
     private final List<Order> placed = new ArrayList<>();
@@ -148,7 +148,7 @@ public final class OrderBatch {
         events.add(event);
         // The other events have a webhook, or begin a step whose result has one.
         if (!(event instanceof OrderEvent.PaymentPageOpened)) {
-            reported.add(event.orderId());
+            ordersWithEvent.add(event.orderId());
         }
     }
 
@@ -226,7 +226,7 @@ public final class OrderBatch {
 
     /// Returns the changed orders about which waiting requests and connected clients must be
     /// notified.
-    public List<Order> visiblyChangedOrders() {
+    public List<Order> ordersToNotifyAbout() {
         return orders.values().stream().filter(it -> it.revision().needsNotification()).toList();
     }
 
@@ -269,12 +269,12 @@ public final class OrderBatch {
     }
 
     void book(Order order, ReturnedMoney.Kind kind, long amount) {
-        returnedMoney.add(new ReturnedMoney(now, order.id(), kind, amount));
+        refundLedgerEntries.add(new ReturnedMoney(now, order.id(), kind, amount));
     }
 
     /// Returns the entries that the caller adds to the ledger.
-    public List<ReturnedMoney> returnedMoney() {
-        return returnedMoney;
+    public List<ReturnedMoney> refundLedgerEntries() {
+        return refundLedgerEntries;
     }
 
     public List<WithdrawnPayment> withdrawnPayments() {
@@ -296,9 +296,9 @@ public final class OrderBatch {
 
     /// Returns an event for each visibly changed order that would get no webhook otherwise. The
     /// caller adds them to the outbox, too.
-    public List<OrderEvent> updates() {
-        return visiblyChangedOrders().stream()
-                .filter(it -> !reported.contains(it.id()))
+    public List<OrderEvent> orderUpdatedEvents() {
+        return ordersToNotifyAbout().stream()
+                .filter(it -> !ordersWithEvent.contains(it.id()))
                 .<OrderEvent>map(it -> new OrderEvent.OrderUpdated(it.id(), it.version(), now))
                 .toList();
     }

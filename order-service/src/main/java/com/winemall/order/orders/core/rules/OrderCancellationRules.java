@@ -27,12 +27,12 @@ record OrderCancellationRules(Order order, OrderBatch batch) {
             end(cancellation);
             return new CancellationOutcome.Done(order);
         }
-        if (order.status().isUndecided() && order.cancellation() == null) {
+        if (order.status().awaitsSagaOutcome() && order.cancellation() == null) {
             order.requestCancellation(cancellation, batch.resendAt());
             batch.publish(OrderEvents.cancelRequested(order, cancellation));
             return new CancellationOutcome.Done(order);
         }
-        return order.status().isUndecided() || order.status() == OrderStatus.CANCELLED
+        return order.status().awaitsSagaOutcome() || order.status() == OrderStatus.CANCELLED
                 ? new CancellationOutcome.AlreadyCancelled(order)
                 : new CancellationOutcome.NotPossible(order, "The order is " + order.status());
     }

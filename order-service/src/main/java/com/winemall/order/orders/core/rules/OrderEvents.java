@@ -72,14 +72,14 @@ final class OrderEvents {
     /// Requests compensation of an ended order. A reopened order's saga no longer has a deadline,
     /// so it gets a cancellation request.
     static OrderEvent ended(Order order, @Nullable String note) {
-        var kept = order.cancellation();
+        var cancellation = order.cancellation();
         return order.status() == OrderStatus.TIMEOUT && !order.offline().isReopened()
                 ? new PaymentTimedOut(
                         order.id(), order.version(), Objects.requireNonNull(order.paymentDueAt()))
                 : cancelRequested(
                         order,
-                        kept != null && kept.reason() == order.reason()
-                                ? kept
+                        cancellation != null && cancellation.reason() == order.reason()
+                                ? cancellation
                                 : new Order.Cancellation(
                                         Objects.requireNonNull(order.reason()), note));
     }

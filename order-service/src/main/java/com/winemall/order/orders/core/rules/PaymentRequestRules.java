@@ -30,7 +30,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
     void reviseIfChanged(@Nullable PaymentRequest before) {
         var request = PaymentRequest.of(order);
         // The saga's outcome is the first request.
-        if (request == null || order.statusBefore().isUndecided()) {
+        if (request == null || order.statusBefore().awaitsSagaOutcome()) {
             return;
         }
         var lastSent = afterChoice(before);

@@ -17,18 +17,18 @@ import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
-import com.winemall.order.orders.core.provider.PaymentProvider.PaidTwice;
+import com.winemall.order.orders.core.provider.PaymentProvider.DuplicatePaymentFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
-import com.winemall.order.orders.core.provider.PaymentProvider.StockPending;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
+import com.winemall.order.orders.core.provider.PaymentProvider.AwaitingStockCommit;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import java.time.Instant;
@@ -37,7 +37,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The payment state machine: authorise the payment, let the saga commit the stock, and only then
-/// capture. See [#confirmed] for late payments. Amounts are in minor units.
+/// capture. See [#applyAuthorization] for late payments. Amounts are in minor units.
 ///
 /// A *box* is a combined shipment of one customer's orders, which share one delivery charge. An
 /// *offline* payment is made at pick-up or by bank transfer.
@@ -51,11 +51,11 @@ public record PaymentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.NOTPAYED) {
             return Optional.of(
                     order.status() == OrderStatus.TIMEOUT
-                            ? new Outcome.WindowClosed(order)
+                            ? new Outcome.DeadlinePassed(order)
                             : new Outcome.NotPayable(order));
         }
         if (!now.isBefore(order.grace().payableUntil())) {
-            return Optional.of(new Outcome.WindowClosed(order));
+            return Optional.of(new Outcome.DeadlinePassed(order));
         }
         return fulfilment.lacksAddress(order)
                 ? Optional.of(new Outcome.AddressMissing(order))
@@ -94,9 +94,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     /// Records that the customer is opening the provider's payment pop-up. The payment is in
     /// progress from now on, although this service only receives its result.
-    public void windowOpened() {
+    public void providerPopupOpened() {
         if (rejection(order, batch.settings.fulfilment(), batch.now).isEmpty()) {
-            order.grace().setAtProvider(true);
+            order.grace().setCustomerAtProvider(true);
         }
     }
 
@@ -125,13 +125,13 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race
     /// with the deadline, a cancellation or a second payment.
     ///
-    /// @return the payment, leased for `PaymentSteps.pay`; empty if there is a [#rejection], or
+    /// @return the payment, leased for `PaymentSteps.authorizeOrRecover`; empty if there is a [#rejection], or
     ///   while another order of its combined shipment is being paid
     public Optional<Payment> start(PaymentToken token) {
         return rejection(order, batch.settings.fulfilment(), batch.now).isPresent()
                         || new BoxRules(order, batch).awaitsOtherPayment()
                 ? Optional.empty()
-                : Optional.of(attempt(token));
+                : Optional.of(startAttempt(token));
     }
 
     /// Like [#start(PaymentToken)], but changes nothing if [#totalIncreaseRejection] rejects it.
@@ -153,24 +153,24 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Starts a payment without waiting for the customer. It succeeds if the order costs nothing,
     /// or if the provider already has the money.
     void startWithoutCard() {
-        requestStep(attempt(PaymentToken.NONE));
+        requestStep(startAttempt(PaymentToken.NONE));
     }
 
     /// Starts an offline payment recorded by staff. [#confirmOffline] follows in the same
     /// transaction.
     void startOffline(PaymentMethod method) {
-        attempt(PaymentToken.NONE, method);
+        startAttempt(PaymentToken.NONE, method);
     }
 
     void confirmOffline() {
-        confirmed(order.total(), null, true);
+        applyAuthorization(order.total(), null, true);
     }
 
-    private Payment attempt(PaymentToken token) {
-        return attempt(token, PaymentMethod.PROVIDER);
+    private Payment startAttempt(PaymentToken token) {
+        return startAttempt(token, PaymentMethod.PROVIDER);
     }
 
-    private Payment attempt(PaymentToken token, PaymentMethod method) {
+    private Payment startAttempt(PaymentToken token, PaymentMethod method) {
         order.startPaying();
         return batch.payments.put(
                 Payment.attempt(
@@ -184,44 +184,44 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     /// Applies the payment provider's response, with an optimistic concurrency check.
     ///
-    /// @param submitted the payment as it was when the provider was called
+    /// @param paymentAtRequest the payment as it was when the provider was called
     /// @return false if the response is stale and was ignored, because the payment's status or
     ///   attempt has changed
-    public boolean applyResponse(Payment submitted, ProviderResponse response) {
+    public boolean applyResponse(Payment paymentAtRequest, ProviderResponse response) {
         var payment = Objects.requireNonNull(batch.payments.find(order));
-        if (!payment.isSameAttemptAs(submitted)) {
+        if (!payment.isSameAttemptAs(paymentAtRequest)) {
             return false;
         }
         var now = batch.now;
         switch (response) {
-            case Authorized(var reference) -> confirmed(payment.amount(), reference, false);
-            case Charged(var reference) -> confirmed(payment.amount(), reference, true);
+            case Authorized(var reference) -> applyAuthorization(payment.amount(), reference, false);
+            case AutoCaptured(var reference) -> applyAuthorization(payment.amount(), reference, true);
             case Declined(var reason) -> declined(payment, reason);
             case Rejected(var reason) -> declined(payment, reason);
             case NotProcessed(var reason) -> failed(payment, reason);
             case ActionRequired _ -> {
-                order.grace().setAtProvider(true);
+                order.grace().setCustomerAtProvider(true);
                 failed(payment, "the customer has to act at the provider's page");
             }
-            case StockPending _ -> scheduleResend(payment);
-            case Captured _ -> captured(payment);
+            case AwaitingStockCommit _ -> scheduleResend(payment);
+            case Captured _ -> applyCapture(payment);
             case CaptureRejected(var reason) -> end(CancelReason.OVERDUE, reason);
-            case Released _ when payment.isOffline() ->
+            case Voided _ when payment.isOffline() ->
                     batch.payments.put(payment.earlierAttemptClosed(now));
-            case Released _ -> {
-                batch.payments.put(payment.released(now));
+            case Voided _ -> {
+                batch.payments.put(payment.voided(now));
                 order.revision().touch();
             }
-            case PaidTwice(var amount, var isLeft) -> {
-                recordSecondPayment(amount, isLeft);
+            case DuplicatePaymentFound(var amount, var isUnrefunded) -> {
+                recordSecondPayment(amount, isUnrefunded);
                 batch.payments.put(payment.earlierAttemptClosed(now));
             }
             case RefundDue(var amount) -> {
-                batch.payments.put(payment.handedToRefund(now));
+                batch.payments.put(payment.refundRequested(now));
                 order.revision().touch();
                 // An order ends only once, so its id can serve as the id of its final refund.
                 new RefundRules(order, batch)
-                        .request(order.id().value(), lastRefund(payment, amount));
+                        .request(order.id().value(), finalRefundAmount(payment, amount));
             }
             case RefundRejected(var reason) -> {
                 var delay = batch.settings.payments().refundRetryDelay();
@@ -235,7 +235,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Returns the amount to refund when the order ends. In a combined shipment, a part may have
     /// been refunded meanwhile, and the delivery charge of the remaining orders (`keptForBox`) is
     /// withheld.
-    private long lastRefund(Payment payment, long due) {
+    private long finalRefundAmount(Payment payment, long due) {
         return order.handover().boxId() == null || payment.capturedAt() == null
                 ? due
                 : payment.refundableAmount() - order.billing().keptForBox();
@@ -244,7 +244,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Applies the provider's record of the payment, which was looked up after a webhook.
     ///
     /// @return false if the record cannot be applied yet, so the provider must retry its webhook
-    public boolean reported(Intent intent) {
+    public boolean applyProviderRecord(Intent intent) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.isOffline() && order.status() != OrderStatus.NOTPAYED) {
             return reverseSecondPayment(payment, intent);
@@ -252,8 +252,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         boolean hasEnded =
                 order.status() == OrderStatus.TIMEOUT || order.status() == OrderStatus.CANCELLED;
         return !hasEnded
-                || intent.money() != Money.CAPTURED
-                || confirmed(intent.amount(), intent.reference(), true);
+                || intent.status() != IntentStatus.CAPTURED
+                || applyAuthorization(intent.amount(), intent.reference(), true);
     }
 
     /// Starts to void or refund a duplicate online payment for an order paid at pick-up or by bank
@@ -261,10 +261,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
     ///
     /// @return false if a provider request is in flight, which may have missed this payment
     private boolean reverseSecondPayment(Payment offline, Intent intent) {
-        if (intent.money() == Money.CAPTURED || intent.refunded() > 0) {
-            recordSecondPayment(intent.amount(), intent.atProvider() > 0);
+        if (intent.status() == IntentStatus.CAPTURED || intent.refunded() > 0) {
+            recordSecondPayment(intent.amount(), intent.providerBalance() > 0);
         }
-        if (intent.atProvider() == 0) {
+        if (intent.providerBalance() == 0) {
             return true;
         }
         if (offline.dueAt() != null) {
@@ -276,9 +276,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
         return true;
     }
 
-    private void recordSecondPayment(long amount, boolean isLeft) {
+    private void recordSecondPayment(long amount, boolean isUnrefunded) {
         batch.secondPayments.put(
-                order.id(), new SecondPayment(order.id(), amount, isLeft, batch.now));
+                order.id(), new SecondPayment(order.id(), amount, isUnrefunded, batch.now));
     }
 
     /// Applies a confirmed authorisation or capture, before or after the deadline. A payment counts
@@ -286,7 +286,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     ///
     /// @return false if the confirmation cannot be applied yet, so the provider must retry its
     ///   webhook
-    private boolean confirmed(long amount, @Nullable String reference, boolean isCaptured) {
+    private boolean applyAuthorization(long amount, @Nullable String reference, boolean isCaptured) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZING) {
             // The payment began in time, so it counts however late its confirmation is. If the
@@ -295,7 +295,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             new VatRules(order, batch).applyCurrentRate();
             batch.payments.put(
                     payment.authorized(reference, isCaptured ? batch.now : null, batch.now));
-            order.grace().setAtProvider(false);
+            order.grace().setCustomerAtProvider(false);
             // An offline payment has no lease whose expiry would start the timer.
             order.authorize(payment.isOffline() ? batch.resendAt() : null);
             batch.publish(OrderEvents.authorized(order));
@@ -327,7 +327,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Schedules a retry. An authorisation without a response is a payment in progress.
     private void scheduleRetry(Payment payment, String reason) {
         var grace = new GraceRules(order, batch);
-        if (payment.isLookup() && !grace.isStockHeld()) {
+        if (payment.isStatusCheckOnly() && !grace.isStockHeld()) {
             failed(payment, reason);
             return;
         }
@@ -341,10 +341,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// A customer who was on the provider's page at the deadline may retry, even if the polling job
     /// is late.
     private void declined(Payment payment, String reason) {
-        if (order.grace().isAtProvider()) {
+        if (order.grace().isCustomerAtProvider()) {
             new GraceRules(order, batch).startIfOverdue();
         }
-        order.grace().setAtProvider(false);
+        order.grace().setCustomerAtProvider(false);
         failed(payment, reason);
     }
 
@@ -370,7 +370,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    private void captured(Payment payment) {
+    private void applyCapture(Payment payment) {
         // An automatic capture got its VAT rate with the authorisation.
         if (payment.capturedAt() == null) {
             new VatRules(order, batch).applyCurrentRate();
@@ -399,7 +399,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         // An order that never had a payment deadline has no payment, so the query is skipped.
         var payment = order.paymentDueAt() == null ? null : batch.payments.find(order);
         if (payment == null) {
-            if (order.grace().isAtProvider()) {
+            if (order.grace().isCustomerAtProvider()) {
                 // The provider's pop-up may have charged the customer, and its webhook may be lost.
                 requestStep(
                         Payment.unsolicited(
@@ -407,8 +407,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
             }
             return;
         }
-        if (payment.isWithdrawn()) {
-            batch.payments.put(payment.released(batch.now));
+        if (payment.wasRecordedByMistake()) {
+            batch.payments.put(payment.voided(batch.now));
         } else {
             requestStep(payment.returning(error, batch.now));
         }
@@ -418,9 +418,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
     void recordMissedCapture(Intent intent) {
         var payment =
                 order.status() == OrderStatus.NOTPAYED
-                        ? attempt(PaymentToken.NONE)
+                        ? startAttempt(PaymentToken.NONE)
                         : Objects.requireNonNull(batch.payments.find(order));
-        captured(payment.withReferenceIfAbsent(intent.reference()));
+        applyCapture(payment.withReferenceIfAbsent(intent.reference()));
     }
 
     /// Starts to void or refund an ended order's payment that only the provider has recorded.

@@ -115,7 +115,7 @@ public record PickupRules(Order order, OrderBatch batch) {
         if (order.isInDoubt()) {
             return new Outcome.OnHold(FulfilmentHold.IN_DOUBT);
         }
-        var pause = pickup.pauseLeft(batch.now);
+        var pause = pickup.remainingLockout(batch.now);
         if (pause.isPositive()) {
             return new Outcome.TooManyWrongCodes(pause);
         }

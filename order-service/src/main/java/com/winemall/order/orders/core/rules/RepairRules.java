@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.pricing.LineSplit;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import java.util.List;
 import java.util.Objects;
@@ -36,8 +36,8 @@ public record RepairRules(Order order, OrderBatch batch) {
         var mode = batch.settings.mode();
         if (order.awaitsPayment()) {
             return intent != null
-                            && (payment == null || !payment.isOffline() || payment.isWithdrawn())
-                            && intent.money() == Money.CAPTURED
+                            && (payment == null || !payment.isOffline() || payment.wasRecordedByMistake())
+                            && intent.status() == IntentStatus.CAPTURED
                             && intent.mode().equals(mode)
                             && intent.amount() == order.total()
                             && intent.refunded() == 0
@@ -47,15 +47,15 @@ public record RepairRules(Order order, OrderBatch batch) {
         if (!order.status().isPaid() || payment == null) {
             return Keeping.NOT_POSSIBLE;
         }
-        if (payment.isFree() || payment.isOffline() || payment.isFromTrialBefore(mode)) {
+        if (payment.isFree() || payment.isOffline() || payment.isTestPaymentInLiveMode(mode)) {
             return Keeping.AS_IT_IS;
         }
         if (intent == null || !intent.mode().equals(mode) || intent.amount() != payment.amount()) {
             return Keeping.NOT_POSSIBLE;
         }
-        boolean isRefundedAfterLeaving =
+        boolean isRefundedAfterDispatch =
                 order.status().isDispatched() && intent.refunded() == intent.amount();
-        if (intent.money() != Money.CAPTURED && !isRefundedAfterLeaving) {
+        if (intent.status() != IntentStatus.CAPTURED && !isRefundedAfterDispatch) {
             return Keeping.NOT_POSSIBLE;
         }
         return unrecordedRefund(intent) > 0 ? Keeping.RECORD_REFUND : Keeping.AS_IT_IS;
@@ -151,7 +151,7 @@ public record RepairRules(Order order, OrderBatch batch) {
             new OrderCancellationRules(order, batch)
                     .end(new Order.Cancellation(CancelReason.OPERATOR, NOTE, message));
         }
-        if (intent != null && intent.atProvider() > 0) {
+        if (intent != null && intent.providerBalance() > 0) {
             new PaymentRules(order, batch).voidOrRefundUnrecorded(intent);
         }
         return true;

@@ -24,9 +24,9 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
     ///   started
     void apply(OrderOutcome outcome) {
         boolean isNew = outcome.version() > order.sagaVersion();
-        boolean isAwaited = isNew && order.status().isUndecided();
+        boolean isAwaited = isNew && order.status().awaitsSagaOutcome();
         if (isNew) {
-            batch.reported.add(order.id());
+            batch.ordersWithEvent.add(order.id());
         }
         switch (outcome) {
             case OrderBackordered awaiting when isAwaited -> backordered(awaiting);
@@ -63,7 +63,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
                 .setBasis(
                         BillingBasis.of(
                                 Objects.requireNonNullElse(completed.promoCodeMinimum(), 0L),
-                                isSentForFree(bill)));
+                                qualifiesForFreeDelivery(bill)));
         order.price(bill);
         // A pending cancellation keeps its retry time. If every outcome postponed it, the request
         // might never be resent.
@@ -79,7 +79,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
         }
     }
 
-    private boolean isSentForFree(Bill bill) {
+    private boolean qualifiesForFreeDelivery(Bill bill) {
         return order.replaces() == null
                 && batch.settings.fulfilment().chargesDelivery(order.fulfilment())
                 && order.conditions().delivery().costOf(bill.bottles(), bill.subtotal()) == 0;
@@ -115,7 +115,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
         } else {
             new BillingRules(order, batch)
                     .orderEnds(canceled.reason() == CancelReason.CUSTOMER_REQUEST);
-            order.endWithSaga(
+            order.endAfterCompensation(
                     new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
             new PaymentRules(order, batch).voidOrRefund(null);
             new BoxRules(order, batch).orderEnded();

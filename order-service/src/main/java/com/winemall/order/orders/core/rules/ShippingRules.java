@@ -62,16 +62,16 @@ public record ShippingRules(Order order, OrderBatch batch) {
         if (!canBeSent()) {
             return new Outcome.NotForDelivery(order);
         }
-        boolean isOnItsWay = order.status() == OrderStatus.SHIPPING;
-        if (!isOnItsWay && order.status() != OrderStatus.PREPARING) {
+        boolean isInTransit = order.status() == OrderStatus.SHIPPING;
+        if (!isInTransit && order.status() != OrderStatus.PREPARING) {
             return new Outcome.WrongStatus(order);
         }
-        var rejection = isOnItsWay ? null : new HoldRules(order, batch).dispatchRejection();
+        var rejection = isInTransit ? null : new HoldRules(order, batch).dispatchRejection();
         if (rejection != null) {
             return rejection;
         }
         // The label may have been printed before the address was changed.
-        if (!isOnItsWay
+        if (!isInTransit
                 && order.handover().addressChangedAt() != null
                 && order.handover().packedAt() == null) {
             return new Outcome.AddressNotChecked();

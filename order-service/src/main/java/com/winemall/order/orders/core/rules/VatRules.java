@@ -25,7 +25,7 @@ record VatRules(Order order, OrderBatch batch) {
         var former = order.conditions().vat();
         var destination = order.fulfilment();
         boolean isZoneGone =
-                former.comesFromZone()
+                former.hasZone()
                         && (destination == null
                                 || !batch.settings.fulfilment().reaches(destination));
         var current = batch.settings.vatRateAt(destination, dayOfPayment(batch.now));
@@ -54,7 +54,7 @@ record VatRules(Order order, OrderBatch batch) {
     }
 
     private static boolean isBookedAlike(VatRate one, VatRate other) {
-        return one.taxesLike(other) && one.comesFromZone() == other.comesFromZone();
+        return one.taxesLike(other) && one.hasZone() == other.hasZone();
     }
 
     /// As with the cost of delivery, an order keeps the rate that it has while its zone stays. All
@@ -67,9 +67,9 @@ record VatRules(Order order, OrderBatch batch) {
         var destinationRate =
                 batch.settings.vatRateAt(
                         requested, dayOfPayment(requireNonNullElse(paidAt, batch.now)));
-        boolean stays =
-                Objects.equals(destinationRate.zone(), agreed.zone()) || staysInPlace(requested);
-        return stays ? retainedRate(requested, destinationRate) : destinationRate;
+        boolean isSameDestination =
+                Objects.equals(destinationRate.zone(), agreed.zone()) || hasSameDestination(requested);
+        return isSameDestination ? retainedRate(requested, destinationRate) : destinationRate;
     }
 
     /// VAT is due when a payment on account is received, at the rate of that day (Directive
@@ -101,7 +101,7 @@ record VatRules(Order order, OrderBatch batch) {
     }
 
     /// Correcting a street or a note changes no rate, whatever has become of the zone since.
-    private boolean staysInPlace(Fulfilment requested) {
+    private boolean hasSameDestination(Fulfilment requested) {
         var from = order.fulfilment() == null ? null : order.fulfilment().address();
         var to = requested.address();
         return from != null

@@ -65,7 +65,7 @@ public final class AllocationRules implements AdmissionRules {
             required += row.getValue() - taken;
             index++;
         }
-        int most = sale.plan.quantity() - balances().given();
+        int most = sale.plan.quantity() - balances().grantedUnits();
         return required > most
                 ? Optional.of(new SaleRejection.TooFewUnits(required, most))
                 : Optional.empty();
@@ -241,7 +241,7 @@ public final class AllocationRules implements AdmissionRules {
             if (sale.now.isBefore(sale.plan.startsAt())) {
                 return sale.plan.startsAt();
             }
-            if (isAnotherWineComing()) {
+            if (isAnotherWinePending()) {
                 return sale.now.plus(SaleTimes.RETURN_INTERVAL);
             }
             sendFirstOffers();
@@ -256,7 +256,7 @@ public final class AllocationRules implements AdmissionRules {
 
     /// The offers wait for product-service's reply about each wine, so that one email names all.
     /// They do not wait for a wine that is known to lack bottles.
-    private boolean isAnotherWineComing() {
+    private boolean isAnotherWinePending() {
         return sale.offer.items().stream()
                 .anyMatch(it ->
                         it.status.compareTo(SaleStatus.OPEN) < 0 && it.current().missing() == 0);
@@ -337,7 +337,7 @@ public final class AllocationRules implements AdmissionRules {
     private List<Share> openShares() {
         return balances().shares().stream()
                 .filter(it -> !it.declined() && !it.removed() && !it.isFormerCustomer())
-                .filter(it -> balances().left(it.customerId()) > 0)
+                .filter(it -> balances().remaining(it.customerId()) > 0)
                 .toList();
     }
 

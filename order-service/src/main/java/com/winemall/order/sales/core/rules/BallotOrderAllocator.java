@@ -91,12 +91,12 @@ final class BallotOrderAllocator {
 
     /// The last places lose the units that the shop has lost since the list closed.
     private void revoke(LockedSale item, int units) {
-        int lacking = units;
+        int missing = units;
         List<BallotLot> lowered = new ArrayList<>();
         for (var lot : records.lastWithoutOrder(item.id, pageSize)) {
-            if (lacking > 0) {
-                int remaining = lot.takesOf(lot.granted() - lacking);
-                lacking -= lot.granted() - remaining;
+            if (missing > 0) {
+                int remaining = lot.takesOf(lot.granted() - missing);
+                missing -= lot.granted() - remaining;
                 lowered.add(lot.granting(remaining));
             }
         }

@@ -208,12 +208,12 @@ final class BallotOutcomePublisher {
         var lost = OutcomeFile.Wine.of(item.shrinkage, 0, false);
         int writtenOff = lost.writtenOff() - before.writtenOff();
         int sold = lost.soldAtPos() - before.soldAtPos();
-        int left = before.units() - writtenOff - sold;
-        int units = isOver ? Math.max(0, left) : BallotOrderAllocator.unitsOf(item);
-        write(item, Event.ADDED.of(units - left));
+        int remaining = before.units() - writtenOff - sold;
+        int units = isOver ? Math.max(0, remaining) : BallotOrderAllocator.unitsOf(item);
+        write(item, Event.ADDED.of(units - remaining));
         write(item, Event.WRITTEN_OFF.of(writtenOff));
         write(item, Event.SOLD_AT_COUNTER.of(sold));
-        write(item, Event.SHELVED.of(left - units));
+        write(item, Event.SHELVED.of(remaining - units));
         if (isOver) {
             write(item, Event.CLOSED.of(0, item.cancellation == null ? "ENDED" : "CALLED_OFF"));
         }

@@ -48,7 +48,7 @@ public final class LockedOffer {
     }
 
     /// @return the items that are removed
-    List<LockedSale> keepOnly(List<LockedSale> next) {
+    List<LockedSale> retainOnly(List<LockedSale> next) {
         removed = items.stream().filter(it -> !next.contains(it)).toList();
         items = List.copyOf(next);
         return removed;

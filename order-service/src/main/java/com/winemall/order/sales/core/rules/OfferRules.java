@@ -80,7 +80,7 @@ public record OfferRules(LockedOffer offer) {
             sale.item = place;
             arranged.add(sale);
         }
-        for (var removed : offer.keepOnly(arranged)) {
+        for (var removed : offer.retainOnly(arranged)) {
             // It becomes a deleted offer of its own, whose polling job returns its units. Its
             // position shows that it was never an offer to the outside.
             removed.item = new Sale.Item(removed.id, removed.item.position());

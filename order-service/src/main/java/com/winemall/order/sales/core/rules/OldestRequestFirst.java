@@ -21,11 +21,11 @@ record OldestRequestFirst(LockedSale sale) implements GrantPolicy {
         if (sale.records.hasUndecidedOrders()) {
             return true;
         }
-        var left = sale.records.unitsLeft();
-        int free = left.free() - sale.shrinkage.lacking();
+        var unitsLeft = sale.records.unitsLeft();
+        int free = unitsLeft.free() - sale.shrinkage.lacking();
         var open = sale.records.lockNextRequests(Math.max(1, free));
         if (open.isEmpty() || free <= 0) {
-            return !open.isEmpty() && left.mayGrow();
+            return !open.isEmpty() && unitsLeft.mayGrow();
         }
         var whole =
                 open.stream()

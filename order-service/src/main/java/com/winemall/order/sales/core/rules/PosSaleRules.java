@@ -34,8 +34,8 @@ record PosSaleRules(LockedSale sale) {
 
     /// Takes as many of the lacking units out of the plan as is possible now.
     void reducePlan() {
-        int lacking = Math.min(sale.shrinkage.lacking(), sale.plan.quantity());
-        int units = lacking == 0 ? 0 : sale.admission.lose(lacking);
+        int missing = Math.min(sale.shrinkage.lacking(), sale.plan.quantity());
+        int units = missing == 0 ? 0 : sale.admission.lose(missing);
         if (units > 0) {
             sale.plan = sale.plan.withQuantity(sale.plan.quantity() - units);
             sale.shrinkage = sale.shrinkage.leavingPlan(units);

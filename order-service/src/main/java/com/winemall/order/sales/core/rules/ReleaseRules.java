@@ -49,7 +49,7 @@ final class ReleaseRules implements AdmissionRules {
         if (pools().shrink(sale.id, fewerUnits)) {
             return Optional.empty();
         }
-        int taken = pools().taken(sale.id);
+        int taken = pools().takenUnits(sale.id);
         return taken > sale.plan.quantity() - fewerUnits
                 ? Optional.of(new SaleRejection.LessThanPromised(taken))
                 : SaleRejection.wrongStatus(

@@ -28,7 +28,7 @@ public interface ReleasePoolService {
     boolean cut(SaleId release, int fewerUnits);
 
     /// Returns the units of the admissions that are held or sold.
-    int taken(SaleId release);
+    int takenUnits(SaleId release);
 
     /// @return false if the pool has closed already
     boolean closeAt(SaleId release, Instant end);

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 public record TierSchedule(Sale release) {
 
     /// Units that are kept for tiers that have not opened yet.
-    public long keptAt(Instant now) {
-        return kept().stream()
-                .filter(kept -> now.isBefore(kept.until()))
+    public long holdbackUnitsAt(Instant now) {
+        return holdbacks().stream()
+                .filter(holdback -> now.isBefore(holdback.until()))
                 .findFirst()
                 .map(Holdback::units)
                 .orElse(0L);
@@ -30,7 +30,7 @@ public record TierSchedule(Sale release) {
     public @Nullable Wave of(Eligibility customer) {
         return tiers().isEmpty()
                 ? null
-                : new Wave(perCustomer(customer), opensTo(customer), kept());
+                : new Wave(perCustomer(customer), opensTo(customer), holdbacks());
     }
 
     public Instant opensTo(Eligibility customer) {
@@ -61,7 +61,7 @@ public record TierSchedule(Sale release) {
                 .orElse(ofRelease);
     }
 
-    private List<Holdback> kept() {
+    private List<Holdback> holdbacks() {
         List<Holdback> all = new ArrayList<>();
         long remaining = release.plan().quantity();
         for (int i = 1; i < tiers().size(); i++) {

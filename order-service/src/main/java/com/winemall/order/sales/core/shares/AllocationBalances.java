@@ -57,7 +57,7 @@ public final class AllocationBalances {
     }
 
     /// Returns the units of a share that are neither in a live order nor written off.
-    public int left(CustomerId customer) {
+    public int remaining(CustomerId customer) {
         var share = shares.get(customer);
         return share == null ? 0 : share.quantity() - ordered(customer, Action.TAKEN);
     }
@@ -105,7 +105,7 @@ public final class AllocationBalances {
         return shares.values().stream().mapToInt(Share::quantity).sum();
     }
 
-    public int given() {
+    public int grantedUnits() {
         return units(it -> it.action() == Action.GIVEN && it.hasUnits());
     }
 
@@ -116,7 +116,7 @@ public final class AllocationBalances {
         int promised =
                 allocation.status().isOver()
                         ? units(AllocationOrder::hasUnits)
-                        : listed() + given();
+                        : listed() + grantedUnits();
         return allocation.plan().quantity() - promised;
     }
 

@@ -88,7 +88,7 @@ public final class LockedShare {
         if (open().allMatch(it -> it.share().quantity() == 0)) {
             return Optional.of(new SaleRejection.NoShare());
         }
-        boolean hasAll = open().allMatch(it -> it.left() == 0);
+        boolean hasAll = open().allMatch(it -> it.remaining() == 0);
         return anyDraw(it ->
                         it.action() == Action.TAKEN
                                 && (hasAll
@@ -100,10 +100,10 @@ public final class LockedShare {
     private static Optional<SaleRejection> checkQuantities(
             List<Part> requested, Map<SaleId, Integer> quantities) {
         for (var part : requested) {
-            if (part.unitsIn(quantities) > part.left()) {
+            if (part.unitsIn(quantities) > part.remaining()) {
                 return Optional.of(
                         new SaleRejection.MoreThanTheShare(
-                                part.item.plan().productId(), part.left()));
+                                part.item.plan().productId(), part.remaining()));
             }
         }
         return requested.stream().anyMatch(it -> it.unitsIn(quantities) > it.inAllotment())
@@ -138,7 +138,7 @@ public final class LockedShare {
         for (var part : declined) {
             if (part.isOpen() && !part.share().declined()) {
                 part.list.put(part.share().declining(true));
-                part.list.log(Action.DECLINED, part.customer, part.left(), null);
+                part.list.log(Action.DECLINED, part.customer, part.remaining(), null);
             }
         }
         return checkOffered(declined);
@@ -202,11 +202,11 @@ public final class LockedShare {
             return Objects.requireNonNull(list.balances().shareOf(customer));
         }
 
-        int left() {
-            return isOpen() ? list.balances().left(customer) : 0;
+        int remaining() {
+            return isOpen() ? list.balances().remaining(customer) : 0;
         }
 
-        /// Unlike [#left], this lacks the units of an ended order until they are back.
+        /// Unlike [#remaining], this lacks the units of an ended order until they are back.
         int inAllotment() {
             return share().quantity() - list.balances().drawn(customer, Action.TAKEN);
         }

@@ -21,18 +21,18 @@ public final class RoundRobin {
     /// @return the further units for each request
     static int[] deal(int[] requested, int[] granted, int units) {
         var dealt = new int[requested.length];
-        var turns =
+        var queue =
                 new PriorityQueue<>(
                         Comparator.<Integer>comparingInt(i -> granted[i] + dealt[i])
                                 .thenComparingInt(i -> i));
-        IntStream.range(0, requested.length).forEach(turns::add);
-        int left = units;
-        while (left > 0 && !turns.isEmpty()) {
-            int next = turns.remove();
+        IntStream.range(0, requested.length).forEach(queue::add);
+        int remaining = units;
+        while (remaining > 0 && !queue.isEmpty()) {
+            int next = queue.remove();
             if (granted[next] + dealt[next] < requested[next]) {
                 dealt[next]++;
-                left--;
-                turns.add(next);
+                remaining--;
+                queue.add(next);
             }
         }
         return dealt;

@@ -47,7 +47,7 @@ class BoxTest {
     }
 
     @Test
-    void one_by_one_everything_comes_back_to_the_won() {
+    void one_by_one_everything_is_refunded_to_the_won() {
         for (int seed = 0; seed < 20; seed++) {
             var random = new Random(seed);
             var box = aPaidBox(random);

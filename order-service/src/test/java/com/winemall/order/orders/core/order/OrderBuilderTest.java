@@ -94,7 +94,7 @@ class OrderBuilderTest {
         var order = builder().grace(true, NOON).build(PLACEMENT);
 
         assertThat(order.grace())
-                .extracting(GracePeriod::isAtProvider, GracePeriod::endsAt)
+                .extracting(GracePeriod::isCustomerAtProvider, GracePeriod::endsAt)
                 .containsExactly(true, NOON);
     }
 

@@ -50,7 +50,7 @@ class OrderRevisionTest {
         var it = anOrder().paying();
 
         assertThat(it.order.version()).isEqualTo(3);
-        assertThat(it.batch.visiblyChangedOrders()).isEmpty();
+        assertThat(it.batch.ordersToNotifyAbout()).isEmpty();
     }
 
     @Test
@@ -60,7 +60,7 @@ class OrderRevisionTest {
         it.then(locked -> locked.holds().setInDoubt(true));
 
         assertThat(it.order).extracting(Order::version, Order::updatedAt).containsExactly(3L, NOON);
-        assertThat(it.batch.visiblyChangedOrders()).containsExactly(it.order);
+        assertThat(it.batch.ordersToNotifyAbout()).containsExactly(it.order);
     }
 
     @Test

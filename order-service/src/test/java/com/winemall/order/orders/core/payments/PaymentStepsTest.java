@@ -18,14 +18,14 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.refunds.Refund;
@@ -42,13 +42,13 @@ class PaymentStepsTest {
 
     @Test
     void a_lost_response_is_looked_up_and_charges_once() {
-        assertThat(steps().pay(start("tok_lost_reply"))).isEqualTo(new Authorized("pay_1"));
+        assertThat(steps().authorizeOrRecover(start("tok_lost_reply"))).isEqualTo(new Authorized("pay_1"));
         assertThat(provider.callsAbout(ID)).containsExactly(ID + "/authorization/1");
     }
 
     @Test
     void after_a_crash_a_payment_that_the_provider_has_declined_is_not_sent_again() {
-        steps().pay(start("tok_declined"));
+        steps().authorizeOrRecover(start("tok_declined"));
 
         assertThat(steps().next(it.payment)).isInstanceOf(Declined.class);
         assertThat(provider.callsAbout(ID)).hasSize(1);
@@ -66,16 +66,16 @@ class PaymentStepsTest {
 
     @Test
     void an_attempt_is_not_declined_if_an_earlier_one_has_paid() {
-        it.afterResponse(steps().pay(start("tok_declined")));
+        it.afterResponse(steps().authorizeOrRecover(start("tok_declined")));
         provider.chargeLate(ID, TOTAL);
 
-        assertThat(steps().pay(start("tok_ok"))).isEqualTo(new Charged("pay_1"));
+        assertThat(steps().authorizeOrRecover(start("tok_ok"))).isEqualTo(new AutoCaptured("pay_1"));
     }
 
     @Test
     void money_that_was_charged_at_once_is_not_captured_and_is_refunded() {
         provider.chargesAtOnce(true);
-        it.afterResponse(steps().pay(start("tok_ok"))).committed();
+        it.afterResponse(steps().authorizeOrRecover(start("tok_ok"))).committed();
 
         assertThat(steps().next(it.payment)).isEqualTo(new Captured());
         assertThat(steps().next(it.afterResponse(new Captured()).cancelled().payment))
@@ -85,7 +85,7 @@ class PaymentStepsTest {
 
     @Test
     void what_was_captured_without_our_knowledge_is_refunded_whatever_its_amount() {
-        it.afterResponse(steps().pay(start("tok_declined"))).cancelled();
+        it.afterResponse(steps().authorizeOrRecover(start("tok_declined"))).cancelled();
         provider.chargeLate(ID, 500);
 
         assertThat(steps().next(it.payment)).isEqualTo(new RefundDue(500));
@@ -101,7 +101,7 @@ class PaymentStepsTest {
         for (var order : List.of(free, it)) {
             order.afterResponse(steps().next(order.committed().payment));
             assertThat(order.order.status()).isEqualTo(OrderStatus.PREPARING);
-            assertThat(steps().next(order.cancelled().payment)).isEqualTo(new Released());
+            assertThat(steps().next(order.cancelled().payment)).isEqualTo(new Voided());
         }
         assertThat(provider.callsAbout(ID)).isEmpty();
     }
@@ -149,8 +149,8 @@ class PaymentStepsTest {
         it.afterResponse(new Declined("no"));
         var current = start("tok_ok");
 
-        assertThat(steps().pay(over)).isInstanceOf(NotProcessed.class);
-        assertThat(steps().pay(current)).isInstanceOf(Authorized.class);
+        assertThat(steps().authorizeOrRecover(over)).isInstanceOf(NotProcessed.class);
+        assertThat(steps().authorizeOrRecover(current)).isInstanceOf(Authorized.class);
         assertThat(provider.callsAbout(ID)).containsExactly(ID + "/authorization/2");
     }
 
@@ -231,7 +231,7 @@ class PaymentStepsTest {
 
     private PaymentSteps steps() {
         var attempts =
-                new PaymentSteps.Attempts() {
+                new PaymentSteps.StoredPayments() {
                     @Override
                     public Optional<Payment> find(OrderId order) {
                         return Optional.of(it.payment);

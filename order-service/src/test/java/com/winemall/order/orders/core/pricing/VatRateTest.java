@@ -13,7 +13,7 @@ class VatRateTest {
     void the_same_percentage_taxes_alike_wherever_it_comes_from() {
         var ofZone = new VatRate("Jeju", new BigDecimal("10.0"), false);
 
-        assertThat(ofZone.comesFromZone()).isTrue();
+        assertThat(ofZone.hasZone()).isTrue();
         assertThat(ofZone.taxesLike(OF_SHOP)).isTrue();
     }
 

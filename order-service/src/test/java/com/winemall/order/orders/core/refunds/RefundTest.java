@@ -10,7 +10,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Disputed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
@@ -164,7 +164,7 @@ class RefundTest {
 
     private static Intent paid(long refunded, Map<String, RefundResponse> refunds) {
         return new Intent(
-                Money.CAPTURED,
+                IntentStatus.CAPTURED,
                 1,
                 "pi_1",
                 55_000,

@@ -203,7 +203,7 @@ class AmountOwedTest {
     }
 
     @Test
-    void delivery_that_was_not_collected_is_neither_refunded_nor_kept_back() {
+    void delivery_that_was_not_collected_is_neither_refunded_nor_withheld() {
         var first = buyWithParcelsOfSix(6);
         var second = buy(1, 10_000);
         var third = buy(5, 10_000);

@@ -379,7 +379,7 @@ class BoxRulesTest {
 
     private static PaymentProvider.Intent taken(long amount, long refunded) {
         return new PaymentProvider.Intent(
-                PaymentProvider.Money.CAPTURED,
+                PaymentProvider.IntentStatus.CAPTURED,
                 1,
                 "pay_1",
                 amount,

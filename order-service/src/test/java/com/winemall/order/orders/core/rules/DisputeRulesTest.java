@@ -60,13 +60,13 @@ class DisputeRulesTest {
         it.refund(StoredOrder.BAROLO, 1, true);
         var refund = it.batch.requestedRefunds().getFirst();
         it.then(locked -> locked.refunds().applyResponse(refund, new Refunded()));
-        assertThat(it.disputed(dispute(DisputeStatus.OPEN)).batch.returnedMoney()).isEmpty();
+        assertThat(it.disputed(dispute(DisputeStatus.OPEN)).batch.refundLedgerEntries()).isEmpty();
 
         it.then(locked -> locked.disputes().decide(DisputeStatus.LOST, "Lee"));
 
-        assertThat(it.batch.returnedMoney())
+        assertThat(it.batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, 59_250));
-        assertThat(it.disputed(dispute(DisputeStatus.CLOSED)).batch.returnedMoney())
+        assertThat(it.disputed(dispute(DisputeStatus.CLOSED)).batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, -59_250));
     }
 
@@ -80,7 +80,7 @@ class DisputeRulesTest {
 
         it.then(locked -> locked.disputes().decide(DisputeStatus.LOST, "Lee"));
 
-        assertThat(it.batch.returnedMoney())
+        assertThat(it.batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, amount));
     }
 
@@ -91,9 +91,9 @@ class DisputeRulesTest {
         it.disputed(open(7_000, DUE).with(DisputeStatus.LOST, NOON));
 
         assertThat(it.batch.events()).isEmpty();
-        assertThat(it.batch.returnedMoney())
+        assertThat(it.batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, 2_000));
-        assertThat(it.disputed(dispute(DisputeStatus.CLOSED)).batch.returnedMoney())
+        assertThat(it.disputed(dispute(DisputeStatus.CLOSED)).batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, -7_000));
     }
 

@@ -59,7 +59,7 @@ class ExtensionRulesTest {
 
         reply(new HoldNotExtended(rejected.commandId(), ID));
 
-        assertThat(it.batch.visiblyChangedOrders())
+        assertThat(it.batch.ordersToNotifyAbout())
                 .extracting(Order::paymentDueAt)
                 .containsExactly(DUE);
         assertThat(command().commandId().value()).isEqualTo(ID + "/extension/2");

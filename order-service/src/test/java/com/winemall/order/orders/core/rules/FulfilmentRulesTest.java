@@ -83,7 +83,7 @@ class FulfilmentRulesTest {
     }
 
     @Test
-    void five_wrong_codes_pause_the_hand_over() {
+    void five_wrong_codes_pause_the_handover() {
         var it = anOrder().paid();
         ready(it);
 
@@ -91,7 +91,7 @@ class FulfilmentRulesTest {
             assertThat(collect(it, "000000")).isEqualTo(new Outcome.WrongCode());
         }
 
-        assertThat(it.batch.visiblyChangedOrders()).isEmpty();
+        assertThat(it.batch.ordersToNotifyAbout()).isEmpty();
         assertThat(collect(it, CODE)).isEqualTo(new Outcome.TooManyWrongCodes(Pickup.PAUSE));
         assertThat(collect(it.at(NOON.plus(Pickup.PAUSE)), CODE)).isInstanceOf(Outcome.Done.class);
     }
@@ -380,7 +380,7 @@ class FulfilmentRulesTest {
     }
 
     @Test
-    void an_order_whose_price_was_waived_before_it_left_is_on_its_way() {
+    void an_order_whose_price_was_waived_before_it_left_is_in_transit() {
         var it = anOrder().paid();
         refund(it, List.of(), TOTAL);
 

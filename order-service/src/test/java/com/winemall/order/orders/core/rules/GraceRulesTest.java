@@ -88,7 +88,7 @@ class GraceRulesTest {
         var sawTheForm =
                 anOrder().paymentRequested().then(it -> it.payment().checkOut(null, null, null));
         var declined = inWindow().paying().afterResponse(new Declined("no"));
-        var late = anOrder().paymentRequested().at(DUE).then(it -> it.payment().windowOpened());
+        var late = anOrder().paymentRequested().at(DUE).then(it -> it.payment().providerPopupOpened());
 
         for (var it : List.of(sawTheForm, declined, late)) {
             assertThat(it.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
@@ -97,11 +97,11 @@ class GraceRulesTest {
     }
 
     @Test
-    void the_grace_period_cannot_be_renewed() {
+    void the_grace_period_cannot_be_extended() {
         var it = held(inWindow().due()).at(END.minusSeconds(1));
 
         it.then(locked -> locked.extension().request()).assertUnchanged();
-        it.then(locked -> locked.payment().windowOpened()).paying().afterResponse(CHALLENGE);
+        it.then(locked -> locked.payment().providerPopupOpened()).paying().afterResponse(CHALLENGE);
         it.at(END).then(locked -> locked.payment().start(CARD)).assertUnchanged();
 
         assertThat(it.due().batch.commands()).isEmpty();
@@ -124,7 +124,7 @@ class GraceRulesTest {
     @Test
     void the_final_lookup_is_retried_only_while_the_stock_is_held() {
         var it = held(inWindow().due()).due();
-        assertThat(it.batch.requestedPaymentSteps()).singleElement().matches(Payment::isLookup);
+        assertThat(it.batch.requestedPaymentSteps()).singleElement().matches(Payment::isStatusCheckOnly);
 
         it.at(END.plusSeconds(59)).afterResponse(new Unknown("down"));
         assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);
@@ -142,7 +142,7 @@ class GraceRulesTest {
     }
 
     private static StoredOrder inWindow() {
-        return anOrder().paymentRequested().then(it -> it.payment().windowOpened());
+        return anOrder().paymentRequested().then(it -> it.payment().providerPopupOpened());
     }
 
     private static StoredOrder held(StoredOrder it) {

@@ -88,7 +88,7 @@ class LockedOrderTest {
                         Order::version,
                         Order::updatedAt)
                 .containsExactly(OrderStatus.NOTPAYED, DUE, DUE, 2L, it.now);
-        assertThat(it.batch.visiblyChangedOrders()).containsExactly(it.order);
+        assertThat(it.batch.ordersToNotifyAbout()).containsExactly(it.order);
     }
 
     @Test
@@ -227,7 +227,7 @@ class LockedOrderTest {
         assertThat(it.after(canceled(3, CancelReason.OPERATOR)).order)
                 .extracting(Order::reason, Order::dueAt, Order::version)
                 .containsExactly(CancelReason.CUSTOMER_REQUEST, null, version);
-        assertThat(it.batch.visiblyChangedOrders()).isEmpty();
+        assertThat(it.batch.ordersToNotifyAbout()).isEmpty();
     }
 
     @Test

@@ -86,7 +86,7 @@ class OfflinePaymentRulesTest {
     private static final Order.Staff MINA = new Order.Staff(CUSTOMER, "Mina");
 
     /// What is left of the total after a refund of 9,000 won.
-    private static final long REST = 70_000;
+    private static final long REMAINING_TOTAL = 70_000;
 
     private static final Fulfilment IN_STORE = Fulfilment.pickup(StoredOrder.STORE.id());
 
@@ -97,9 +97,9 @@ class OfflinePaymentRulesTest {
         withdraw(paidAndRefundedInPart());
         stored.isShippingStopped = true;
 
-        assertThat(payAtPickup(CODE, REST)).isEqualTo(new Outcome.ShippingStopped());
+        assertThat(payAtPickup(CODE, REMAINING_TOTAL)).isEqualTo(new Outcome.ShippingStopped());
 
-        assertMoney(OrderStatus.PREPARING, REST, 0);
+        assertMoney(OrderStatus.PREPARING, REMAINING_TOTAL, 0);
     }
 
     @Test
@@ -329,7 +329,7 @@ class OfflinePaymentRulesTest {
         assertMoney(PREPARING, 0, 0);
         assertThat(stored.payment.dueAt()).isNotNull();
 
-        stored.afterResponse(new PaymentProvider.Released());
+        stored.afterResponse(new PaymentProvider.Voided());
 
         assertThat(stored.payment.status()).isEqualTo(PaymentStatus.CAPTURED);
         assertThat(stored.payment.dueAt()).isNull();
@@ -523,11 +523,11 @@ class OfflinePaymentRulesTest {
         assertMoney(OrderStatus.COLLECTED, TOTAL, 0);
 
         receive(9_000);
-        assertThat(stored.batch.returnedMoney()).isEmpty();
-        receive(REST);
+        assertThat(stored.batch.refundLedgerEntries()).isEmpty();
+        receive(REMAINING_TOTAL);
         assertBooked(ReturnedMoney.Kind.PAYMENT, -TOTAL);
         receive(1_000);
-        assertThat(stored.batch.returnedMoney()).as("the sale is booked only once").isEmpty();
+        assertThat(stored.batch.refundLedgerEntries()).as("the sale is booked only once").isEmpty();
     }
 
     @Test
@@ -538,9 +538,9 @@ class OfflinePaymentRulesTest {
         provider.chargeLate(ID, TOTAL);
         var intent = (PaymentProvider.Intent) provider.find(stored.payment.charge());
 
-        assertThat(stored.<Boolean>change(it -> it.payment().reported(intent))).isTrue();
+        assertThat(stored.<Boolean>change(it -> it.payment().applyProviderRecord(intent))).isTrue();
         assertThat(stored.batch.requestedPaymentSteps()).containsExactly(stored.payment);
-        assertThat(stored.<Boolean>change(it -> it.payment().reported(intent))).isFalse();
+        assertThat(stored.<Boolean>change(it -> it.payment().applyProviderRecord(intent))).isFalse();
         stored.afterResponse(steps.next(stored.payment));
 
         assertThat(provider.booksOf(ID).returned()).isEqualTo(TOTAL);
@@ -583,7 +583,7 @@ class OfflinePaymentRulesTest {
         var part = receive(9_000);
         lapse();
         stored.vat = new Vat(BigDecimal.TEN);
-        var latePayment = entry(Kind.RECEIVED, REST);
+        var latePayment = entry(Kind.RECEIVED, REMAINING_TOTAL);
 
         var successor = ((Placed) reinstate(latePayment, 2)).successor();
 
@@ -603,16 +603,16 @@ class OfflinePaymentRulesTest {
         stored.replaced = new StoredOrder(successor);
         assertThat(reinstate(latePayment, 0)).isEqualTo(new Placed(successor));
         stored.assertUnchanged();
-        assertThat(reinstate(entry(Kind.RECEIVED, REST), 2)).isInstanceOf(NotPossible.class);
+        assertThat(reinstate(entry(Kind.RECEIVED, REMAINING_TOTAL), 2)).isInstanceOf(NotPossible.class);
     }
 
     @Test
     void an_order_is_not_reinstated_without_its_money_or_its_bottles_or_before_it_has_lapsed() {
         chosen(TRANSFER);
         var latePayment = entry(Kind.RECEIVED, TOTAL);
-        assertThat(whyNotReinstated(latePayment)).startsWith("Only an order that has lapsed");
+        assertThat(reinstatementRejection(latePayment)).startsWith("Only an order that has lapsed");
         stored.due();
-        assertThat(whyNotReinstated(latePayment)).contains("not released yet");
+        assertThat(reinstatementRejection(latePayment)).contains("not released yet");
         stored.after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
 
         assertThat(reinstate(entry(Kind.RECEIVED, TOTAL - 1), 2)).isInstanceOf(NotPossible.class);
@@ -623,19 +623,19 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_new_order_that_costs_more_asks_for_the_rest_and_a_rejected_one_keeps_the_money() {
+    void a_new_order_that_costs_more_requests_the_difference_and_a_rejected_one_keeps_the_money() {
         chosen(AT_PICKUP);
         lapse();
         var successor = ((Placed) reinstate(entry(Kind.RECEIVED, TOTAL), 2)).successor();
 
-        var dearer = new StoredOrder(successor).after(StoredOrder.completed(2, 0, 0));
+        var moreExpensive = new StoredOrder(successor).after(StoredOrder.completed(2, 0, 0));
         var rejected =
                 new StoredOrder(successor)
                         .after(StoredOrder.canceled(2, CancelReason.PROMO_CODE_REJECTED));
 
-        assertThat(((PaymentMethodChosen) dearer.batch.events().getLast()).amount())
+        assertThat(((PaymentMethodChosen) moreExpensive.batch.events().getLast()).amount())
                 .isEqualTo(1_000);
-        assertThat(dearer.batch.events())
+        assertThat(moreExpensive.batch.events())
                 .hasExactlyElementsOfTypes(MoneyRecorded.class, PaymentMethodChosen.class)
                 .map(it -> it.version())
                 .doesNotHaveDuplicates();
@@ -683,7 +683,7 @@ class OfflinePaymentRulesTest {
                                         .place(latePayment, MINA, Duration.ofDays(2), Map.of())))
                 .isInstanceOf(NotPossible.class);
         stored.at(lastMoment.plusSeconds(1));
-        assertThat(whyNotReinstated(latePayment)).contains("more than 30 days ago");
+        assertThat(reinstatementRejection(latePayment)).contains("more than 30 days ago");
         stored.at(lastMoment);
         assertThat(reinstate(latePayment, 2)).isInstanceOf(Placed.class);
     }
@@ -691,7 +691,7 @@ class OfflinePaymentRulesTest {
     @Test
     void a_reversed_payment_is_neither_handed_over_nor_refunded_until_its_hold_is_released() {
         var entry = paid();
-        var refund = new AdjustOrder(List.of(), TOTAL - REST, "late", null, false);
+        var refund = new AdjustOrder(List.of(), TOTAL - REMAINING_TOTAL, "late", null, false);
 
         stored.then(it -> it.offlinePayment().holdForReversal(entry.id(), LocalDate.EPOCH));
 
@@ -735,12 +735,12 @@ class OfflinePaymentRulesTest {
         withdraw(paidAndRefundedInPart());
 
         assertBooked(ReturnedMoney.Kind.CORRECTION, TOTAL);
-        assertMoney(PREPARING, REST, 0);
+        assertMoney(PREPARING, REMAINING_TOTAL, 0);
         assertThat(collect()).isEqualTo(new Outcome.OnHold(FulfilmentHold.UNPAID));
         stored.then(it -> it.pickup().ready(null, "1")).assertUnchanged();
 
-        payAtPickup(CODE, REST);
-        assertBooked(ReturnedMoney.Kind.PAYMENT, -REST);
+        payAtPickup(CODE, REMAINING_TOTAL);
+        assertBooked(ReturnedMoney.Kind.PAYMENT, -REMAINING_TOTAL);
         collect();
         assertMoney(OrderStatus.COLLECTED, 0, 0);
     }
@@ -755,7 +755,7 @@ class OfflinePaymentRulesTest {
         assertThat(stored.refunds.values())
                 .map(Refund::state)
                 .containsExactly(RefundState.SET_OFF, RefundState.SET_OFF);
-        assertThat(stored.batch.returnedMoney()).isEmpty();
+        assertThat(stored.batch.refundLedgerEntries()).isEmpty();
         assertMoney(CANCELLED, 0, 7_900);
     }
 
@@ -804,7 +804,7 @@ class OfflinePaymentRulesTest {
 
         record(entry(Kind.RECEIVED, 1), true).assertUnchanged();
         lapse();
-        assertThat(whyNotReinstated(entry(Kind.RECEIVED, 1))).startsWith("No further money");
+        assertThat(reinstatementRejection(entry(Kind.RECEIVED, 1))).startsWith("No further money");
         assertThat(reinstate(entry(Kind.RECEIVED, TOTAL), 2)).isInstanceOf(Placed.class);
     }
 
@@ -1024,7 +1024,7 @@ class OfflinePaymentRulesTest {
         var entry = paid();
         stored.then(it ->
                 it.adjustments()
-                        .refund(new AdjustOrder(List.of(), TOTAL - REST, "late", null, false)));
+                        .refund(new AdjustOrder(List.of(), TOTAL - REMAINING_TOTAL, "late", null, false)));
         return entry;
     }
 
@@ -1042,7 +1042,7 @@ class OfflinePaymentRulesTest {
                                 Map.of(StoredOrder.ALMAVIVA, almavivaLeft, StoredOrder.BAROLO, 1)));
     }
 
-    private String whyNotReinstated(NewEntry latePayment) {
+    private String reinstatementRejection(NewEntry latePayment) {
         return ((NotPossible) reinstate(latePayment, 2)).detail();
     }
 
@@ -1063,7 +1063,7 @@ class OfflinePaymentRulesTest {
     }
 
     private void assertBooked(ReturnedMoney.Kind kind, long amount) {
-        assertThat(stored.batch.returnedMoney())
+        assertThat(stored.batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(stored.now, ID, kind, amount));
     }
 

@@ -24,21 +24,21 @@ class OrderBatchTest {
 
     @Test
     void an_ordinary_purchase_needs_no_further_message() {
-        assertThat(stored.paymentRequested().batch.updates()).isEmpty();
-        assertThat(stored.paying().batch.updates()).isEmpty();
-        assertThat(stored.afterResponse(new PaymentProvider.Authorized("pay_1")).batch.updates())
+        assertThat(stored.paymentRequested().batch.orderUpdatedEvents()).isEmpty();
+        assertThat(stored.paying().batch.orderUpdatedEvents()).isEmpty();
+        assertThat(stored.afterResponse(new PaymentProvider.Authorized("pay_1")).batch.orderUpdatedEvents())
                 .isEmpty();
-        assertThat(stored.committed().batch.updates()).isEmpty();
-        assertThat(stored.afterResponse(new Captured()).batch.updates()).isEmpty();
+        assertThat(stored.committed().batch.orderUpdatedEvents()).isEmpty();
+        assertThat(stored.afterResponse(new Captured()).batch.orderUpdatedEvents()).isEmpty();
     }
 
     @Test
     void a_change_without_an_event_is_reported_as_an_update() {
         stored.paid().then(it -> it.box().pack());
 
-        assertThat(stored.batch.updates())
+        assertThat(stored.batch.orderUpdatedEvents())
                 .containsExactly(new OrderUpdated(ID, stored.order.version(), NOON));
-        assertThat(stored.then(it -> it.box().pack()).batch.updates()).isEmpty();
+        assertThat(stored.then(it -> it.box().pack()).batch.orderUpdatedEvents()).isEmpty();
     }
 
     @Test

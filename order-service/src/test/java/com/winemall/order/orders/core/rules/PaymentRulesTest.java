@@ -34,16 +34,16 @@ import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
-import com.winemall.order.orders.core.provider.PaymentProvider.Released;
-import com.winemall.order.orders.core.provider.PaymentProvider.StockPending;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
+import com.winemall.order.orders.core.provider.PaymentProvider.AwaitingStockCommit;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.settings.Tariff;
@@ -168,9 +168,9 @@ class PaymentRulesTest {
                         false, true, Duration.ZERO, List.of(), Tariff.flat(0, null, List.of()));
 
         assertThat(rejection(anOrder().paymentRequested().at(DUE)))
-                .isInstanceOf(Outcome.WindowClosed.class);
+                .isInstanceOf(Outcome.DeadlinePassed.class);
         assertThat(rejection(anOrder().paymentRequested().due()))
-                .isInstanceOf(Outcome.WindowClosed.class);
+                .isInstanceOf(Outcome.DeadlinePassed.class);
         assertThat(rejection(anOrder().paying())).isInstanceOf(Outcome.NotPayable.class);
         assertThat(rejection(anOrder())).isInstanceOf(Outcome.NotPayable.class);
         assertThat(rejection(onlySent)).isInstanceOf(Outcome.AddressMissing.class);
@@ -180,13 +180,13 @@ class PaymentRulesTest {
     void a_payment_that_began_in_time_counts_if_it_is_confirmed_after_the_deadline() {
         var it = anOrder().paymentRequested().at(DUE.minusMillis(1)).paying();
 
-        it.at(DUE.plusSeconds(5)).afterResponse(new Charged("pay_1"));
+        it.at(DUE.plusSeconds(5)).afterResponse(new AutoCaptured("pay_1"));
 
         var event = it.event(PaymentAuthorized.class);
         assertThat(it.payment)
                 .extracting(Payment::reference, Payment::capturedAt)
                 .containsExactly("pay_1", it.now);
-        it.afterResponse(new StockPending());
+        it.afterResponse(new AwaitingStockCommit());
         assertThat(it.due().batch.events()).as("until the saga reacts").containsExactly(event);
     }
 
@@ -194,7 +194,7 @@ class PaymentRulesTest {
     void the_orders_timer_takes_over_when_the_lease_of_an_authorised_payment_expires() {
         var it = anOrder().authorized();
 
-        it.at(it.payment.dueAt()).afterResponse(new StockPending());
+        it.at(it.payment.dueAt()).afterResponse(new AwaitingStockCommit());
 
         assertThat(it.payment.dueAt()).isNull();
         assertThat(it.order.dueAt()).isEqualTo(NOON.plus(StoredOrder.TIMES.outcomeTimeout()));
@@ -213,7 +213,7 @@ class PaymentRulesTest {
 
     @Test
     void money_charged_for_stock_that_is_lost_is_refunded() {
-        var it = anOrder().paying().afterResponse(new Charged("pay_1"));
+        var it = anOrder().paying().afterResponse(new AutoCaptured("pay_1"));
 
         it.after(canceled(6, CancelReason.STOCK_LOST));
 
@@ -294,12 +294,12 @@ class PaymentRulesTest {
     @Test
     void a_charge_that_we_never_confirmed_is_refunded_once_its_order_has_ended() {
         var it = anOrder().paymentRequested();
-        assertThat(report(it, Money.CAPTURED)).isTrue();
+        assertThat(report(it, IntentStatus.CAPTURED)).isTrue();
         it.assertUnchanged();
-        assertThat(report(it.due(), Money.AUTHORIZED)).isTrue();
+        assertThat(report(it.due(), IntentStatus.AUTHORIZED)).isTrue();
         it.assertUnchanged();
 
-        assertThat(report(it, Money.CAPTURED)).isTrue();
+        assertThat(report(it, IntentStatus.CAPTURED)).isTrue();
 
         assertThat(it.batch.requestedPaymentSteps())
                 .extracting(Payment::status, Payment::amount)
@@ -309,21 +309,21 @@ class PaymentRulesTest {
     @Test
     void a_charge_that_arrives_during_the_release_has_to_be_reported_again_and_is_refunded_once() {
         var it = anOrder().paying().afterResponse(new Declined("no")).cancelled();
-        assertThat(report(it, Money.CAPTURED)).isFalse();
+        assertThat(report(it, IntentStatus.CAPTURED)).isFalse();
         it.assertUnchanged();
 
-        assertThat(report(it.afterResponse(new Released()), Money.CAPTURED)).isTrue();
+        assertThat(report(it.afterResponse(new Voided()), IntentStatus.CAPTURED)).isTrue();
 
         assertThat(it.batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.RETURNING);
-        assertThat(report(it.afterResponse(new RefundDue(TOTAL)), Money.CAPTURED)).isTrue();
+        assertThat(report(it.afterResponse(new RefundDue(TOTAL)), IntentStatus.CAPTURED)).isTrue();
         it.assertUnchanged();
     }
 
-    private static boolean report(StoredOrder it, Money money) {
-        var intent = new Intent(money, 1, "pay_1", TOTAL, 0, WON, Map.of(), List.of());
-        return it.change(locked -> locked.payment().reported(intent));
+    private static boolean report(StoredOrder it, IntentStatus intentStatus) {
+        var intent = new Intent(intentStatus, 1, "pay_1", TOTAL, 0, WON, Map.of(), List.of());
+        return it.change(locked -> locked.payment().applyProviderRecord(intent));
     }
 
     private static Outcome rejection(StoredOrder it) {

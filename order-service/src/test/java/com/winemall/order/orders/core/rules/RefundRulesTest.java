@@ -35,12 +35,12 @@ class RefundRulesTest {
     private final StoredOrder it = anOrder();
 
     @Test
-    void the_customer_is_notified_once_and_staff_learn_of_a_later_failure() {
+    void the_customer_is_notified_once_and_staff_are_notified_of_a_later_failure() {
         var submitted = requested();
         respond(new Refunded());
         assertThat(it.event(OrderRefunded.class).amount()).isEqualTo(TOTAL);
         assertThat(it.event(OrderRefunded.class).inFull()).isTrue();
-        assertThat(it.batch.visiblyChangedOrders()).hasSize(1);
+        assertThat(it.batch.ordersToNotifyAbout()).hasSize(1);
         assertThat(respond(new Refunded()).batch.events()).isEmpty();
         it.then(locked -> locked.refunds().applyResponse(submitted, new RefundPending()))
                 .assertUnchanged();
@@ -54,14 +54,14 @@ class RefundRulesTest {
     void the_ledger_reverses_a_refund_that_fails_later_and_has_what_staff_pay_instead() {
         requested();
 
-        assertThat(respond(new RefundPending()).batch.returnedMoney()).isEmpty();
-        assertThat(respond(new Refunded()).batch.returnedMoney())
+        assertThat(respond(new RefundPending()).batch.refundLedgerEntries()).isEmpty();
+        assertThat(respond(new Refunded()).batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(it.now, ID, Kind.REFUND, TOTAL));
-        assertThat(respond(new Refunded()).batch.returnedMoney()).isEmpty();
-        assertThat(respond(new RefundFailed("card closed")).batch.returnedMoney())
+        assertThat(respond(new Refunded()).batch.refundLedgerEntries()).isEmpty();
+        assertThat(respond(new RefundFailed("card closed")).batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(it.now, ID, Kind.REFUND, -TOTAL));
         settle();
-        assertThat(it.batch.returnedMoney())
+        assertThat(it.batch.refundLedgerEntries())
                 .containsExactly(new ReturnedMoney(it.now, ID, Kind.REFUND_BY_STAFF, TOTAL));
     }
 

@@ -22,7 +22,7 @@ import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.refunds.Refund;
@@ -246,7 +246,7 @@ class RepairRulesTest {
 
     private static Intent taken(long refunded, Map<String, RefundResponse> refunds) {
         return new Intent(
-                refunded == TOTAL ? Money.RETURNED : Money.CAPTURED,
+                refunded == TOTAL ? IntentStatus.RETURNED : IntentStatus.CAPTURED,
                 1,
                 "pay_1",
                 TOTAL,

@@ -64,7 +64,7 @@ class ReplacementRulesTest {
         assertThat(rejected).isEqualTo(new Outcome.OutOfStock(ALMAVIVA, 0));
         it.assertUnchanged();
         it.change(order -> order.replacements().place(one, LEE, Map.of(ALMAVIVA, 1)));
-        assertThat(it.event(OrderPlaced.class).replacesBottles()).isTrue();
+        assertThat(it.event(OrderPlaced.class).replacesEarlierOrder()).isTrue();
     }
 
     @Test

@@ -15,7 +15,7 @@ import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.InitialSettings;
@@ -249,8 +249,8 @@ class VatRulesTest {
     @Test
     void the_rate_is_that_of_the_moment_in_which_the_money_is_taken() {
         var authorized = payingBeforeNewYear().afterResponse(new Authorized("pay_1"));
-        var charged = payingBeforeNewYear().afterResponse(new Charged("pay_1"));
-        var chargedLate = payingBeforeNewYear().at(NEW_YEAR).afterResponse(new Charged("pay_1"));
+        var charged = payingBeforeNewYear().afterResponse(new AutoCaptured("pay_1"));
+        var chargedLate = payingBeforeNewYear().at(NEW_YEAR).afterResponse(new AutoCaptured("pay_1"));
 
         assertThat(Stream.of(authorized, charged, chargedLate))
                 .map(it -> it.at(NEW_YEAR).committed().afterResponse(new Captured()))
@@ -260,7 +260,7 @@ class VatRulesTest {
 
     @Test
     void a_paid_order_that_moves_after_a_change_has_the_rate_of_the_day_of_its_payment() {
-        var it = payingBeforeNewYear().afterResponse(new Charged("pay_1")).committed();
+        var it = payingBeforeNewYear().afterResponse(new AutoCaptured("pay_1")).committed();
         it.afterResponse(new Captured()).at(NEW_YEAR);
 
         redirect(it, SEOUL);

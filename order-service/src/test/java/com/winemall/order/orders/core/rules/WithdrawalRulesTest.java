@@ -50,7 +50,7 @@ class WithdrawalRulesTest {
     }
 
     @Test
-    void a_bottle_that_was_refunded_in_advance_is_restocked_when_it_has_come_back() {
+    void a_bottle_that_was_refunded_in_advance_is_restocked_when_it_is_returned() {
         var withdrawal = it.requestWithdrawal(BAROLO, 1);
         it.refund(BAROLO, 1, false);
         assertThat(it.event(OrderAdjusted.class).left())

@@ -635,10 +635,10 @@ class BallotTest {
         records.hasUndecidedOrders = true;
         step();
         records.hasUndecidedOrders = false;
-        tables.hasUntoldWinners = true;
+        tables.hasUnnotifiedWinners = true;
         step();
         assertThat(notices).isEmpty();
-        tables.hasUntoldWinners = false;
+        tables.hasUnnotifiedWinners = false;
 
         step();
         ballot(LockedBallot::handleDue);

@@ -31,7 +31,7 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
 
     final NavigableMap<String, BallotEntry> entries = new TreeMap<>();
     final NavigableMap<String, BallotLot> lots = new TreeMap<>();
-    boolean hasUntoldWinners;
+    boolean hasUnnotifiedWinners;
     final Set<CustomerId> former = new HashSet<>();
     final Set<CustomerId> blocked = new HashSet<>();
     final List<String> list = new ArrayList<>();
@@ -55,7 +55,7 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
 
     @Override
     public boolean hasUnnotifiedWinners(Instant since) {
-        return hasUntoldWinners;
+        return hasUnnotifiedWinners;
     }
 
     @Override

@@ -301,7 +301,7 @@ class LockedSaleTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
-    void a_cancellation_gets_its_turn_when_the_job_is_slow(SaleKind kind) {
+    void a_cancellation_is_processed_when_the_job_is_slow(SaleKind kind) {
         var stored = open(kind);
         stored.cancellable.add(new OrderId(new UUID(4, 1)));
         stored.then(it -> it.cancelling().cancel("Corked."))

@@ -116,7 +116,7 @@ class SeveralSharesTest {
                 .map(it -> it.lines())
                 .containsExactly(List.of(red.sale.line(1), white.sale.line(2)));
         assertThat(white.orders).isEmpty();
-        assertThat(white.balances().left(KIM)).isZero();
+        assertThat(white.balances().remaining(KIM)).isZero();
     }
 
     @Test

@@ -426,7 +426,7 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
     }
 
     @Override
-    public int taken(SaleId release) {
+    public int takenUnits(SaleId release) {
         return takenFromPool;
     }
 

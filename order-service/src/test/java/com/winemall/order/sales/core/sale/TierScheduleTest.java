@@ -60,10 +60,10 @@ class TierScheduleTest {
                         new Tier(null, NOON.plusSeconds(60), 5, null, null),
                         new Tier(null, NOON.plusSeconds(120), null, null, null));
 
-        assertThat(release.tierSchedule().keptAt(NOON)).isEqualTo(6);
-        assertThat(release.tierSchedule().keptAt(NOON.plusSeconds(60))).isEqualTo(1);
-        assertThat(release.tierSchedule().keptAt(NOON.plusSeconds(120))).isZero();
-        assertThat(inTiers().tierSchedule().keptAt(NOON)).isZero();
+        assertThat(release.tierSchedule().holdbackUnitsAt(NOON)).isEqualTo(6);
+        assertThat(release.tierSchedule().holdbackUnitsAt(NOON.plusSeconds(60))).isEqualTo(1);
+        assertThat(release.tierSchedule().holdbackUnitsAt(NOON.plusSeconds(120))).isZero();
+        assertThat(inTiers().tierSchedule().holdbackUnitsAt(NOON)).isZero();
         assertThat(inTiers().tierSchedule().of(VIP)).isNull();
     }
 

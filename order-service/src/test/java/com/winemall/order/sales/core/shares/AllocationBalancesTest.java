@@ -39,7 +39,7 @@ class AllocationBalancesTest {
     }
 
     @Test
-    void a_customer_who_did_not_pay_or_has_left_is_passed_over() {
+    void a_customer_who_did_not_pay_or_has_left_is_skipped() {
         var shares =
                 List.of(
                         request(KIM, 0, 6),

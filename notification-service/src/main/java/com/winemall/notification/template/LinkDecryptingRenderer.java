@@ -3,7 +3,7 @@ package com.winemall.notification.template;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.ClaimedEmail;
-import com.winemall.notification.sending.EmailWriter;
+import com.winemall.notification.sending.EmailRenderer;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.LinkTokenCipher;
 import org.springframework.context.annotation.Primary;
@@ -15,25 +15,25 @@ import tools.jackson.databind.node.ObjectNode;
 /// stored in clear.
 @Component
 @Primary
-class LinkDecryptingWriter implements EmailWriter {
+class LinkDecryptingRenderer implements EmailRenderer {
 
     private static final String TOKEN = "token";
 
-    private final EmailWriter emailWriter;
+    private final EmailRenderer delegate;
     private final LinkTokenCipher tokens;
 
-    LinkDecryptingWriter(EmailWriter emailWriter, ServiceKeys keys) {
-        this.emailWriter = emailWriter;
+    LinkDecryptingRenderer(EmailRenderer delegate, ServiceKeys keys) {
+        this.delegate = delegate;
         this.tokens = new LinkTokenCipher(keys);
     }
 
     @Override
-    public RenderedEmail write(ClaimedEmail email) {
+    public RenderedEmail render(ClaimedEmail email) {
         if (!EmailContent.WithLink.class.isAssignableFrom(email.kind().contentType())) {
-            return emailWriter.write(email);
+            return delegate.render(email);
         }
         var content = (ObjectNode) JsonMapper.shared().readTree(email.content());
         content.put(TOKEN, tokens.open(content.required(TOKEN).asString()).value());
-        return emailWriter.write(email.withContent(content.toString()));
+        return delegate.render(email.withContent(content.toString()));
     }
 }

@@ -9,14 +9,14 @@ import org.springframework.stereotype.Component;
 /// Rejects customers' orders until the merchant has launched the shop. Staff can order before that,
 /// because the checklist ends with a trial order.
 @Component
-public class OpeningGate {
+public class ShopOpenGate {
 
     private static final Problem SHOP_NOT_OPEN =
             new Problem("SHOP_NOT_OPEN", 409, "The shop has not opened yet");
 
     private final CurrentSettings settings;
 
-    OpeningGate(CurrentSettings settings) {
+    ShopOpenGate(CurrentSettings settings) {
         this.settings = settings;
     }
 

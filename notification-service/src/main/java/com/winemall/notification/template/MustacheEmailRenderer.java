@@ -10,7 +10,7 @@ import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.ClaimedEmail;
-import com.winemall.notification.sending.EmailWriter;
+import com.winemall.notification.sending.EmailRenderer;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.CurrentSettings;
@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// Renders emails with Mustache. The variables are the components of the email's [EmailContent] and
 /// of [Context].
 @Component
-class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
+class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
 
     /// Components of [EmailContent] that only the recipient may know.
     private static final Set<String> SECRETS = Set.of("token", "code");
@@ -58,8 +58,8 @@ class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
     private final CurrentSettings settings;
     private final UnsubscribeLinkService links;
 
-    MustacheEmailWriter(ShopUrl url, CurrentSettings settings, UnsubscribeLinkService links) {
-        this.templates = settings.derive(MustacheEmailWriter::compile);
+    MustacheEmailRenderer(ShopUrl url, CurrentSettings settings, UnsubscribeLinkService links) {
+        this.templates = settings.derive(MustacheEmailRenderer::compile);
         this.shop = url.base();
         this.settings = settings;
         this.links = links;
@@ -80,7 +80,7 @@ class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
     }
 
     @Override
-    public RenderedEmail write(ClaimedEmail email) {
+    public RenderedEmail render(ClaimedEmail email) {
         var recipient = email.recipient();
         EmailContent content = json.readValue(email.content(), email.kind().contentType());
         var unsubscribe = unsubscribeLink(email, content);
@@ -174,7 +174,7 @@ class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
                 now.look().palette().light(),
                 now.merchant(),
                 now.law(),
-                now.notices().shownUnder(now.law()).stream()
+                now.notices().applicableUnder(now.law()).stream()
                         .filter(it -> it.kind().display() == PrescribedNotice.Display.TEXT)
                         .map(LegalNotice::content)
                         .toList(),

@@ -21,18 +21,18 @@ import org.springframework.kafka.core.KafkaAdmin;
 /// Removes stopped static members (consumers with an instance ID) from their consumer groups.
 /// Otherwise Kafka would keep their partitions assigned until the session expires. That is wanted
 /// after a crash, but not after a graceful shutdown.
-final class ConsumerGroupLeaver {
+final class StaticMemberRemover {
 
-    private static final Logger log = LoggerFactory.getLogger(ConsumerGroupLeaver.class);
+    private static final Logger log = LoggerFactory.getLogger(StaticMemberRemover.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final KafkaAdmin kafka;
 
-    ConsumerGroupLeaver(KafkaAdmin kafka) {
+    StaticMemberRemover(KafkaAdmin kafka) {
         this.kafka = kafka;
     }
 
-    void leave(List<Member> members) {
+    void remove(List<Member> members) {
         if (members.isEmpty()) {
             return;
         }

@@ -51,7 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MustacheEmailWriterTest {
+class MustacheEmailRendererTest {
 
     private static final Recipient HANEUL = new Recipient("ha@example.com", "김하늘", Language.KOREAN);
     private static final Recipient JANE =
@@ -66,8 +66,8 @@ class MustacheEmailWriterTest {
 
     private static final EmailSettings SETTINGS = TestSettings.with(Map.of());
 
-    private static final MustacheEmailWriter WRITER =
-            new MustacheEmailWriter(
+    private static final MustacheEmailRenderer RENDERER =
+            new MustacheEmailRenderer(
                     TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS));
 
     @Test
@@ -98,14 +98,14 @@ class MustacheEmailWriterTest {
             for (var recipient : List.of(JANE, unclaimed)) {
                 var email = claimed(kind, content, recipient);
 
-                assertThat(WRITER.write(email).textForStaff())
-                        .isEqualTo(WRITER.read(kind, email.content(), "Jane", Language.ENGLISH));
+                assertThat(RENDERER.render(email).textForStaff())
+                        .isEqualTo(RENDERER.read(kind, email.content(), "Jane", Language.ENGLISH));
             }
         }
     }
 
     @Test
-    void an_order_that_is_not_ready_after_all_takes_its_code_back() {
+    void an_order_that_is_not_ready_after_all_revokes_its_code() {
         var notReady = new FulfilmentEmail.ReadinessWithdrawn(ORDER);
 
         assertThat(write(notReady, JANE).text()).contains("no longer valid");
@@ -128,11 +128,11 @@ class MustacheEmailWriterTest {
                                 List.of(new OfferEmail.Share(WINE, null, 2, price, 6, null)),
                                 null,
                                 Instant.EPOCH))) {
-            var english = WRITER.write(claimed(offer, JANE));
+            var english = RENDERER.render(claimed(offer, JANE));
             assertThat(english.subject()).contains("2 cases of 6 bottles are");
             assertThat(english.text())
                     .contains("2 cases of 6 bottles for you", "₩600,000 per case");
-            assertThat(WRITER.write(claimed(offer, HANEUL)).html())
+            assertThat(RENDERER.render(claimed(offer, HANEUL)).html())
                     .contains("6병들이 2묶음", "한 묶음에 600,000원");
         }
     }
@@ -160,7 +160,7 @@ class MustacheEmailWriterTest {
                 List.of(
                         new OfferEmail.AllocationOffered("Spring", shares, 4, Instant.EPOCH, null),
                         new OfferEmail.AllocationReminder("Spring", shares, 4, Instant.EPOCH))) {
-            var email = WRITER.write(claimed(offer, recipient(language)));
+            var email = RENDERER.render(claimed(offer, recipient(language)));
 
             assertThat(email.subject()).endsWith(": Spring");
             assertThat(email.text())
@@ -179,9 +179,9 @@ class MustacheEmailWriterTest {
     @Test
     void operators_read_an_email_without_its_secrets() {
         var reset = "{\"token\":\"a-token\"}";
-        var unsent = WRITER.write(claimed(new AccountEmail.PasswordReset("a-token"), JANE));
+        var unsent = RENDERER.render(claimed(new AccountEmail.PasswordReset("a-token"), JANE));
 
-        var text = WRITER.read(EmailKind.PASSWORD_RESET, reset, "Jane", Language.ENGLISH);
+        var text = RENDERER.read(EmailKind.PASSWORD_RESET, reset, "Jane", Language.ENGLISH);
 
         assertThat(text).isEqualTo(unsent.text().replace("a-token", "…"));
     }
@@ -365,17 +365,17 @@ class MustacheEmailWriterTest {
         var coupon = new OfferEmail.WaitStarted("Spring", 3, "/coupons", true, null);
         var closed = new OfferEmail.WaitlistClosed("Noon", false, null);
 
-        assertThat(WRITER.write(claimed(wine, JANE)).text())
+        assertThat(RENDERER.render(claimed(wine, JANE)).text())
                 .contains(
                         "waitlist for Noon <Sale>. You are number 12.", "we will reserve the wine")
                 .contains("https://shop.winemall.test/sales/1")
                 .doesNotContain("coupon");
-        assertThat(WRITER.write(claimed(wine, JANE)).html()).contains("Noon &lt;Sale&gt;");
-        assertThat(WRITER.write(claimed(coupon, HANEUL)).text())
+        assertThat(RENDERER.render(claimed(wine, JANE)).html()).contains("Noon &lt;Sale&gt;");
+        assertThat(RENDERER.render(claimed(coupon, HANEUL)).text())
                 .contains("Spring의 대기 순번은 3번입니다.", "쿠폰을 이메일로 보내 드립니다.");
-        assertThat(WRITER.write(claimed(closed, JANE)).text())
+        assertThat(RENDERER.render(claimed(closed, JANE)).text())
                 .contains("no bottles became available");
-        assertThat(WRITER.write(claimed(closed, HANEUL)).text()).contains("와인이 남지 않았습니다.");
+        assertThat(RENDERER.render(claimed(closed, HANEUL)).text()).contains("와인이 남지 않았습니다.");
     }
 
     @Test
@@ -429,13 +429,13 @@ class MustacheEmailWriterTest {
                         new OfferEmail.AllocationRequestNotGranted("Spring", null));
 
         for (EmailContent offer : offers) {
-            var email = WRITER.write(claimed(offer, recipient(language)));
+            var email = RENDERER.render(claimed(offer, recipient(language)));
             assertThat(List.of(email.text(), email.html()))
                     .allSatisfy(it ->
                             assertThat(it).contains("Spring", "29,000", "2099", "/allocations"));
         }
         for (EmailContent rejection : rejections) {
-            assertThat(WRITER.write(claimed(rejection, recipient(language))).html())
+            assertThat(RENDERER.render(claimed(rejection, recipient(language))).html())
                     .contains("Spring");
         }
     }
@@ -452,7 +452,7 @@ class MustacheEmailWriterTest {
                                         "Spring", "/sales/1", false, until, null),
                                 new OfferEmail.BallotWinReduced(
                                         "Spring", "/sales/1", true, until, null))
-                        .map(it -> WRITER.write(claimed(it, recipient(Language.ENGLISH))).text())
+                        .map(it -> RENDERER.render(claimed(it, recipient(Language.ENGLISH))).text())
                         .toList();
 
         assertThat(texts.get(0)).contains("Same card", "2099", "/sales/1");
@@ -472,10 +472,10 @@ class MustacheEmailWriterTest {
                         "Spring", "/sales/1", List.of(item), at, at, at, "a-1.b_2.c");
         var listed = new OfferEmail.BallotListed("Spring", "/sales/1", "c4c4", at, "d.e.f");
 
-        assertThat(WRITER.write(claimed(entered, recipient(language))).text())
+        assertThat(RENDERER.render(claimed(entered, recipient(language))).text())
                 .containsPattern("Almaviva.*17")
                 .contains("/sales/1#receipt=a-1.b_2.c\n", "\na-1.b_2.c\n");
-        assertThat(WRITER.write(claimed(listed, recipient(language))).text())
+        assertThat(RENDERER.render(claimed(listed, recipient(language))).text())
                 .contains("/sales/1#receipt=d.e.f\n", "\nc4c4\n", "\nd.e.f\n");
     }
 
@@ -861,24 +861,24 @@ class MustacheEmailWriterTest {
         var invitation = new AccountEmail.StaffInvitation("one-time_token");
 
         for (var staff : List.of(KOREAN_STAFF, ENGLISH_STAFF)) {
-            assertThat(WRITER.write(claimed(invitation, staff)).text())
+            assertThat(RENDERER.render(claimed(invitation, staff)).text())
                     .contains("https://shop.winemall.test/staff-invitation?token=one-time_token\n")
                     .contains("https://shop.winemall.test/forgot\n")
                     .contains(staff.address());
-            assertThat(WRITER.write(claimed(confirmation, staff)).text())
+            assertThat(RENDERER.render(claimed(confirmation, staff)).text())
                     .contains("https://shop.winemall.test/confirm?token=one-time_token\n")
                     .contains(staff.address());
-            assertThat(WRITER.write(claimed(reset, staff)).text())
+            assertThat(RENDERER.render(claimed(reset, staff)).text())
                     .contains("https://shop.winemall.test/reset?token=one-time_token\n");
             assertThat(
-                            WRITER.write(
+                            RENDERER.render(
                                             claimed(
                                                     new AccountEmail.LoginLink("one-time_token"),
                                                     staff))
                                     .text())
                     .contains("https://shop.winemall.test/login-link?token=one-time_token\n");
             assertThat(
-                            WRITER.write(
+                            RENDERER.render(
                                             claimed(
                                                     AccountEmail.EmailChange.to(
                                                             "haneul.kim@evil.example"),
@@ -974,8 +974,8 @@ class MustacheEmailWriterTest {
         var content =
                 new OfferEmail.CouponArrived("봄 <와인>", new PromoCode("01AB-34CD-56EF-78GH"), DUE);
 
-        var korean = WRITER.write(claimed(content, HANEUL));
-        var english = WRITER.write(claimed(content, JANE));
+        var korean = RENDERER.render(claimed(content, HANEUL));
+        var english = RENDERER.render(claimed(content, JANE));
 
         assertThat(korean.subject()).isEqualTo("[Test Cellar] 쿠폰이 도착했습니다: 봄 <와인>");
         assertThat(korean.text())
@@ -996,11 +996,11 @@ class MustacheEmailWriterTest {
     void a_release_that_is_cancelled_has_the_merchants_words() {
         var content = new OfferEmail.SaleCancelled("Noon", "The <pallet> fell.", null, false);
 
-        var english = WRITER.write(claimed(content, JANE));
+        var english = RENDERER.render(claimed(content, JANE));
 
         assertThat(english.subject()).endsWith("Sale cancelled: Noon");
         assertThat(english.text()).contains("\nThe <pallet> fell.\n", "refunded in full");
-        assertThat(WRITER.write(claimed(content, HANEUL)).html())
+        assertThat(RENDERER.render(claimed(content, HANEUL)).html())
                 .contains("The &lt;pallet&gt; fell.", "전액 환불");
     }
 
@@ -1048,7 +1048,7 @@ class MustacheEmailWriterTest {
     void an_order_has_the_number_that_its_page_shows() {
         var order = new OrderId(UUID.fromString("018f0000-0000-7000-8000-00007f50d1a6"));
 
-        var email = WRITER.write(claimed(new AccountEmail.BecameVip(order), JANE));
+        var email = RENDERER.render(claimed(new AccountEmail.BecameVip(order), JANE));
 
         assertThat(email.text()).contains("Order number: 7F50 D1A6\n");
     }
@@ -1084,7 +1084,7 @@ class MustacheEmailWriterTest {
         boolean isKorean = language.equals(Language.KOREAN);
 
         for (var content : contents) {
-            var email = WRITER.write(claimed(content, recipient(language)));
+            var email = RENDERER.render(claimed(content, recipient(language)));
 
             assertThat(List.of(email.text(), email.html()))
                     .allSatisfy(body ->
@@ -1098,7 +1098,7 @@ class MustacheEmailWriterTest {
     void an_email_about_a_sale_also_has_the_merchants_name_for_it() {
         var offer = new OfferEmail.AllocationWithdrawn("Spring", LocalizedText.of("Gaja", "가야"));
 
-        var email = WRITER.write(claimed(offer, JANE));
+        var email = RENDERER.render(claimed(offer, JANE));
 
         assertThat(email.subject()).endsWith("Gaja");
         assertThat(email.text()).contains("Sale: Spring\n");
@@ -1128,7 +1128,7 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void the_shop_pays_the_way_back_only_for_its_own_fault() {
+    void the_shop_pays_the_return_shipping_only_for_its_own_fault() {
         var line = PAYMENT_REQUEST.lines().getFirst();
         var leaking =
                 new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, WithdrawalReason.DAMAGED);
@@ -1220,10 +1220,10 @@ class MustacheEmailWriterTest {
         var reader = new Recipient("ludoviko@example.com", null, esperanto);
         var wine = LocalizedText.of("Red wine").with(esperanto, "Ruĝa vino");
 
-        var translated = WRITER.write(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
-        var withoutSentence = WRITER.write(claimed(canceled(CancelReason.OPERATOR), reader));
+        var translated = RENDERER.render(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
+        var withoutSentence = RENDERER.render(claimed(canceled(CancelReason.OPERATOR), reader));
         var withoutTemplate =
-                WRITER.write(
+                RENDERER.render(
                         claimed(
                                 new OfferEmail.AllocationRequestNotGranted("Spring", wine),
                                 reader));
@@ -1240,7 +1240,7 @@ class MustacheEmailWriterTest {
         var message = "Dear all,\n\nTom & Jerry say:\n  *sorry*";
 
         var email =
-                WRITER.write(
+                RENDERER.render(
                         claimed(
                                 new OfferEmail.SaleCancelled("Red &\nWhite", message, null, false),
                                 JANE));
@@ -1250,7 +1250,7 @@ class MustacheEmailWriterTest {
     }
 
     private RenderedEmail write(EmailContent content, Recipient recipient) {
-        var email = WRITER.write(claimed(content, recipient));
+        var email = RENDERER.render(claimed(content, recipient));
         assertThat(email.kind()).isEqualTo(content.kind());
         assertThat(email.text()).containsAnyOf(ORDER.toString(), ORDER.number());
         assertThat(email.html())

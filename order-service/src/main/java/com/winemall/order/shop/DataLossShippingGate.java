@@ -20,9 +20,9 @@ import org.springframework.stereotype.Component;
 /// lost its cancellation, its refund or its shipment (ADR 68). Resolving the data loss does not end
 /// this stop.
 @Component
-public class ShippingStop {
+public class DataLossShippingGate {
 
-    private static final Logger log = LoggerFactory.getLogger(ShippingStop.class);
+    private static final Logger log = LoggerFactory.getLogger(DataLossShippingGate.class);
 
     /// An audit that began sooner after a data loss would take the last payments before it for
     /// steps that are still in progress.
@@ -33,7 +33,7 @@ public class ShippingStop {
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    ShippingStop(DataLossService dataLossService, DataLossGate gate, JdbcClient jdbc, Clock clock) {
+    DataLossShippingGate(DataLossService dataLossService, DataLossGate gate, JdbcClient jdbc, Clock clock) {
         this.dataLossService = dataLossService;
         this.gate = gate;
         this.jdbc = jdbc;
@@ -41,7 +41,7 @@ public class ShippingStop {
     }
 
     /// This queries the database, so call it only when an order is about to be dispatched.
-    public boolean isInForce() {
+    public boolean isShippingStopped() {
         // The unnoticed loss is checked first. Otherwise a loss that is noticed between the two
         // checks would be missed by both.
         return gate.mayHaveUnnoticedLoss() || !unaudited().isEmpty();
@@ -58,7 +58,7 @@ public class ShippingStop {
     }
 
     /// Returns the data losses of this service's database that no audit has followed yet.
-    public List<DataLoss> ownUnaudited() {
+    public List<DataLoss> unauditedLocalLosses() {
         return dataLossService.readNewestFirst().stream()
                 .takeWhile(
                         it -> !isAudited(new NoticedDataLoss(DataLossGate.ORDERS, it.noticedAt())))

@@ -10,7 +10,7 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeOpened;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
@@ -28,9 +28,9 @@ import org.springframework.stereotype.Component;
 /// Handles a webhook about a payment. The webhook only prompts this service to query the provider,
 /// so a forged or duplicate one changes nothing.
 @Component
-class PaymentNoticeHandler {
+class PaymentWebhookHandler {
 
-    private static final Logger log = LoggerFactory.getLogger(PaymentNoticeHandler.class);
+    private static final Logger log = LoggerFactory.getLogger(PaymentWebhookHandler.class);
 
     private final PaymentProvider provider;
     private final PayOrderHandler payHandler;
@@ -41,7 +41,7 @@ class PaymentNoticeHandler {
     private final OrderChangeService orderChanges;
     private final Clock clock;
 
-    PaymentNoticeHandler(
+    PaymentWebhookHandler(
             PaymentProvider provider,
             PayOrderHandler payHandler,
             PaymentRepository payments,
@@ -62,12 +62,12 @@ class PaymentNoticeHandler {
 
     /// @return whether the webhook was handled completely; if not, the provider should send it
     ///   again
-    boolean handle(PaymentUpdated notice) {
-        var order = orders.find(notice.orderId()).orElse(null);
+    boolean handle(PaymentUpdated webhook) {
+        var order = orders.find(webhook.orderId()).orElse(null);
         if (order == null) {
             return true;
         }
-        var approved = notice.approved();
+        var approved = webhook.approved();
         boolean mayBePaidOffline =
                 order.offlinePayment() != null && order.status() != OrderStatus.NOTPAYED;
         // An approval adds nothing if the customer's browser has come back and paid first.
@@ -83,12 +83,12 @@ class PaymentNoticeHandler {
     }
 
     /// @return whether the webhook was handled completely
-    boolean handle(DisputeOpened notice) {
-        if (!handle(new PaymentUpdated(notice.orderId(), null))) {
+    boolean handle(DisputeOpened webhook) {
+        if (!handle(new PaymentUpdated(webhook.orderId(), null))) {
             return false;
         }
         orderChanges.changeAll(
-                Set.of(notice.orderId()),
+                Set.of(webhook.orderId()),
                 batch -> batch.all().forEach(it -> it.disputes().opened()));
         return true;
     }
@@ -109,9 +109,9 @@ class PaymentNoticeHandler {
             // The provider's pop-up may have charged the customer anyway. Unless an online payment
             // is in progress, the provider has to resend the webhook, which then finds the order
             // paid or ended.
-            case PayOrder.Outcome.Rejection refusal ->
-                    refusal.order().status() == OrderStatus.PAYING
-                            && refusal.order().offlinePayment() == null;
+            case PayOrder.Outcome.Rejection rejection ->
+                    rejection.order().status() == OrderStatus.PAYING
+                            && rejection.order().offlinePayment() == null;
             default -> true;
         };
     }
@@ -126,22 +126,22 @@ class PaymentNoticeHandler {
         if (found instanceof Intent intent) {
             disputes.update(order.id(), intent.disputes());
             if ((payment != null && payment.isOffline())
-                    || (order.status().isEnded() && intent.money() == Money.CAPTURED)) {
+                    || (order.status().isEnded() && intent.status() == IntentStatus.CAPTURED)) {
                 return orderChanges
-                        .change(order.id(), it -> settleLateCharge(it, intent))
+                        .change(order.id(), it -> reverseLatePayment(it, intent))
                         .orElseThrow();
             }
         }
         return !(found instanceof Unknown);
     }
 
-    private static boolean settleLateCharge(LockedOrder locked, Intent intent) {
-        boolean isSettled = locked.payment().reported(intent);
+    private static boolean reverseLatePayment(LockedOrder locked, Intent intent) {
+        boolean isApplied = locked.payment().applyProviderRecord(intent);
         if (!locked.batch().requestedPaymentSteps().isEmpty()) {
             log.atWarn()
                     .addKeyValue("orderId", locked.order().id())
                     .log("late charge will be refunded");
         }
-        return isSettled;
+        return isApplied;
     }
 }

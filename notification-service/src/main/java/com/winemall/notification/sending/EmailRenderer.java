@@ -4,7 +4,7 @@ import com.winemall.notification.provider.RenderedEmail;
 
 /// Renders an email in its recipient's language.
 
-public interface EmailWriter {
+public interface EmailRenderer {
 
-    RenderedEmail write(ClaimedEmail email);
+    RenderedEmail render(ClaimedEmail email);
 }
