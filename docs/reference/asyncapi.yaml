@@ -30,8 +30,8 @@ channels:
         $ref: "#/components/messages/PaymentRequestRevised"
       OrderUpdated:
         $ref: "#/components/messages/OrderUpdated"
-      MoneyRecorded:
-        $ref: "#/components/messages/MoneyRecorded"
+      OfflinePaymentRecorded:
+        $ref: "#/components/messages/OfflinePaymentRecorded"
       PaymentAuthorized:
         $ref: "#/components/messages/PaymentAuthorized"
       OrderPaid:
@@ -52,8 +52,8 @@ channels:
         $ref: "#/components/messages/OrderDelivered"
       DeliveryWithdrawn:
         $ref: "#/components/messages/DeliveryWithdrawn"
-      StoreMoved:
-        $ref: "#/components/messages/StoreMoved"
+      PickupStoreRelocated:
+        $ref: "#/components/messages/PickupStoreRelocated"
       ReadinessWithdrawn:
         $ref: "#/components/messages/ReadinessWithdrawn"
       OrderAddedToBox:
@@ -295,10 +295,10 @@ channels:
         $ref: "#/components/messages/StockCommitted"
       HoldAdjusted:
         $ref: "#/components/messages/HoldAdjusted"
-      StockLost:
-        $ref: "#/components/messages/StockLost"
-      StockTaken:
-        $ref: "#/components/messages/StockTaken"
+      StockCommitRejected:
+        $ref: "#/components/messages/StockCommitRejected"
+      StockSoldAtPos:
+        $ref: "#/components/messages/StockSoldAtPos"
       StockReleased:
         $ref: "#/components/messages/StockReleased"
       StockReturned:
@@ -418,7 +418,7 @@ operations:
       - $ref: "#/channels/order.events/messages/AddressChanged"
       - $ref: "#/channels/order.events/messages/OrderShipped"
       - $ref: "#/channels/order.events/messages/ShipmentWithdrawn"
-      - $ref: "#/channels/order.events/messages/StoreMoved"
+      - $ref: "#/channels/order.events/messages/PickupStoreRelocated"
       - $ref: "#/channels/order.events/messages/ReadinessWithdrawn"
       - $ref: "#/channels/order.events/messages/WithdrawalRequested"
       - $ref: "#/channels/order.events/messages/WithdrawalEnded"
@@ -671,8 +671,8 @@ operations:
       - $ref: "#/channels/orchestrator.replies/messages/StockBackordered"
       - $ref: "#/channels/orchestrator.replies/messages/StockCommitted"
       - $ref: "#/channels/orchestrator.replies/messages/HoldAdjusted"
-      - $ref: "#/channels/orchestrator.replies/messages/StockLost"
-      - $ref: "#/channels/orchestrator.replies/messages/StockTaken"
+      - $ref: "#/channels/orchestrator.replies/messages/StockCommitRejected"
+      - $ref: "#/channels/orchestrator.replies/messages/StockSoldAtPos"
       - $ref: "#/channels/orchestrator.replies/messages/StockReleased"
       - $ref: "#/channels/orchestrator.replies/messages/StockReturned"
   coupon-service.send.orchestrator.replies:
@@ -1192,18 +1192,18 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 7
             updatedAt: "2026-01-02T03:04:05.006007Z"
-    MoneyRecorded:
-      name: MoneyRecorded
+    OfflinePaymentRecorded:
+      name: OfflinePaymentRecorded
       description: "Staff recorded an offline payment transaction, or reversed such an entry. Amounts are in minor units."
       headers:
         type: object
         properties:
           ce_type:
-            const: MoneyRecorded
+            const: OfflinePaymentRecorded
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: MoneyRecorded
+        title: OfflinePaymentRecorded
         type: object
         required:
           - orderId
@@ -2074,18 +2074,18 @@ components:
             version: 7
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             withdrawnAt: "2026-01-02T03:04:05.006007Z"
-    StoreMoved:
-      name: StoreMoved
+    PickupStoreRelocated:
+      name: PickupStoreRelocated
       description: The order's pick-up store has a new address.
       headers:
         type: object
         properties:
           ce_type:
-            const: StoreMoved
+            const: PickupStoreRelocated
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: StoreMoved
+        title: PickupStoreRelocated
         type: object
         required:
           - orderId
@@ -4834,7 +4834,7 @@ components:
           - lines
           - whenOutOfStock
           - holdFor
-          - holdForWhenServed
+          - holdForAfterBackorder
           - waitUntil
         properties:
           commandId:
@@ -4855,7 +4855,7 @@ components:
             type: string
             format: duration
             description: the duration of the hold if the units are in stock now
-          holdForWhenServed:
+          holdForAfterBackorder:
             type: string
             format: duration
             description: the duration of the hold once a backorder is filled
@@ -4884,7 +4884,7 @@ components:
             whenOutOfStock: BACKORDER
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             holdFor: PT6M30S
-            holdForWhenServed: PT31M
+            holdForAfterBackorder: PT31M
             waitUntil: "2026-01-02T03:30:00Z"
         - name: bare
           payload:
@@ -4898,7 +4898,7 @@ components:
                 quantity: 1
             whenOutOfStock: CANCEL
             holdFor: PT6M30S
-            holdForWhenServed: PT31M
+            holdForAfterBackorder: PT31M
             waitUntil: "2026-01-02T03:30:00Z"
     CommitStock:
       name: CommitStock
@@ -6403,18 +6403,18 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/adjust-hold/6"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             orderVersion: 6
-    StockLost:
-      name: StockLost
+    StockCommitRejected:
+      name: StockCommitRejected
       description: "The stock cannot be committed: the hold expired or does not exist."
       headers:
         type: object
         properties:
           ce_type:
-            const: StockLost
+            const: StockCommitRejected
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: StockLost
+        title: StockCommitRejected
         type: object
         required:
           - commandId
@@ -6436,18 +6436,18 @@ components:
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/commit-stock/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
-    StockTaken:
-      name: StockTaken
+    StockSoldAtPos:
+      name: StockSoldAtPos
       description: "Units that were held for the unpaid order have been sold at the POS. This is sent at once with the ID of the order's `ReserveStock`, and is also the reply to a later `ReserveStock` or `CommitStock`."
       headers:
         type: object
         properties:
           ce_type:
-            const: StockTaken
+            const: StockSoldAtPos
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: StockTaken
+        title: StockSoldAtPos
         type: object
         required:
           - commandId

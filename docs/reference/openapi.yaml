@@ -6887,6 +6887,67 @@ paths:
       x-roles:
       - SUPPORT
       - ADMIN
+  /api/payments/duplicate-payments:
+    get:
+      description: |-
+        Returns online charges for orders that were paid at pick-up or by bank transfer. These are refunded automatically; if `state` is `FAILED`, staff must refund the charge at the provider.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: duplicatePaymentList
+      parameters:
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfDuplicatePaymentView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List duplicate payments
+      tags:
+      - DuplicatePayment
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/payments/notifications:
     post:
       description: |-
@@ -7070,67 +7131,6 @@ paths:
       - 409 REFUND_NOT_FAILED
       x-roles:
       - SUPPORT
-      - ADMIN
-  /api/payments/second-payments:
-    get:
-      description: |-
-        Returns online charges for orders that were paid at pick-up or by bank transfer. These are refunded automatically; if `state` is `FAILED`, staff must refund the charge at the provider.
-
-        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: secondPaymentList
-      parameters:
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfSecondPaymentView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List duplicate payments
-      tags:
-      - SecondPayment
-      x-roles:
-      - SUPPORT
-      - ACCOUNTING
       - ADMIN
   /api/payments/statement:
     get:
@@ -19942,6 +19942,36 @@ components:
           minItems: 1
       required:
       - ids
+    DuplicatePaymentView:
+      type: object
+      description: A duplicate online charge for an order paid at pick-up or by bank
+        transfer.
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: "The amount charged, in minor units of the shop's currency."
+        foundAt:
+          type: string
+          format: date-time
+          description: When the charge was detected.
+        orderId:
+          type: string
+          format: uuid
+          description: The order ID.
+        state:
+          type: string
+          description: The status of the automatic refund. `FAILED` means that staff
+            must refund the charge at the provider.
+          enum:
+          - REFUNDING
+          - REFUNDED
+          - FAILED
+      required:
+      - amount
+      - foundAt
+      - orderId
+      - state
     EditAgeForm:
       type: object
       description: "An update to one settings section, with optimistic locking."
@@ -25166,6 +25196,21 @@ components:
       required:
       - content
       - page
+    PageOfDuplicatePaymentView:
+      type: object
+      description: One page of a paginated list.
+      properties:
+        content:
+          type: array
+          description: The items on this page.
+          items:
+            $ref: "#/components/schemas/DuplicatePaymentView"
+        page:
+          $ref: "#/components/schemas/Page"
+          description: The pagination details.
+      required:
+      - content
+      - page
     PageOfEmailSummary:
       type: object
       description: One page of a paginated list.
@@ -25490,21 +25535,6 @@ components:
           description: The items on this page.
           items:
             $ref: "#/components/schemas/SaleView"
-        page:
-          $ref: "#/components/schemas/Page"
-          description: The pagination details.
-      required:
-      - content
-      - page
-    PageOfSecondPaymentView:
-      type: object
-      description: One page of a paginated list.
-      properties:
-        content:
-          type: array
-          description: The items on this page.
-          items:
-            $ref: "#/components/schemas/SecondPaymentView"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -29146,36 +29176,6 @@ components:
           description: The start of the second.
       required:
       - at
-    SecondPaymentView:
-      type: object
-      description: A duplicate online charge for an order paid at pick-up or by bank
-        transfer.
-      properties:
-        amount:
-          type: integer
-          format: int64
-          description: "The amount charged, in minor units of the shop's currency."
-        foundAt:
-          type: string
-          format: date-time
-          description: When the charge was detected.
-        orderId:
-          type: string
-          format: uuid
-          description: The order ID.
-        state:
-          type: string
-          description: The status of the automatic refund. `FAILED` means that staff
-            must refund the charge at the provider.
-          enum:
-          - REFUNDING
-          - REFUNDED
-          - FAILED
-      required:
-      - amount
-      - foundAt
-      - orderId
-      - state
     SettingsChange:
       type: object
       description: An entry in the settings history.
@@ -30635,7 +30635,7 @@ components:
           - PICKUP_READY
           - PICKUP_EXTENDED
           - PICKUP_WITHDRAWN
-          - STORE_MOVED
+          - PICKUP_STORE_RELOCATED
           - COLLECTED
           - WITHDRAWAL_REQUESTED
           - WITHDRAWAL_REJECTED
@@ -32336,7 +32336,7 @@ x-tagGroups:
   - VatReport
   - Statement
   - PaymentDifference
-  - SecondPayment
+  - DuplicatePayment
 - name: Invoices
   tags:
   - Invoice

@@ -439,6 +439,9 @@ export interface paths {
     "/api/payments/disputes/{orderId}/decision": {
         post: operations["disputeDecide"];
     };
+    "/api/payments/duplicate-payments": {
+        get: operations["duplicatePaymentList"];
+    };
     "/api/payments/notifications": {
         post: operations["paymentNotificationReceive"];
     };
@@ -450,9 +453,6 @@ export interface paths {
     };
     "/api/payments/refunds/{id}/settlement": {
         post: operations["openRefundSettle"];
-    };
-    "/api/payments/second-payments": {
-        get: operations["secondPaymentList"];
     };
     "/api/payments/statement": {
         get: operations["statementStatement"];
@@ -1833,6 +1833,12 @@ export interface components {
         DraftSelection: {
             ids: string[];
         };
+        DuplicatePaymentView: {
+            amount: number;
+            foundAt: string;
+            orderId: string;
+            state: "REFUNDING" | "REFUNDED" | "FAILED";
+        };
         EditAgeForm: {
             basedOn: number;
             value: components["schemas"]["AgeForm"];
@@ -2995,6 +3001,10 @@ export interface components {
             content: components["schemas"]["DiscountCodeView"][];
             page: components["schemas"]["Page"];
         };
+        PageOfDuplicatePaymentView: {
+            content: components["schemas"]["DuplicatePaymentView"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfEmailSummary: {
             content: components["schemas"]["EmailSummary"][];
             page: components["schemas"]["Page"];
@@ -3081,10 +3091,6 @@ export interface components {
         };
         PageOfSaleView: {
             content: components["schemas"]["SaleView"][];
-            page: components["schemas"]["Page"];
-        };
-        PageOfSecondPaymentView: {
-            content: components["schemas"]["SecondPaymentView"][];
             page: components["schemas"]["Page"];
         };
         PageOfSettingsChange: {
@@ -3882,12 +3888,6 @@ export interface components {
         } & {
             [key: string]: number;
         };
-        SecondPaymentView: {
-            amount: number;
-            foundAt: string;
-            orderId: string;
-            state: "REFUNDING" | "REFUNDED" | "FAILED";
-        };
         SettingsChange: {
             after: {
                 [key: string]: unknown;
@@ -4210,7 +4210,7 @@ export interface components {
             amount?: number;
             at: string;
             bottles?: number;
-            code: "ORDER_PLACED" | "ORDER_OVERDUE" | "CANCELLATION_REQUESTED" | "SOLD_AT_POS" | "ORDER_CANCELLED" | "ORDER_PARTIALLY_CANCELLED" | "ORDER_IS_REPLACEMENT" | "STOCK_RESERVED" | "BACKORDERED" | "BACKORDER_FILLED" | "STOCK_REJECTED" | "STOCK_RELEASED" | "STOCK_COMMITTED" | "STOCK_LOST" | "COUPON_REDEEMED" | "PROMO_CODE_REJECTED" | "COUPON_RETURNED" | "PAYMENT_REQUESTED" | "PAYMENT_EXTENDED" | "PAYMENT_TIMED_OUT" | "PAYMENT_AUTHORIZED" | "PAYMENT_CAPTURED" | "PAYMENT_REFUNDED" | "PAYMENT_CHARGED_BACK" | "REFUND_FAILED" | "PAY_AT_PICKUP_CHOSEN" | "PAY_BY_TRANSFER_CHOSEN" | "MONEY_RECEIVED" | "MONEY_REPAID" | "MONEY_CORRECTED" | "OFFLINE_PAYMENT_ACCEPTED" | "OFFLINE_PAYMENT_COMPLETED" | "OFFLINE_PAYMENT_REFUNDED" | "ADDRESS_CHANGED" | "ADDRESS_CHANGED_BY_STAFF" | "ADDED_TO_BOX" | "SHIPPED" | "SHIPMENT_CORRECTED" | "SHIPMENT_WITHDRAWN" | "DELIVERED" | "DELIVERY_WITHDRAWN" | "PICKUP_READY" | "PICKUP_EXTENDED" | "PICKUP_WITHDRAWN" | "STORE_MOVED" | "COLLECTED" | "WITHDRAWAL_REQUESTED" | "WITHDRAWAL_REJECTED" | "WITHDRAWAL_CANCELLED";
+            code: "ORDER_PLACED" | "ORDER_OVERDUE" | "CANCELLATION_REQUESTED" | "SOLD_AT_POS" | "ORDER_CANCELLED" | "ORDER_PARTIALLY_CANCELLED" | "ORDER_IS_REPLACEMENT" | "STOCK_RESERVED" | "BACKORDERED" | "BACKORDER_FILLED" | "STOCK_REJECTED" | "STOCK_RELEASED" | "STOCK_COMMITTED" | "STOCK_LOST" | "COUPON_REDEEMED" | "PROMO_CODE_REJECTED" | "COUPON_RETURNED" | "PAYMENT_REQUESTED" | "PAYMENT_EXTENDED" | "PAYMENT_TIMED_OUT" | "PAYMENT_AUTHORIZED" | "PAYMENT_CAPTURED" | "PAYMENT_REFUNDED" | "PAYMENT_CHARGED_BACK" | "REFUND_FAILED" | "PAY_AT_PICKUP_CHOSEN" | "PAY_BY_TRANSFER_CHOSEN" | "MONEY_RECEIVED" | "MONEY_REPAID" | "MONEY_CORRECTED" | "OFFLINE_PAYMENT_ACCEPTED" | "OFFLINE_PAYMENT_COMPLETED" | "OFFLINE_PAYMENT_REFUNDED" | "ADDRESS_CHANGED" | "ADDRESS_CHANGED_BY_STAFF" | "ADDED_TO_BOX" | "SHIPPED" | "SHIPMENT_CORRECTED" | "SHIPMENT_WITHDRAWN" | "DELIVERED" | "DELIVERY_WITHDRAWN" | "PICKUP_READY" | "PICKUP_EXTENDED" | "PICKUP_WITHDRAWN" | "PICKUP_STORE_RELOCATED" | "COLLECTED" | "WITHDRAWAL_REQUESTED" | "WITHDRAWAL_REJECTED" | "WITHDRAWAL_CANCELLED";
             data: {
                 [key: string]: unknown;
             };
@@ -7195,6 +7195,24 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    duplicatePaymentList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfDuplicatePaymentView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     paymentNotificationReceive: {
         requestBody?: {
             content: {
@@ -7256,24 +7274,6 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["Refund"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    secondPaymentList: {
-        parameters: {
-            query?: {
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfSecondPaymentView"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -32,7 +32,7 @@
 - name: Email
   tags: [Announcement, Notification, NewOrderRecipient, Suppression, SesNotification]
 - name: Reports
-  tags: [Today, SalesReport, VatReport, Statement, PaymentDifference, SecondPayment]
+  tags: [Today, SalesReport, VatReport, Statement, PaymentDifference, DuplicatePayment]
 - name: Invoices
   tags: [Invoice, OrderInvoice]
 - name: Shop settings

@@ -78,7 +78,7 @@ export const PaymentsPage = () => (
         ...unlessReadOnly(column.record),
       ]}
     />
-    <SecondPayments />
+    <DuplicatePayments />
     <Accounts />
   </Board>
 );
@@ -86,9 +86,9 @@ export const PaymentsPage = () => (
 const BADGES = { REFUNDING: "", REFUNDED: "success", FAILED: "danger" };
 
 /** Online charges of orders that were paid with another payment method. Most shops never have one. */
-function SecondPayments() {
-  const words = text.offline.secondPayments;
-  const path = apiPath("/api/payments/second-payments", { size: 20 });
+function DuplicatePayments() {
+  const words = text.offline.duplicatePayments;
+  const path = apiPath("/api/payments/duplicate-payments", { size: 20 });
   const loaded = useLoaded(path, () => 15_000);
   if (!loaded.data?.content.length) return null;
   return (

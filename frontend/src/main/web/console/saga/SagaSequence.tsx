@@ -9,7 +9,13 @@ import { StateName, UndoIcon } from "./StateName";
 
 const ORCHESTRATOR = "order-orchestrator";
 const LANES = ["order-service", ORCHESTRATOR, "product-service", "coupon-service"];
-const FAILURES = ["StockRejected", "CouponRejected", "StockLost", "StockTaken", "PaymentTimedOut"];
+const FAILURES = [
+  "StockRejected",
+  "CouponRejected",
+  "StockCommitRejected",
+  "StockSoldAtPos",
+  "PaymentTimedOut",
+];
 
 /** A backorder is retried for days, so a long stage shows only this many rows at each end. */
 const END_ROWS = 4;

@@ -53,7 +53,7 @@ create table customer_order (
     reason               text,
     position             integer,    -- in the backorder queue
     payment_due_at       timestamptz,
-    is_at_provider       boolean     not null default false, -- see GracePeriod
+    is_customer_at_provider boolean not null default false, -- see GracePeriod
     grace_ends_at        timestamptz,
     notified_at          timestamptz, -- when the winner of a ballot was emailed
     offline_payment       jsonb,      -- if it is paid at pick-up or by transfer; see OfflinePayment
@@ -406,7 +406,7 @@ create index destination_change_order on destination_change (order_id);
 create index destination_change_at on destination_change (at);
 
 -- What the provider has charged for an order that was paid at pick-up or by transfer.
-create table second_payment (
+create table duplicate_payment (
     order_id uuid        primary key references customer_order (id),
     amount   bigint      not null,
     is_unrefunded boolean     not null, -- the provider cannot refund it

@@ -397,7 +397,7 @@ create table stock_hold (
     expires_at         timestamptz,
     backorder_seq          bigint,     -- the sequence number in the backorder queue
     wait_until         timestamptz,
-    hold_when_served   bigint,     -- in milliseconds, from when the backorder is filled
+    hold_after_backorder bigint,   -- in milliseconds, from when the backorder is filled
     announced_position integer,
     reason             text,       -- of a rejection
     available          integer,    -- at the time of a rejection

@@ -384,7 +384,7 @@ class NotificationServiceIT {
         awaitEmail();
 
         ORDERS.send(
-                new OrderEvent.StoreMoved(
+                new OrderEvent.PickupStoreRelocated(
                         order, 7, customer, text, LocalizedText.of("2 Eulji-ro"), text, DUE));
 
         sending.await().until(() -> SES.emailsTo(address).size() == 2);

@@ -38,7 +38,7 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockLost;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -282,8 +282,8 @@ public final class OtherServices implements AutoCloseable {
         return new StockCommitted(command(order, "commit-stock", "forward"), order.orderId());
     }
 
-    public static StockLost lost(OrderPlaced order) {
-        return new StockLost(command(order, "commit-stock", "forward"), order.orderId());
+    public static StockCommitRejected lost(OrderPlaced order) {
+        return new StockCommitRejected(command(order, "commit-stock", "forward"), order.orderId());
     }
 
     public static StockReturned returned(OrderPlaced order) {

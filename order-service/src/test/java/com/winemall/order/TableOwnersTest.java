@@ -39,7 +39,7 @@ class TableOwnersTest {
                             "returned_money",
                             "withdrawn_payment",
                             "destination_change",
-                            "second_payment",
+                            "duplicate_payment",
                             "withdrawal",
                             "staff_action",
                             "staff_involvement",

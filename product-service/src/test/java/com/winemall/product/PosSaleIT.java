@@ -15,7 +15,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.ShortageChanged;
-import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.PosSaleSources;
 import com.winemall.product.stock.PosSaleSources.FromOrder;
@@ -127,7 +127,7 @@ class PosSaleIT {
         assertThat(posSales.handle(wine, 6, "receipt 1")).contains(expected);
         assertThat(posSales.handle(wine, 6, "receipt 1")).contains(PosSaleSources.NOTHING);
 
-        replies.await(it -> it instanceof StockTaken && it.orderId().equals(unpaid));
+        replies.await(it -> it instanceof StockSoldAtPos && it.orderId().equals(unpaid));
         notices.await(it ->
                 it instanceof AllotmentTaken taken
                         && taken.saleId().equals(sale)
@@ -197,7 +197,7 @@ class PosSaleIT {
 
         commands.handle(List.of(StockCommands.reduce(sale, 0, 2)));
 
-        replies.await(it -> it instanceof StockTaken && it.orderId().equals(unpaid));
+        replies.await(it -> it instanceof StockSoldAtPos && it.orderId().equals(unpaid));
         awaitShort(wine, paid);
         all_invariants_hold();
         wines.receive(wine, 5, "delivery").expectStatus().isOk();
@@ -220,7 +220,7 @@ class PosSaleIT {
                         () -> commands.handle(List.of(StockCommands.commit(order, one))));
         var taking = posSales.handle(wine, 1, "receipt 1").orElseThrow();
 
-        boolean hasFailed = payment.join().getFirst().message() instanceof StockTaken;
+        boolean hasFailed = payment.join().getFirst().message() instanceof StockSoldAtPos;
         assertThat(hasFailed ? taking.unpaidOrders() : taking.paidOrders())
                 .containsExactly(new FromOrder(order, 1));
         commands.handle(List.of(StockCommands.returnStock(order, one)));

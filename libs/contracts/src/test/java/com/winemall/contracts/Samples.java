@@ -83,12 +83,12 @@ import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockLost;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
-import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.contracts.reply.WinnerNotified;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
@@ -418,7 +418,7 @@ final class Samples {
         add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(
                 Topics.ORDER_EVENTS,
-                new OrderEvent.StoreMoved(
+                new OrderEvent.PickupStoreRelocated(
                         ORDER,
                         7,
                         CUSTOMER,
@@ -784,8 +784,8 @@ final class Samples {
                         CHECK_STOCK, ORDER, MARGAUX, LocalizedText.of(MARGAUX_NAME), 7, LATER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockCommitted(COMMIT_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new HoldAdjusted(ADJUST_HOLD, ORDER, 6));
-        add(Topics.ORCHESTRATOR_REPLIES, new StockTaken(COMMIT_STOCK, ORDER));
-        add(Topics.ORCHESTRATOR_REPLIES, new StockLost(COMMIT_STOCK, ORDER));
+        add(Topics.ORCHESTRATOR_REPLIES, new StockSoldAtPos(COMMIT_STOCK, ORDER));
+        add(Topics.ORCHESTRATOR_REPLIES, new StockCommitRejected(COMMIT_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockReleased(UNDO_CHECK_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockReturned(UNDO_COMMIT_STOCK, ORDER));
 
@@ -1120,11 +1120,11 @@ final class Samples {
                         List.of()));
         add(
                 Topics.ORDER_EVENTS,
-                new OrderEvent.MoneyRecorded(
+                new OrderEvent.OfflinePaymentRecorded(
                         ORDER,
                         5,
                         CUSTOMER,
-                        OrderEvent.MoneyRecorded.Kind.RECEIVED,
+                        OrderEvent.OfflinePaymentRecorded.Kind.RECEIVED,
                         900_000,
                         39_000,
                         0,
@@ -1133,11 +1133,11 @@ final class Samples {
         add(
                 Topics.ORDER_EVENTS,
                 "moved",
-                new OrderEvent.MoneyRecorded(
+                new OrderEvent.OfflinePaymentRecorded(
                         ORDER,
                         5,
                         CUSTOMER,
-                        OrderEvent.MoneyRecorded.Kind.RECEIVED,
+                        OrderEvent.OfflinePaymentRecorded.Kind.RECEIVED,
                         900_000,
                         0,
                         0,

@@ -85,7 +85,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     "Sends emails about payment, shipment, pick-up and withdrawals, and webhooks.",
                                     OrderEvent.PaymentRequestRevised.class,
                                     OrderEvent.OrderUpdated.class,
-                                    OrderEvent.StoreMoved.class,
+                                    OrderEvent.PickupStoreRelocated.class,
                                     OrderEvent.ReadinessWithdrawn.class,
                                     OrderEvent.WithdrawalRequested.class,
                                     OrderEvent.WithdrawalEnded.class,

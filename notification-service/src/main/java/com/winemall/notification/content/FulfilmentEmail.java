@@ -59,7 +59,7 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
         }
     }
 
-    record StoreMoved(
+    record PickupStoreRelocated(
             OrderId orderId,
             LocalizedText storeName,
             LocalizedText storeAddress,

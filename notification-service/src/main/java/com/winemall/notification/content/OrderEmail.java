@@ -207,7 +207,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
     /// @param missing the balance due, if any
     /// @param surplus the overpayment to refund, if any
     /// @param movedTo the new order that the money pays for, if it came too late for this one
-    record MoneyRecorded(
+    record OfflinePaymentRecorded(
             OrderId orderId,
             boolean refunded,
             boolean corrected,

@@ -9,7 +9,7 @@ import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
-import com.winemall.contracts.order.OrderEvent.StoreMoved;
+import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
@@ -168,7 +168,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
 
     /// Puts the new address into the reminder to collect an order, if that is older and still
     /// waits.
-    public void moveReminder(String cause, StoreMoved moved) {
+    public void moveReminder(String cause, PickupStoreRelocated moved) {
         var store =
                 Map.of(
                         "storeName",

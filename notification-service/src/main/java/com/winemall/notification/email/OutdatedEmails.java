@@ -6,7 +6,7 @@ public final class OutdatedEmails {
 
     /// The kinds that tell a customer whether and where to collect an order.
     private static final String BEFORE_PICKUP =
-            "'ORDER_READY', 'READINESS_WITHDRAWN', 'STORE_MOVED'";
+            "'ORDER_READY', 'READINESS_WITHDRAWN', 'PICKUP_STORE_RELOCATED'";
 
     /// The kinds that do nothing but say how to pay an order.
     private static final String HOW_TO_PAY = "'PAYMENT_INSTRUCTIONS', 'PAYMENT_REQUEST_REVISED'";
@@ -32,7 +32,8 @@ public final class OutdatedEmails {
             """
             (earlier.kind in (%s, 'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'PAYMENT_REMINDER',
                               'OFFLINE_PAYMENT_REMINDER')
-             or earlier.kind = 'MONEY_RECORDED' and earlier.content ->> 'missing' is not null
+             or earlier.kind = 'OFFLINE_PAYMENT_RECORDED'
+                and earlier.content ->> 'missing' is not null
              or earlier.kind = 'ORDER_PAID' and later.kind = 'PAYMENT_INSTRUCTIONS')
             and (later.source_service <> earlier.source_service or later.source_version > earlier.source_version)
             """

@@ -18,13 +18,13 @@ final class OrderEmailCauses {
                         || event instanceof OrderEvent.AddressChanged
                         || event instanceof OrderEvent.ShipmentWithdrawn
                         || event instanceof OrderEvent.OrderReady
-                        || event instanceof OrderEvent.StoreMoved
+                        || event instanceof OrderEvent.PickupStoreRelocated
                         || event instanceof OrderEvent.ReadinessWithdrawn
                         || event instanceof OrderEvent.WithdrawalRequested
                         || event instanceof OrderEvent.WithdrawalEnded
                         || event instanceof OrderEvent.PaymentMethodChosen
                         || event instanceof OrderEvent.PaymentRequestRevised
-                        || event instanceof OrderEvent.MoneyRecorded
+                        || event instanceof OrderEvent.OfflinePaymentRecorded
                         || (event instanceof OrderEvent.OrderPaid paid && paid.again() != null)
                         || event instanceof OrderEvent.OrderRefunded
                 ? event.orderId() + "/" + event.version()
@@ -72,11 +72,11 @@ final class OrderEmailCauses {
                     OrderEvent.PaymentPageOpened _,
                     OrderEvent.OrderAdjusted _,
                     OrderEvent.OrderAddedToBox _,
-                    OrderEvent.StoreMoved _,
+                    OrderEvent.PickupStoreRelocated _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,
                     OrderEvent.PaymentMethodChosen _,
-                    OrderEvent.MoneyRecorded _,
+                    OrderEvent.OfflinePaymentRecorded _,
                     OrderEvent.PaymentRequestRevised _,
                     OrderEvent.OrderUpdated _,
                     OrderEvent.PaymentChargedBack _ ->

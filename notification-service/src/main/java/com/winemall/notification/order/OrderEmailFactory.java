@@ -41,7 +41,7 @@ final class OrderEmailFactory {
                     new ToCustomer(it.customerId(), instructions(it));
             case OrderEvent.PaymentRequestRevised it ->
                     new ToCustomer(it.customerId(), revised(it));
-            case OrderEvent.MoneyRecorded it -> moneyRecorded(it);
+            case OrderEvent.OfflinePaymentRecorded it -> offlinePaymentRecorded(it);
             case OrderEvent.OrderRefunded it ->
                     new ToCustomer(
                             it.customerId(),
@@ -77,10 +77,10 @@ final class OrderEmailFactory {
             case OrderEvent.ShipmentWithdrawn it ->
                     new ToCustomer(
                             it.customerId(), new FulfilmentEmail.ShipmentWithdrawn(it.orderId()));
-            case OrderEvent.StoreMoved it ->
+            case OrderEvent.PickupStoreRelocated it ->
                     new ToCustomer(
                             it.customerId(),
-                            new FulfilmentEmail.StoreMoved(
+                            new FulfilmentEmail.PickupStoreRelocated(
                                     it.orderId(),
                                     it.storeName(),
                                     it.storeAddress(),
@@ -195,12 +195,12 @@ final class OrderEmailFactory {
     }
 
     /// The expected amount needs no email of its own, because the contract confirms it.
-    private static @Nullable ToCustomer moneyRecorded(OrderEvent.MoneyRecorded money) {
+    private static @Nullable ToCustomer offlinePaymentRecorded(OrderEvent.OfflinePaymentRecorded money) {
         var email =
-                new OrderEmail.MoneyRecorded(
+                new OrderEmail.OfflinePaymentRecorded(
                         money.orderId(),
-                        money.kind() == OrderEvent.MoneyRecorded.Kind.REPAID,
-                        money.kind() == OrderEvent.MoneyRecorded.Kind.WITHDRAWN,
+                        money.kind() == OrderEvent.OfflinePaymentRecorded.Kind.REPAID,
+                        money.kind() == OrderEvent.OfflinePaymentRecorded.Kind.WITHDRAWN,
                         new Amount(money.amount()),
                         money.missing() > 0 ? new Amount(money.missing()) : null,
                         money.surplus() > 0 ? new Amount(money.surplus()) : null,

@@ -100,7 +100,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                                         .flatMap(this::emailsFor),
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
-        only(OrderEvent.StoreMoved.class, events)
+        only(OrderEvent.PickupStoreRelocated.class, events)
                 .forEach(it -> reminders.moveReminder(OrderEmailCauses.pickupCauseOf(it), it));
         replaceReminders(only(OrderEvent.PaymentMethodChosen.class, events));
         only(OrderEvent.PaymentRequestRevised.class, events).forEach(reminders::reviseAmount);
@@ -129,7 +129,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private void lockOrdersOf(Stream<OrderEvent> events) {
         locks.lockOrders(
                 events.flatMap(event ->
-                        event instanceof OrderEvent.MoneyRecorded payment && payment.movedTo() != null
+                        event instanceof OrderEvent.OfflinePaymentRecorded payment && payment.movedTo() != null
                                 ? Stream.of(event.orderId(), payment.movedTo())
                                 : Stream.of(event.orderId())));
     }
@@ -199,7 +199,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private static Set<OrderId> ordersWithBalanceDue(List<OrderEvent> events) {
         Set<OrderId> ordersWithBalanceDue = new HashSet<>();
         for (var event : events) {
-            if (event instanceof OrderEvent.MoneyRecorded payment && payment.missing() > 0) {
+            if (event instanceof OrderEvent.OfflinePaymentRecorded payment && payment.missing() > 0) {
                 ordersWithBalanceDue.add(event.orderId());
             } else if (OrderEmailCauses.endsReminder(event)) {
                 ordersWithBalanceDue.remove(event.orderId());
@@ -210,7 +210,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
 
     static Stream<String> causesOfObsoleteReminders(OrderEvent event) {
         // The payment was moved to a new order, so its customer must not be asked to pay it.
-        if (event instanceof OrderEvent.MoneyRecorded payment && payment.movedTo() != null) {
+        if (event instanceof OrderEvent.OfflinePaymentRecorded payment && payment.movedTo() != null) {
             return Stream.of(payment.movedTo().toString());
         }
         if (!OrderEmailCauses.endsReminder(event)) {

@@ -12,7 +12,7 @@ import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
@@ -312,17 +312,17 @@ class OrderEmailFactoryTest {
 
     @Test
     void recorded_money_gets_an_email_unless_it_is_the_expected_amount() {
-        assertThat(recorded(MoneyRecorded.Kind.RECEIVED, 0, 0)).isNull();
-        assertThat(recorded(MoneyRecorded.Kind.RECEIVED, 5, 0)).isNotNull();
-        assertThat(recorded(MoneyRecorded.Kind.RECEIVED, 0, 5)).isNotNull();
-        assertThat(recorded(MoneyRecorded.Kind.REPAID, 0, 0)).isNotNull();
-        assertThat(recorded(MoneyRecorded.Kind.WITHDRAWN, 0, 0)).isNotNull();
+        assertThat(recorded(OfflinePaymentRecorded.Kind.RECEIVED, 0, 0)).isNull();
+        assertThat(recorded(OfflinePaymentRecorded.Kind.RECEIVED, 5, 0)).isNotNull();
+        assertThat(recorded(OfflinePaymentRecorded.Kind.RECEIVED, 0, 5)).isNotNull();
+        assertThat(recorded(OfflinePaymentRecorded.Kind.REPAID, 0, 0)).isNotNull();
+        assertThat(recorded(OfflinePaymentRecorded.Kind.WITHDRAWN, 0, 0)).isNotNull();
     }
 
     private static OrderEmailFactory.@Nullable ToCustomer recorded(
-            MoneyRecorded.Kind kind, long missing, long surplus) {
+            OfflinePaymentRecorded.Kind kind, long missing, long surplus) {
         return OrderEmailFactory.emailOf(
-                new MoneyRecorded(
+                new OfflinePaymentRecorded(
                         SomeEmails.ORDER,
                         4,
                         SomeEmails.CUSTOMER,

@@ -86,19 +86,19 @@ class OfflinePaymentEmailsTest {
 
         assertThat(
                         inEnglish(
-                                new OrderEmail.MoneyRecorded(
+                                new OrderEmail.OfflinePaymentRecorded(
                                         ORDER, false, false, TOTAL, difference, null, null)))
                 .contains("We have received your payment of ₩90,000", "Balance due: ₩5,000")
                 .doesNotContain("Refund due");
         assertThat(
                         inEnglish(
-                                new OrderEmail.MoneyRecorded(
+                                new OrderEmail.OfflinePaymentRecorded(
                                         ORDER, false, false, TOTAL, null, difference, null)))
                 .contains("Refund due: ₩5,000")
                 .doesNotContain("Balance due", "placed a new order");
         assertThat(
                         inEnglish(
-                                new OrderEmail.MoneyRecorded(
+                                new OrderEmail.OfflinePaymentRecorded(
                                         ORDER, false, false, TOTAL, null, null, ORDER)))
                 .contains("Your new order number is " + ORDER.number());
     }

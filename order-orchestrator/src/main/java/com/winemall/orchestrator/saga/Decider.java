@@ -6,7 +6,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
-import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -29,7 +29,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
-import com.winemall.contracts.order.OrderEvent.StoreMoved;
+import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
@@ -40,12 +40,12 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockLost;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
-import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.orchestrator.saga.Saga.Cancellation;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
@@ -108,7 +108,7 @@ public final class Decider {
                     when HoldAdjustments.isForLapsedCoupon(reply) ->
                     HoldAdjustments.couponReturned(saga, reply, now);
             case EventReceived(OrderAdjusted event) -> HoldAdjustments.requested(saga, event, now);
-            case ReplyReceived(StockTaken reply) -> onStockTaken(saga, transition, reply);
+            case ReplyReceived(StockSoldAtPos reply) -> onStockSoldAtPos(saga, transition, reply);
             case ReplyReceived(var reply) -> onReply(saga, transition, reply);
             case EventReceived(var event) -> onEvent(saga, transition, event);
             case Timeout _ -> onTimeout(saga, transition, now);
@@ -155,11 +155,11 @@ public final class Decider {
             case CouponRejected(_, _, var problem) ->
                     transition.rejected(
                             reply, CancelReason.PROMO_CODE_REJECTED, List.of(), problem);
-            case StockLost _ ->
+            case StockCommitRejected _ ->
                     transition.rejected(reply, CancelReason.STOCK_LOST, List.of(), null);
             case StockReleased _, StockReturned _, CouponReturned _ ->
                     transition.compensated(reply);
-            case HoldAdjusted _, StockTaken _ ->
+            case HoldAdjusted _, StockSoldAtPos _ ->
                     throw new IllegalStateException(reply + " is not a reply to a saga step");
         }
         return transition.changed();
@@ -167,7 +167,7 @@ public final class Decider {
 
     /// Cancels the order at any step, because its reserved units were sold in the store (point of
     /// sale). For a paid order the message is stale: a repair has already assigned other units.
-    private static Decision onStockTaken(Saga saga, Transition transition, StockTaken reply) {
+    private static Decision onStockSoldAtPos(Saga saga, Transition transition, StockSoldAtPos reply) {
         if (saga.cancellation() != null || saga.state() == SagaState.ORDER_PAID) {
             transition.log().addStale(reply);
             return transition.duplicate();
@@ -205,7 +205,7 @@ public final class Decider {
                     OrderShipped _,
                     ShipmentWithdrawn _,
                     DeliveryWithdrawn _,
-                    StoreMoved _,
+                    PickupStoreRelocated _,
                     ReadinessWithdrawn _,
                     OrderAddedToBox _,
                     WithdrawalRequested _,
@@ -218,7 +218,7 @@ public final class Decider {
                     PaymentDisputed _,
                     PaymentChargedBack _,
                     PaymentMethodChosen _,
-                    MoneyRecorded _ -> {}
+                    OfflinePaymentRecorded _ -> {}
             case OrderAdjusted _, PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ ->
                     throw new IllegalStateException(event + " does not change the saga");
             case OrderPlaced _ ->

@@ -53,12 +53,12 @@ import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
-import com.winemall.contracts.reply.StockReply.StockLost;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
-import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
@@ -325,7 +325,7 @@ class DeciderTest {
     void a_long_window_does_not_end_at_night_and_the_stock_is_held_until_then() {
         var order = SagaFixtures.withADayToPay(anOrderThatWaits());
         var start = decider.start(order, NOON);
-        var hold = ((ReserveStock) start.messages().getFirst()).holdForWhenServed();
+        var hold = ((ReserveStock) start.messages().getFirst()).holdForAfterBackorder();
         var waiting = reply(start.saga(), awaited(order, 1)).saga();
         now = Instant.parse("2026-03-01T22:05:00+09:00");
 
@@ -524,7 +524,7 @@ class DeciderTest {
         var lost =
                 reply(
                         committing,
-                        new StockLost(command(order, "commit-stock", "forward"), order.orderId()));
+                        new StockCommitRejected(command(order, "commit-stock", "forward"), order.orderId()));
         var afterCouponReturn = reply(lost.saga(), couponReturned(order));
         var ended = reply(afterCouponReturn.saga(), released(order));
 
@@ -536,7 +536,7 @@ class DeciderTest {
     @Test
     void an_order_whose_bottle_was_sold_at_the_pos_is_compensated_once() {
         var order = anOrderWithCoupon();
-        var news = new StockTaken(command(order, "check-stock", "forward"), order.orderId());
+        var news = new StockSoldAtPos(command(order, "check-stock", "forward"), order.orderId());
 
         var taken = reply(completed(order), news);
         var again = reply(taken.saga(), news);
@@ -556,7 +556,7 @@ class DeciderTest {
         var taken =
                 reply(
                         committing,
-                        new StockTaken(command(order, "commit-stock", "forward"), order.orderId()));
+                        new StockSoldAtPos(command(order, "commit-stock", "forward"), order.orderId()));
 
         assertThat(taken.saga().state()).isEqualTo(SagaState.ROLLBACK_COMMIT);
         assertThat(taken.saga().cancelReason()).isEqualTo(CancelReason.SOLD_AT_POS);

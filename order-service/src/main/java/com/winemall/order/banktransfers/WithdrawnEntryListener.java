@@ -1,6 +1,6 @@
 package com.winemall.order.banktransfers;
 
-import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.rules.OrderBatch;
@@ -23,8 +23,8 @@ class WithdrawnEntryListener implements OrderBatchListener {
         var entries =
                 batch.events().stream()
                         .filter(it ->
-                                it instanceof MoneyRecorded money
-                                        && money.kind() == MoneyRecorded.Kind.WITHDRAWN)
+                                it instanceof OfflinePaymentRecorded money
+                                        && money.kind() == OfflinePaymentRecorded.Kind.WITHDRAWN)
                         .map(it -> batch.get(it.orderId()).order().offlinePayment())
                         .flatMap(it -> Objects.requireNonNull(it).entries().stream())
                         .filter(it -> it.withdrawnAt() != null)

@@ -161,7 +161,7 @@ class SaveSettingsHandler {
         if (!waiting.isEmpty()) {
             orderChanges.changeAll(
                     waiting,
-                    batch -> batch.all().forEach(it -> moved.forEach(it.pickup()::storeMoved)));
+                    batch -> batch.all().forEach(it -> moved.forEach(it.pickup()::storeRelocated)));
         }
     }
 

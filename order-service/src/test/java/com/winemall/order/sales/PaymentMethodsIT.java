@@ -225,7 +225,7 @@ class PaymentMethodsIT {
         shop.webhook("good", order + " tok_ok").expect(204);
 
         await().untilAsserted(() -> {
-            var listed = shop.admin.get("/api/payments/second-payments").expect(200);
+            var listed = shop.admin.get("/api/payments/duplicate-payments").expect(200);
             assertThat(listed.values("orderId")).contains(order.toString());
             assertThat(listed.values("state")).containsOnly("REFUNDED");
         });

@@ -401,7 +401,7 @@ class SettingsIT {
         save("pickup", pickup(true, others + "," + store(id, false).replace("Daegu", "Ulsan")))
                 .expect(200);
 
-        assertThat(shop.saga.await(order, OrderEvent.StoreMoved.class).storeAddress().en())
+        assertThat(shop.saga.await(order, OrderEvent.PickupStoreRelocated.class).storeAddress().en())
                 .isEqualTo("Ulsan");
 
         shop.customer.post(order, "cancellation").expect(202);

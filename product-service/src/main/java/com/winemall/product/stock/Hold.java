@@ -87,8 +87,8 @@ public record Hold(
         /// @param sequence the sort key in the backorder queue; not the position, because orders
         ///   leave the queue
         /// @param position the one-based position last reported to the customer
-        /// @param holdWhenServed how long the units are held once they are there
-        record Backordered(long sequence, int position, Instant waitUntil, Duration holdWhenServed)
+        /// @param holdAfterBackorder how long the units are held once they are there
+        record Backordered(long sequence, int position, Instant waitUntil, Duration holdAfterBackorder)
                 implements State {}
 
         /// There were too few units. The rejection is stored, so that a duplicate command gets the

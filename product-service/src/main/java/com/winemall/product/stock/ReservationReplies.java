@@ -11,7 +11,7 @@ import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
-import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.product.stock.Hold.State;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class ReservationReplies {
                 case State.Committed(var until, _, _) -> heldUntil = until;
                 case State.Expired(var at) -> heldUntil = at;
                 case State.Taken _ -> {
-                    return new StockTaken(commandId, orderId);
+                    return new StockSoldAtPos(commandId, orderId);
                 }
                 case State.Backordered backordered -> {
                     return backorderedReply(hold, backordered);

@@ -121,7 +121,7 @@ final class ReservationRules {
                                     sequence,
                                     stock.waiting(),
                                     command.waitUntil(),
-                                    command.holdForWhenServed())));
+                                    command.holdForAfterBackorder())));
         });
     }
 

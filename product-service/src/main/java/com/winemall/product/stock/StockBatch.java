@@ -26,8 +26,8 @@ import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockLost;
-import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
+import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.product.stock.Hold.State;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -280,8 +280,8 @@ public final class StockBatch {
         boolean held = lines.stream().allMatch(hold -> hold.state() instanceof State.Held);
         if (lines.isEmpty() || (!sold && !held)) {
             return lines.stream().anyMatch(hold -> hold.state() instanceof State.Taken)
-                    ? new StockTaken(command.commandId(), command.orderId())
-                    : new StockLost(command.commandId(), command.orderId());
+                    ? new StockSoldAtPos(command.commandId(), command.orderId())
+                    : new StockCommitRejected(command.commandId(), command.orderId());
         }
         for (var hold : lines) {
             if (hold.state() instanceof State.Held(var until)) {
@@ -358,7 +358,7 @@ public final class StockBatch {
         var takenReplies =
                 holds.changed().stream()
                         .filter(hold -> hold.state() instanceof State.Taken)
-                        .map(hold -> new StockTaken(hold.commandId(), hold.orderId()));
+                        .map(hold -> new StockSoldAtPos(hold.commandId(), hold.orderId()));
         return Stream.concat(backorders.announcements().stream(), takenReplies).toList();
     }
 

@@ -76,7 +76,7 @@ class AllotmentSimulation {
                         "StockRejected",
                         "StockBackordered",
                         "StockCommitted",
-                        "StockLost",
+                        "StockCommitRejected",
                         "HoldExtended",
                         "HoldNotExtended");
     }

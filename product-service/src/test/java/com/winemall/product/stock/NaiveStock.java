@@ -32,7 +32,7 @@ import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockLost;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -319,7 +319,7 @@ final class NaiveStock {
         }
         return isSold(command.orderId())
                 ? new StockCommitted(command.commandId(), command.orderId())
-                : new StockLost(command.commandId(), command.orderId());
+                : new StockCommitRejected(command.commandId(), command.orderId());
     }
 
     private void endHold(StockCommand command, State last) {
@@ -350,7 +350,7 @@ final class NaiveStock {
                     head.reject(CancelReason.WAIT_EXPIRED, free(wine));
                 } else if (free(wine) >= head.quantity) {
                     head.isBackorder = true;
-                    head.hold(now.plus(command.holdForWhenServed()));
+                    head.hold(now.plus(command.holdForAfterBackorder()));
                     openUnits.computeIfPresent(wine, (_, units) -> Math.min(units, free(wine)));
                 } else {
                     break;

@@ -16,7 +16,7 @@ import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.product.stock.PosSaleSources.FromOrder;
 import com.winemall.product.stock.PosSaleSources.FromSale;
 import java.time.Instant;
@@ -103,10 +103,10 @@ class PosSaleTest {
 
         sell(1);
 
-        var taken = new StockTaken(reserve.commandId(), order(1));
+        var taken = new StockSoldAtPos(reserve.commandId(), order(1));
         assertThat(stocks.announcements()).hasSize(2).contains(taken);
         assertThat(handle(reserve)).isEqualTo(taken);
-        assertThat(handle(StockCommands.commit(order(1), units(3)))).isInstanceOf(StockTaken.class);
+        assertThat(handle(StockCommands.commit(order(1), units(3)))).isInstanceOf(StockSoldAtPos.class);
         handle(StockCommands.returnStock(order(1), units(3)));
         handle(StockCommands.release(order(1), units(3)));
         assertThat(stocks.heldByOrders(WINE)).isEqualTo(2);
@@ -237,7 +237,7 @@ class PosSaleTest {
         writeOff(1);
         writeOff(1);
 
-        assertThat(stocks.announcements()).singleElement().isInstanceOf(StockTaken.class);
+        assertThat(stocks.announcements()).singleElement().isInstanceOf(StockSoldAtPos.class);
         assertThat(stock().onHand()).isEqualTo(1);
         assertThat(stocks.allotted(WINE)).isEqualTo(1);
         assertThat(stocks.notices()).allMatch(it -> ((AllotmentTaken) it).quantity() == 2);

@@ -27,7 +27,7 @@ import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockLost;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -42,7 +42,7 @@ class StockBatchTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration HOLD = Duration.ofMinutes(6);
-    private static final Duration HOLD_WHEN_SERVED = Duration.ofMinutes(11);
+    private static final Duration HOLD_AFTER_BACKORDER = Duration.ofMinutes(11);
     private static final Instant WAIT_UNTIL = NOON.plus(Duration.ofDays(1));
 
     private static final ProductId ALMAVIVA = new ProductId(new UUID(0, 1));
@@ -225,9 +225,9 @@ class StockBatchTest {
         now = NOON.plus(HOLD);
 
         assertThat(commit(order(1), units(ALMAVIVA, 4)))
-                .isEqualTo(new StockLost(commitId(order(1)), order(1)));
+                .isEqualTo(new StockCommitRejected(commitId(order(1)), order(1)));
         assertThat(commit(order(2), units(ALMAVIVA, 4)))
-                .isEqualTo(new StockLost(commitId(order(2)), order(2)));
+                .isEqualTo(new StockCommitRejected(commitId(order(2)), order(2)));
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(5);
     }
 
@@ -264,7 +264,7 @@ class StockBatchTest {
 
         returnStock(order(1), units(ALMAVIVA, 4));
 
-        assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockLost.class);
+        assertThat(commit(order(1), units(ALMAVIVA, 4))).isInstanceOf(StockCommitRejected.class);
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(5);
     }
 
@@ -507,13 +507,13 @@ class StockBatchTest {
                                 order(1),
                                 List.of(line(ALMAVIVA, 3)),
                                 true,
-                                now.plus(HOLD_WHEN_SERVED)),
+                                now.plus(HOLD_AFTER_BACKORDER)),
                         new StockReserved(
                                 reserveId(order(2)),
                                 order(2),
                                 List.of(line(ALMAVIVA, 1)),
                                 true,
-                                now.plus(HOLD_WHEN_SERVED)));
+                                now.plus(HOLD_AFTER_BACKORDER)));
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(2);
     }
 
@@ -805,7 +805,7 @@ class StockBatchTest {
                 whenOutOfStock,
                 null,
                 HOLD,
-                HOLD_WHEN_SERVED,
+                HOLD_AFTER_BACKORDER,
                 WAIT_UNTIL);
     }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class StockCommands {
 
     public static final Duration HOLD = Duration.ofMinutes(6);
-    public static final Duration HOLD_WHEN_SERVED = Duration.ofMinutes(11);
+    public static final Duration HOLD_AFTER_BACKORDER = Duration.ofMinutes(11);
 
     private static final CustomerId CUSTOMER = new CustomerId(new UUID(5, 5));
 
@@ -92,7 +92,7 @@ public final class StockCommands {
                 whenOutOfStock,
                 sale,
                 hold,
-                HOLD_WHEN_SERVED,
+                HOLD_AFTER_BACKORDER,
                 waitUntil);
     }
 

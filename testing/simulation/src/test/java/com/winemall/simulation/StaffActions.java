@@ -221,7 +221,7 @@ final class StaffActions {
                         false);
         if (context.change(
                 it -> {
-                    it.pickup().storeMoved(moved);
+                    it.pickup().storeRelocated(moved);
                     return !it.batch().events().isEmpty();
                 })) {
             context.log("The store of %s moves.", context.notes());

@@ -32,7 +32,8 @@ public final class OtherVersions {
             """
             RedeemCoupon ReturnCoupon CouponAssigned CouponWaitlisted
             CouponRedeemed CouponRejected CouponReturned
-            StockBackordered StockCommitted StockLost StockRejected StockRejected.released-before
+            StockBackordered StockCommitted StockCommitRejected StockRejected
+            StockRejected.released-before
             StockReleased StockReserved StockReturned
             OrderPlaced OrderPlaced.bare PaymentAuthorized PaymentTimedOut OrderPaid OrderShipped
             OrderDelivered OrderRefunded OrderCancelRequested OrderCancelRequested.bare

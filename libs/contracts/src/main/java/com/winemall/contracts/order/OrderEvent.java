@@ -143,7 +143,7 @@ public sealed interface OrderEvent extends Message {
     /// @param by the name of the staff member
     /// @param movedTo the new order to which this lapsed order's payment was moved; otherwise
     ///   absent
-    record MoneyRecorded(
+    record OfflinePaymentRecorded(
             OrderId orderId,
             long version,
             CustomerId customerId,
@@ -157,7 +157,7 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {
 
         /// Creates the event about money that stays with its order.
-        public MoneyRecorded(
+        public OfflinePaymentRecorded(
                 OrderId orderId,
                 long version,
                 CustomerId customerId,
@@ -346,7 +346,7 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {}
 
     /// The order's pick-up store has a new address.
-    record StoreMoved(
+    record PickupStoreRelocated(
             OrderId orderId,
             long version,
             CustomerId customerId,

@@ -29,7 +29,7 @@ public sealed interface StockCommand extends ProductCommand {
     /// Reserve all lines of the order, or none.
     ///
     /// @param holdFor the duration of the hold if the units are in stock now
-    /// @param holdForWhenServed the duration of the hold once a backorder is filled
+    /// @param holdForAfterBackorder the duration of the hold once a backorder is filled
     /// @param waitUntil when the order leaves the backorder queue without stock
     record ReserveStock(
             CommandId commandId,
@@ -39,7 +39,7 @@ public sealed interface StockCommand extends ProductCommand {
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
             Duration holdFor,
-            Duration holdForWhenServed,
+            Duration holdForAfterBackorder,
             Instant waitUntil)
             implements StockCommand {
         public ReserveStock {

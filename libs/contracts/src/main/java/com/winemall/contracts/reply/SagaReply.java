@@ -8,7 +8,7 @@ import com.winemall.contracts.OrderId;
 public sealed interface SagaReply extends Message permits StockReply, CouponReply {
 
     /// The command ID, used as the correlation ID. The saga ignores a reply to any command but the
-    /// pending one, except for `StockTaken`.
+    /// pending one, except for `StockSoldAtPos`.
     CommandId commandId();
 
     OrderId orderId();

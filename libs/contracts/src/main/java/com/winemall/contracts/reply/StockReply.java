@@ -65,12 +65,12 @@ public sealed interface StockReply extends SagaReply {
             implements StockReply {}
 
     /// The stock cannot be committed: the hold expired or does not exist.
-    record StockLost(CommandId commandId, OrderId orderId) implements StockReply {}
+    record StockCommitRejected(CommandId commandId, OrderId orderId) implements StockReply {}
 
     /// Units that were held for the unpaid order have been sold at the POS. This is sent at once
     /// with the ID of the order's `ReserveStock`, and is also the reply to a later `ReserveStock`
     /// or `CommitStock`.
-    record StockTaken(CommandId commandId, OrderId orderId) implements StockReply {}
+    record StockSoldAtPos(CommandId commandId, OrderId orderId) implements StockReply {}
 
     /// No units are held for the order any more. A late `ReserveStock` for it will be rejected.
     record StockReleased(CommandId commandId, OrderId orderId) implements StockReply {}

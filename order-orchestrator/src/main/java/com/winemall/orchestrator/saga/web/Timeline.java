@@ -31,7 +31,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
-import com.winemall.contracts.order.OrderEvent.StoreMoved;
+import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.order.Parcel;
@@ -43,12 +43,12 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockLost;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
-import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.StockReply.StockSoldAtPos;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.SagaState;
@@ -155,10 +155,10 @@ final class Timeline {
             case StockRejected it -> stockRejected(it);
             case CouponRedeemed it -> append(TimelineCode.COUPON_REDEEMED, it.discount());
             case CouponRejected it -> couponRejected(logged, it.problem());
-            case StockTaken _ ->
+            case StockSoldAtPos _ ->
                     appendCancellation(CancelReason.SOLD_AT_POS, entry(TimelineCode.SOLD_AT_POS));
             case StockCommitted _ -> append(TimelineCode.STOCK_COMMITTED);
-            case StockLost _ ->
+            case StockCommitRejected _ ->
                     appendCancellation(CancelReason.STOCK_LOST, entry(TimelineCode.STOCK_LOST));
             // The compensations of two steps may both release stock, but the timeline shows only
             // one entry.
@@ -256,7 +256,7 @@ final class Timeline {
                         texts.of(it.storeName()),
                         it.collectBy());
             }
-            case StoreMoved it -> append(TimelineCode.STORE_MOVED, texts.of(it.storeAddress()));
+            case PickupStoreRelocated it -> append(TimelineCode.PICKUP_STORE_RELOCATED, texts.of(it.storeAddress()));
             case ReadinessWithdrawn _ -> {
                 wasReady = false;
                 append(TimelineCode.PICKUP_WITHDRAWN);
@@ -303,7 +303,7 @@ final class Timeline {
                                     : TimelineCode.PAY_AT_PICKUP_CHOSEN,
                             it.amount(),
                             it.paymentDueAt());
-            case OrderEvent.MoneyRecorded it -> moneyRecorded(it);
+            case OrderEvent.OfflinePaymentRecorded it -> offlinePaymentRecorded(it);
             case PaymentChargedBack it -> {
                 paid = it.inFull() ? 0 : paid - it.amount();
                 append(TimelineCode.PAYMENT_CHARGED_BACK, it.amount());
@@ -313,7 +313,7 @@ final class Timeline {
     }
 
     /// Deduplicates by version, because the same amount can arrive twice.
-    private void moneyRecorded(OrderEvent.MoneyRecorded money) {
+    private void offlinePaymentRecorded(OrderEvent.OfflinePaymentRecorded money) {
         isOffline = true;
         if (!seenMoneyVersions.add(money.version())) {
             return;

@@ -70,7 +70,7 @@ enum TimelineCode {
     PICKUP_READY("PICKUP", WAITING, "store", "collectBy"),
     PICKUP_EXTENDED("PICKUP", WAITING, "store", "collectBy"),
     PICKUP_WITHDRAWN("PICKUP", ENDED),
-    STORE_MOVED("STORE", DONE, "address"),
+    PICKUP_STORE_RELOCATED("STORE", DONE, "address"),
     COLLECTED("PICKUP", DONE),
 
     WITHDRAWAL_REQUESTED("WITHDRAWAL", WAITING, "quantity", "title"),

@@ -31,7 +31,7 @@ import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
-import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
@@ -135,7 +135,7 @@ class TimelineIT {
         var customer = order.customerId();
         var now = clock.instant();
         var due = now.plusSeconds(172_800);
-        var received = MoneyRecorded.Kind.RECEIVED;
+        var received = OfflinePaymentRecorded.Kind.RECEIVED;
 
         mall.publish(
                 new PaymentMethodChosen(
@@ -151,8 +151,8 @@ class TimelineIT {
                         null,
                         now,
                         List.of()));
-        mall.publish(new MoneyRecorded(id, 4, customer, received, 30_000, 25_000, 0, "Lee", now));
-        mall.publish(new MoneyRecorded(id, 5, customer, received, 30_000, 0, 5_000, "Lee", now));
+        mall.publish(new OfflinePaymentRecorded(id, 4, customer, received, 30_000, 25_000, 0, "Lee", now));
+        mall.publish(new OfflinePaymentRecorded(id, 5, customer, received, 30_000, 0, 5_000, "Lee", now));
 
         assertThat(timeline(order, 7))
                 .endsWith(

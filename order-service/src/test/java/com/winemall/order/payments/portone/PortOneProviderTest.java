@@ -210,9 +210,9 @@ class PortOneProviderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "false, LIVE, Charged",
+        "false, LIVE, AutoCaptured",
         "false, TEST, Rejected",
-        "true, TEST, Charged",
+        "true, TEST, AutoCaptured",
         "true, LIVE, Rejected"
     })
     void only_a_payment_of_the_expected_channel_counts_whatever_the_confirmation_says(

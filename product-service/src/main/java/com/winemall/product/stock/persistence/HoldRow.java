@@ -26,7 +26,7 @@ record HoldRow(
         @Nullable Long sequence,
         @Nullable Integer position,
         @Nullable Instant waitUntil,
-        @Nullable Long holdWhenServed,
+        @Nullable Long holdAfterBackorder,
         @Nullable CancelReason reason,
         @Nullable Integer available,
         int restocked,
@@ -35,7 +35,8 @@ record HoldRow(
     static final String COLUMNS =
             """
             order_id, product_id, customer_id, sale_id, command_id, quantity, state, title,
-            unit_price, expires_at, backorder_seq, announced_position, wait_until, hold_when_served,
+            unit_price, expires_at, backorder_seq, announced_position, wait_until,
+            hold_after_backorder,
             reason, available, restocked, written_off
             """;
 
@@ -69,7 +70,7 @@ record HoldRow(
                             backordered.sequence(),
                             backordered.position(),
                             backordered.waitUntil(),
-                            backordered.holdWhenServed().toMillis(),
+                            backordered.holdAfterBackorder().toMillis(),
                             null,
                             null,
                             0,
@@ -125,7 +126,7 @@ record HoldRow(
                             row.getLong("backorder_seq"),
                             row.getInt("announced_position"),
                             instant(row, "wait_until"),
-                            Duration.ofMillis(row.getLong("hold_when_served")));
+                            Duration.ofMillis(row.getLong("hold_after_backorder")));
             default -> throw new IllegalStateException("unknown hold state " + state);
         };
     }

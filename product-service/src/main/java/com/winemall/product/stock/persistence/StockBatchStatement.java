@@ -22,14 +22,14 @@ final class StockBatchStatement {
                 insert into stock_hold (
                     order_id, product_id, customer_id, sale_id, command_id, quantity,
                     state, title, unit_price, expires_at, backorder_seq, announced_position,
-                    wait_until, hold_when_served, reason, available, restocked, written_off, created_at, updated_at)
+                    wait_until, hold_after_backorder, reason, available, restocked, written_off, created_at, updated_at)
                 select *, :now, :now
                 from unnest(
                     :orders::uuid[], :products::uuid[], :customers::uuid[], :sales::uuid[],
                     :commands::text[], :quantities::integer[], :states::text[],
                     :titles::jsonb[], :prices::bigint[], :expiries::timestamptz[],
                     :places::bigint[], :positions::integer[], :waits::timestamptz[],
-                    :holdsWhenServed::bigint[], :reasons::text[], :availables::integer[],
+                    :holdsAfterBackorder::bigint[], :reasons::text[], :availables::integer[],
                     :restockedUnits::integer[], :writtenOffs::integer[])
                 where (select valid from validation)
                 on conflict (order_id, product_id) do update
@@ -98,7 +98,7 @@ final class StockBatchStatement {
                 .addValue("places", texts(rows, HoldRow::sequence))
                 .addValue("positions", texts(rows, HoldRow::position))
                 .addValue("waits", texts(rows, HoldRow::waitUntil))
-                .addValue("holdsWhenServed", texts(rows, HoldRow::holdWhenServed))
+                .addValue("holdsAfterBackorder", texts(rows, HoldRow::holdAfterBackorder))
                 .addValue("reasons", texts(rows, HoldRow::reason))
                 .addValue("availables", texts(rows, HoldRow::available))
                 .addValue("restockedUnits", ints(rows, HoldRow::restocked))

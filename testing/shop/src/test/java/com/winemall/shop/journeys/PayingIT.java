@@ -198,7 +198,7 @@ class PayingIT extends Journey {
         merchant.login().patch(wine.path(), Map.of("forSale", true)).expect(200);
         var id = merchant.post(right.path() + "/reinstatement", late).path("id").asString();
         new Order(right.customer(), id).awaitStatus("PREPARING");
-        right.customer().awaitEmails("MONEY_RECORDED", "ORDER_PAID");
+        right.customer().awaitEmails("OFFLINE_PAYMENT_RECORDED", "ORDER_PAID");
         assertThat(merchant.post(right.path() + "/reinstatement", late).path("id").asString())
                 .isEqualTo(id);
 

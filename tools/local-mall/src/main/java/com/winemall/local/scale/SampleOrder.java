@@ -28,7 +28,7 @@ record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
     String reserveStock() {
         return """
         {"commandId":"%1$s/check-stock/forward","orderId":"%1$s","customerId":"%2$s",
-        "lines":%3$s,"whenOutOfStock":"CANCEL","holdFor":"%4$s","holdForWhenServed":"%4$s",
+        "lines":%3$s,"whenOutOfStock":"CANCEL","holdFor":"%4$s","holdForAfterBackorder":"%4$s",
         "waitUntil":"%5$s"}
         """
                 .formatted(id, customer, lines(""), WINDOW, deadline());

@@ -99,13 +99,13 @@ public record PaymentSteps(
         if (offline.isTestPaymentInLiveMode(mode)) {
             return new Voided();
         }
-        return voidAuthorization(offline, intent -> refundSecondPayment(offline, intent));
+        return voidAuthorization(offline, intent -> refundDuplicatePayment(offline, intent));
     }
 
     /// Refunds an online payment for an order that was also paid offline. The money was never
     /// revenue, so no refund is recorded on the order. It stays at the provider if it is disputed
     /// or cannot be refunded.
-    private ProviderResponse refundSecondPayment(Payment offline, Intent intent) {
+    private ProviderResponse refundDuplicatePayment(Payment offline, Intent intent) {
         var name = "paid-twice-" + offline.attempt();
         long refundable = intent.providerBalance();
         var existing = intent.refunds().get(name);

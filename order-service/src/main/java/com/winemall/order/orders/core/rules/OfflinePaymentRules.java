@@ -2,7 +2,7 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.QuietHours;
-import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
@@ -187,7 +187,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         }
         store(
                 entry.at(batch.now),
-                isReceived ? MoneyRecorded.Kind.RECEIVED : MoneyRecorded.Kind.REPAID,
+                isReceived ? OfflinePaymentRecorded.Kind.RECEIVED : OfflinePaymentRecorded.Kind.REPAID,
                 entry.by());
         return new Outcome.Done(order);
     }
@@ -220,7 +220,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             return new Outcome.UnknownEntry();
         }
         if (entry.withdrawnAt() == null) {
-            store(entry.withdrawn(by, batch.now), MoneyRecorded.Kind.WITHDRAWN, by);
+            store(entry.withdrawn(by, batch.now), OfflinePaymentRecorded.Kind.WITHDRAWN, by);
         }
         return new Outcome.Done(order);
     }
@@ -255,10 +255,10 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    private void store(MoneyEntry entry, MoneyRecorded.Kind kind, String by) {
+    private void store(MoneyEntry entry, OfflinePaymentRecorded.Kind kind, String by) {
         change(ledger().with(entry));
         boolean isReopened = new CorrectionRules(order, batch).reconcileBalance();
-        if (kind == MoneyRecorded.Kind.WITHDRAWN) {
+        if (kind == OfflinePaymentRecorded.Kind.WITHDRAWN) {
             // Any earlier, the customer of a ready order would be invited to collect it.
             endHoldIfDecided();
         }
@@ -271,17 +271,17 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// Called when the saga accepts an order that carries a lapsed order's payment.
     void reinstated() {
         var by = Objects.requireNonNull(order.checkout().placedBy()).name();
-        publishAndPay(MoneyRecorded.Kind.RECEIVED, ledger().received(), by);
+        publishAndPay(OfflinePaymentRecorded.Kind.RECEIVED, ledger().received(), by);
         if (order.status() == OrderStatus.NOTPAYED && !order.offline().isCovered()) {
             publishInstructions();
         }
     }
 
-    private void publishAndPay(MoneyRecorded.Kind kind, long amount, String by) {
+    private void publishAndPay(OfflinePaymentRecorded.Kind kind, long amount, String by) {
         boolean pays = startPaymentIfCovered();
         order.revision().touch();
         batch.publish(
-                new MoneyRecorded(
+                new OfflinePaymentRecorded(
                         order.id(),
                         order.version(),
                         order.customerId(),

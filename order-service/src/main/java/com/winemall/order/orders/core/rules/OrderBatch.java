@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentExtension;
-import com.winemall.order.orders.core.payments.SecondPayment;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.WithdrawnPayment;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.order.orders.core.refunds.PublicHolidays;
@@ -63,7 +63,7 @@ public final class OrderBatch {
     final List<Order> compensated = new ArrayList<>();
     final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
     final List<DestinationChange> destinationChanges = new ArrayList<>();
-    final Map<OrderId, SecondPayment> secondPayments = new LinkedHashMap<>();
+    final Map<OrderId, DuplicatePayment> duplicatePayments = new LinkedHashMap<>();
     private final List<ReturnedMoney> refundLedgerEntries = new ArrayList<>();
     private final List<Order> partlyRestocked = new ArrayList<>();
     private final Supplier<ClosedDays> closedDays;
@@ -285,8 +285,8 @@ public final class OrderBatch {
         return destinationChanges;
     }
 
-    public List<SecondPayment> secondPayments() {
-        return List.copyOf(secondPayments.values());
+    public List<DuplicatePayment> duplicatePayments() {
+        return List.copyOf(duplicatePayments.values());
     }
 
     /// Returns the events that the caller adds to the outbox.

@@ -12,7 +12,7 @@ import com.winemall.order.orders.core.payments.PayOrder.Outcome.Rejection;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.payments.PaymentStatus;
-import com.winemall.order.orders.core.payments.SecondPayment;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
@@ -213,7 +213,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 order.revision().touch();
             }
             case DuplicatePaymentFound(var amount, var isUnrefunded) -> {
-                recordSecondPayment(amount, isUnrefunded);
+                recordDuplicatePayment(amount, isUnrefunded);
                 batch.payments.put(payment.earlierAttemptClosed(now));
             }
             case RefundDue(var amount) -> {
@@ -247,7 +247,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     public boolean applyProviderRecord(Intent intent) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.isOffline() && order.status() != OrderStatus.NOTPAYED) {
-            return reverseSecondPayment(payment, intent);
+            return reverseDuplicatePayment(payment, intent);
         }
         boolean hasEnded =
                 order.status() == OrderStatus.TIMEOUT || order.status() == OrderStatus.CANCELLED;
@@ -260,9 +260,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// transfer.
     ///
     /// @return false if a provider request is in flight, which may have missed this payment
-    private boolean reverseSecondPayment(Payment offline, Intent intent) {
+    private boolean reverseDuplicatePayment(Payment offline, Intent intent) {
         if (intent.status() == IntentStatus.CAPTURED || intent.refunded() > 0) {
-            recordSecondPayment(intent.amount(), intent.providerBalance() > 0);
+            recordDuplicatePayment(intent.amount(), intent.providerBalance() > 0);
         }
         if (intent.providerBalance() == 0) {
             return true;
@@ -276,9 +276,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
         return true;
     }
 
-    private void recordSecondPayment(long amount, boolean isUnrefunded) {
-        batch.secondPayments.put(
-                order.id(), new SecondPayment(order.id(), amount, isUnrefunded, batch.now));
+    private void recordDuplicatePayment(long amount, boolean isUnrefunded) {
+        batch.duplicatePayments.put(
+                order.id(), new DuplicatePayment(order.id(), amount, isUnrefunded, batch.now));
     }
 
     /// Applies a confirmed authorisation or capture, before or after the deadline. A payment counts
@@ -432,7 +432,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                                     order.id(), intent.amount(), batch.settings.mode(), batch.now)
                             .withReferenceIfAbsent(intent.reference()));
         } else if (payment.isOffline()) {
-            reverseSecondPayment(payment, intent);
+            reverseDuplicatePayment(payment, intent);
         } else if (payment.capturedAt() == null) {
             requestStep(
                     payment.withReferenceIfAbsent(intent.reference()).returning(null, batch.now));

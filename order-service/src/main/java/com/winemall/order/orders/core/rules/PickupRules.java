@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
-import com.winemall.contracts.order.OrderEvent.StoreMoved;
+import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
@@ -54,14 +54,14 @@ public record PickupRules(Order order, OrderBatch batch) {
 
     /// Notifies the customer of the new address, if the order is still to be collected in this
     /// store. A PENDING order may have no saga yet, and its contract will name the new address.
-    public void storeMoved(PickupStore store) {
+    public void storeRelocated(PickupStore store) {
         var status = order.status();
         boolean isWaiting =
                 status != OrderStatus.PENDING && !status.isEnded() && !status.isDispatched();
         if (isWaiting && new StoreId(store.id()).equals(order.handover().storeId())) {
             order.revision().touch();
             batch.publish(
-                    new StoreMoved(
+                    new PickupStoreRelocated(
                             order.id(),
                             order.version(),
                             order.customerId(),

@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.OfflinePayment;
 import com.winemall.order.orders.core.order.Order;
@@ -75,11 +75,11 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         order.offline().setOfflinePayment(ledger.withoutEntries());
         order.offline().reinstateAs(successor.id());
         batch.publish(
-                new MoneyRecorded(
+                new OfflinePaymentRecorded(
                         order.id(),
                         order.version(),
                         order.customerId(),
-                        MoneyRecorded.Kind.RECEIVED,
+                        OfflinePaymentRecorded.Kind.RECEIVED,
                         ledger.received(),
                         0,
                         0,

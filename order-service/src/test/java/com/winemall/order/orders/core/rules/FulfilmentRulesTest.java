@@ -545,15 +545,15 @@ class FulfilmentRulesTest {
         var address = LocalizedText.of("2 Eulji-ro");
         var moved =
                 new PickupStore(StoredOrder.STORE.id().value(), text, address, text, "1", false);
-        Consumer<LockedOrder> move = order -> order.pickup().storeMoved(moved);
+        Consumer<LockedOrder> move = order -> order.pickup().storeRelocated(moved);
         var there = Fulfilment.pickup(StoredOrder.STORE.id());
         var ready = anOrder().paid().then(order -> order.pickup().ready(null, "111111"));
 
         for (var it : List.of(anOrder(there).paymentRequested(), anOrder(there).paid(), ready)) {
             long version = it.order.version();
-            assertThat(it.then(move).event(OrderEvent.StoreMoved.class))
+            assertThat(it.then(move).event(OrderEvent.PickupStoreRelocated.class))
                     .isEqualTo(
-                            new OrderEvent.StoreMoved(
+                            new OrderEvent.PickupStoreRelocated(
                                     StoredOrder.ID,
                                     version + 1,
                                     StoredOrder.CUSTOMER,

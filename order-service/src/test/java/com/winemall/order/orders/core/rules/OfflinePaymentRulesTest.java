@@ -17,7 +17,7 @@ import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
@@ -48,7 +48,7 @@ import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.payments.PaymentSteps;
-import com.winemall.order.orders.core.payments.SecondPayment;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.WithdrawnPayment;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentMode;
@@ -250,7 +250,7 @@ class OfflinePaymentRulesTest {
     void too_little_leaves_the_order_open_and_too_much_is_repaid() {
         chosen(TRANSFER);
         receive(70_000);
-        assertThat(((MoneyRecorded) stored.batch.events().getFirst()).missing()).isEqualTo(9_000);
+        assertThat(((OfflinePaymentRecorded) stored.batch.events().getFirst()).missing()).isEqualTo(9_000);
         assertMoney(NOTPAYED, 9_000, 0);
 
         receive(10_000);
@@ -421,7 +421,7 @@ class OfflinePaymentRulesTest {
                 .hasExactlyElementsOfTypes(
                         ReadinessWithdrawn.class,
                         PaymentExtended.class,
-                        MoneyRecorded.class,
+                        OfflinePaymentRecorded.class,
                         PaymentMethodChosen.class)
                 .map(it -> it.version())
                 .doesNotHaveDuplicates();
@@ -544,8 +544,8 @@ class OfflinePaymentRulesTest {
         stored.afterResponse(steps.next(stored.payment));
 
         assertThat(provider.booksOf(ID).returned()).isEqualTo(TOTAL);
-        assertThat(stored.batch.secondPayments())
-                .containsExactly(new SecondPayment(ID, TOTAL, false, day(0)));
+        assertThat(stored.batch.duplicatePayments())
+                .containsExactly(new DuplicatePayment(ID, TOTAL, false, day(0)));
         assertMoney(PREPARING, 0, 0);
     }
 
@@ -589,7 +589,7 @@ class OfflinePaymentRulesTest {
 
         assertMoney(OrderStatus.TIMEOUT, 0, 0);
         assertThat(stored.batch.events())
-                .hasExactlyElementsOfTypes(MoneyRecorded.class, OrderPlaced.class);
+                .hasExactlyElementsOfTypes(OfflinePaymentRecorded.class, OrderPlaced.class);
         assertThat(successor.lines())
                 .containsExactly(
                         LineItem.agreed(StoredOrder.ALMAVIVA, 2, 30_000),
@@ -636,7 +636,7 @@ class OfflinePaymentRulesTest {
         assertThat(((PaymentMethodChosen) moreExpensive.batch.events().getLast()).amount())
                 .isEqualTo(1_000);
         assertThat(moreExpensive.batch.events())
-                .hasExactlyElementsOfTypes(MoneyRecorded.class, PaymentMethodChosen.class)
+                .hasExactlyElementsOfTypes(OfflinePaymentRecorded.class, PaymentMethodChosen.class)
                 .map(it -> it.version())
                 .doesNotHaveDuplicates();
         assertThat(rejected.order.offline().surplus()).isEqualTo(TOTAL);
@@ -897,9 +897,9 @@ class OfflinePaymentRulesTest {
         paid();
 
         receive(1_000);
-        assertThat(stored.event(MoneyRecorded.class).kind()).isEqualTo(MoneyRecorded.Kind.RECEIVED);
-        assertThat(record(entry(Kind.REPAID, 1_000), false).event(MoneyRecorded.class).kind())
-                .isEqualTo(MoneyRecorded.Kind.REPAID);
+        assertThat(stored.event(OfflinePaymentRecorded.class).kind()).isEqualTo(OfflinePaymentRecorded.Kind.RECEIVED);
+        assertThat(record(entry(Kind.REPAID, 1_000), false).event(OfflinePaymentRecorded.class).kind())
+                .isEqualTo(OfflinePaymentRecorded.Kind.REPAID);
     }
 
     @Test

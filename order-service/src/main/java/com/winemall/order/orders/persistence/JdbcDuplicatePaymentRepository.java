@@ -3,7 +3,7 @@ package com.winemall.order.orders.persistence;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.order.orders.OrderBatchListener;
-import com.winemall.order.orders.SecondPaymentRepository;
+import com.winemall.order.orders.DuplicatePaymentRepository;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
@@ -11,25 +11,25 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 @Repository
-class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatchListener {
+class JdbcDuplicatePaymentRepository implements DuplicatePaymentRepository, OrderBatchListener {
 
     /// If the offline payment is withdrawn before the refund, the charge is no longer a second
     /// payment, but the order's own attempt.
     private static final String LISTED =
-            "from second_payment join payment using (order_id) where method <> 'PROVIDER' or not is_unrefunded";
+            "from duplicate_payment join payment using (order_id) where method <> 'PROVIDER' or not is_unrefunded";
 
     private final JdbcClient jdbc;
 
-    JdbcSecondPaymentRepository(JdbcClient jdbc) {
+    JdbcDuplicatePaymentRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
     @Override
     public void stored(OrderBatch batch) {
-        for (var payment : batch.secondPayments()) {
+        for (var payment : batch.duplicatePayments()) {
             jdbc.sql(
                             """
-                            insert into second_payment (order_id, amount, is_unrefunded, found_at)
+                            insert into duplicate_payment (order_id, amount, is_unrefunded, found_at)
                             values (:order, :amount, :unrefunded, :at)
                             on conflict (order_id) do update
                             set amount = excluded.amount, is_unrefunded = excluded.is_unrefunded
@@ -44,10 +44,10 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
 
     /// The order's own payment is due until the provider has responded to the refund request.
     @Override
-    public List<SecondPaymentView> list(long offset, int size) {
+    public List<DuplicatePaymentView> list(long offset, int size) {
         return jdbc.sql(
                         """
-                        select order_id, second_payment.amount, found_at,
+                        select order_id, duplicate_payment.amount, found_at,
                                case when due_at is not null then 'REFUNDING'
                                     when is_unrefunded then 'FAILED' else 'REFUNDED' end as state
                         %s
@@ -57,7 +57,7 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
                                 .formatted(LISTED))
                 .param("offset", offset)
                 .param("size", size)
-                .query(RecordMapper.of(SecondPaymentView.class))
+                .query(RecordMapper.of(DuplicatePaymentView.class))
                 .list();
     }
 

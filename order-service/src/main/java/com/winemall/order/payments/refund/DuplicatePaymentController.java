@@ -1,6 +1,6 @@
 package com.winemall.order.payments.refund;
 
-import com.winemall.order.orders.SecondPaymentRepository;
+import com.winemall.order.orders.DuplicatePaymentRepository;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
@@ -10,11 +10,11 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-class SecondPaymentController {
+class DuplicatePaymentController {
 
-    private final SecondPaymentRepository payments;
+    private final DuplicatePaymentRepository payments;
 
-    SecondPaymentController(SecondPaymentRepository payments) {
+    DuplicatePaymentController(DuplicatePaymentRepository payments) {
         this.payments = payments;
     }
 
@@ -27,8 +27,8 @@ class SecondPaymentController {
                     charge at the provider.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
-    @GetMapping("/api/payments/second-payments")
-    PageOf<SecondPaymentRepository.SecondPaymentView> list(@Valid Paging paging) {
+    @GetMapping("/api/payments/duplicate-payments")
+    PageOf<DuplicatePaymentRepository.DuplicatePaymentView> list(@Valid Paging paging) {
         paging.rejectAfter();
         return PageOf.of(payments.list(paging.offset(), paging.size()), paging, payments::count);
     }

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.List;
 
 /// What the provider has charged for orders that were paid at pick-up or by transfer.
-public interface SecondPaymentRepository {
+public interface DuplicatePaymentRepository {
 
     /// Lists those that are not refunded first, and then the newest.
-    List<SecondPaymentView> list(long offset, int size);
+    List<DuplicatePaymentView> list(long offset, int size);
 
     long count();
 
@@ -19,7 +19,7 @@ public interface SecondPaymentRepository {
     /// @param state the status of the automatic refund. `FAILED` means that staff must refund the
     ///   charge at the provider
     /// @param foundAt when the charge was detected
-    record SecondPaymentView(OrderId orderId, long amount, State state, Instant foundAt) {}
+    record DuplicatePaymentView(OrderId orderId, long amount, State state, Instant foundAt) {}
 
     enum State {
         REFUNDING,
