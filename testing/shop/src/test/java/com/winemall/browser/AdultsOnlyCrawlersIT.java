@@ -60,9 +60,9 @@ class AdultsOnlyCrawlersIT {
                 .contains(release.path(), release.path() + "/story")
                 .hasSize(6);
         assertThat(PageRoutesIT.preloadedResponsesIn(others).propertyNames())
-                .containsExactly("/api/holiday", "/api/fulfilment", "/api/stores");
+                .containsExactly("/api/fulfilment", "/api/holiday", "/api/stores");
         assertThat(PageRoutesIT.preloadedResponsesIn(visitors).propertyNames())
-                .containsExactly("/api/holiday", "/api/fulfilment");
+                .containsExactly("/api/fulfilment", "/api/holiday");
     }
 
     private String get(String path) throws Exception {
