@@ -159,7 +159,7 @@ channels:
   order.replies:
     address: order.replies
     summary: Replies to order-service.
-    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, EarmarkTaken, AllotmentTaken, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended, WinnerNotified), productId (ShortageChanged). From product-service, notification-service to order-service."
+    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, EarmarkSoldAtPos, AllotmentSoldAtPos, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended, WinnerNotified), productId (ShortageChanged). From product-service, notification-service to order-service."
     messages:
       StockEarmarked:
         $ref: "#/components/messages/StockEarmarked"
@@ -167,10 +167,10 @@ channels:
         $ref: "#/components/messages/StockAllotted"
       AllotmentReduced:
         $ref: "#/components/messages/AllotmentReduced"
-      EarmarkTaken:
-        $ref: "#/components/messages/EarmarkTaken"
-      AllotmentTaken:
-        $ref: "#/components/messages/AllotmentTaken"
+      EarmarkSoldAtPos:
+        $ref: "#/components/messages/EarmarkSoldAtPos"
+      AllotmentSoldAtPos:
+        $ref: "#/components/messages/AllotmentSoldAtPos"
       AllotmentRejected:
         $ref: "#/components/messages/AllotmentRejected"
       AllotmentReturned:
@@ -529,8 +529,8 @@ operations:
       - $ref: "#/channels/order.replies/messages/StockEarmarked"
       - $ref: "#/channels/order.replies/messages/StockAllotted"
       - $ref: "#/channels/order.replies/messages/AllotmentReduced"
-      - $ref: "#/channels/order.replies/messages/EarmarkTaken"
-      - $ref: "#/channels/order.replies/messages/AllotmentTaken"
+      - $ref: "#/channels/order.replies/messages/EarmarkSoldAtPos"
+      - $ref: "#/channels/order.replies/messages/AllotmentSoldAtPos"
       - $ref: "#/channels/order.replies/messages/AllotmentRejected"
       - $ref: "#/channels/order.replies/messages/AllotmentReturned"
       - $ref: "#/channels/order.replies/messages/HoldExtended"
@@ -1359,7 +1359,7 @@ components:
             format: date-time
           purchase:
             $ref: "#/components/schemas/Purchase"
-          again:
+          repeated:
             type: boolean
             description: true if staff have withdrawn an earlier payment of the order; otherwise absent
       bindings:
@@ -1488,7 +1488,7 @@ components:
               termsVersion: "2026-01-01"
               replaces: "0199a0b0-0000-7000-8000-000000000001"
               withdrawalDays: 7
-        - name: again
+        - name: repeated
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 5
@@ -1518,7 +1518,7 @@ components:
               toAddress: false
               termsVersion: "2026-01-01"
               withdrawalDays: 7
-            again: true
+            repeated: true
     PaymentTimedOut:
       name: PaymentTimedOut
       description: The order was not paid in time. Its stock and coupon have to be released.
@@ -1661,7 +1661,7 @@ components:
             items:
               $ref: "#/components/schemas/PricedLine"
             description: the cancelled or refunded units; empty if only units that were written off are for sale again
-          left:
+          remaining:
             type: array
             items:
               $ref: "#/components/schemas/AdjustedLine"
@@ -1699,7 +1699,7 @@ components:
                   en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
-            left:
+            remaining:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 quantity: 2
                 writtenOff: 0
@@ -1721,7 +1721,7 @@ components:
                 unitPrice: 600000
                 quantity: 1
                 packSize: 6
-            left:
+            remaining:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 quantity: 2
                 writtenOff: 0
@@ -1740,7 +1740,7 @@ components:
                   en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
-            left:
+            remaining:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 quantity: 2
                 writtenOff: 0
@@ -4482,18 +4482,18 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 14
-    EarmarkTaken:
-      name: EarmarkTaken
+    EarmarkSoldAtPos:
+      name: EarmarkSoldAtPos
       description: Units that were set aside for the planned sale have been sold at the POS. This has the ID of the sale's `EarmarkStock`.
       headers:
         type: object
         properties:
           ce_type:
-            const: EarmarkTaken
+            const: EarmarkSoldAtPos
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: EarmarkTaken
+        title: EarmarkSoldAtPos
         type: object
         required:
           - commandId
@@ -4527,18 +4527,18 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             requested: 23
             quantity: 23
-    AllotmentTaken:
-      name: AllotmentTaken
+    AllotmentSoldAtPos:
+      name: AllotmentSoldAtPos
       description: Units of the allotment have been sold at the POS.
       headers:
         type: object
         properties:
           ce_type:
-            const: AllotmentTaken
+            const: AllotmentSoldAtPos
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: AllotmentTaken
+        title: AllotmentSoldAtPos
         type: object
         required:
           - commandId
@@ -4970,7 +4970,7 @@ components:
             type: integer
             format: int64
             description: the order version after the adjustment
-          left:
+          remaining:
             type: array
             items:
               $ref: "#/components/schemas/AdjustedLine"
@@ -4988,7 +4988,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/adjust-hold/6"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             orderVersion: 6
-            left:
+            remaining:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 quantity: 2
                 writtenOff: 0

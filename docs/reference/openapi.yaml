@@ -11502,7 +11502,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
-      operationId: listGive
+      operationId: listGrantManually
       parameters:
       - description: The sale ID.
         in: path
@@ -17042,7 +17042,7 @@ components:
           format: int32
           description: "The units that staff can still grant; after the allocation\
             \ ends, the units not in any order."
-        given:
+        grantedManually:
           type: integer
           format: int32
           description: The units granted manually by staff.
@@ -17069,7 +17069,7 @@ components:
       required:
       - customers
       - free
-      - given
+      - grantedManually
       - granted
       - listed
       - paid
@@ -22278,7 +22278,7 @@ components:
         email:
           type: string
           description: The customer's email address; absent if the account was deleted.
-        given:
+        grantedManually:
           type: integer
           format: int32
           description: The units granted manually by staff.
@@ -22314,7 +22314,7 @@ components:
       required:
       - customerId
       - declined
-      - given
+      - grantedManually
       - granted
       - orders
       - quantity
@@ -22458,7 +22458,7 @@ components:
           - REMINDED
           - ENDED
           - GRANTED
-          - GIVEN
+          - GRANTED_MANUALLY
           - RETURNED
         at:
           type: string
@@ -24822,7 +24822,7 @@ components:
           type: string
           format: date-time
           description: When the sale ends.
-        given:
+        grantedManually:
           type: integer
           format: int32
           description: The units granted manually by staff.
@@ -24888,7 +24888,7 @@ components:
       required:
       - declined
       - endsAt
-      - given
+      - grantedManually
       - granted
       - name
       - orders
@@ -24968,7 +24968,7 @@ components:
         declined:
           type: boolean
           description: Whether the customer declined the offer.
-        given:
+        grantedManually:
           type: integer
           format: int32
           description: The units granted manually by staff.
@@ -25011,7 +25011,7 @@ components:
           description: The units ordered from the share.
       required:
       - declined
-      - given
+      - grantedManually
       - granted
       - orders
       - price
@@ -29309,7 +29309,7 @@ components:
         declined:
           type: boolean
           description: Whether the customer declined the offer.
-        given:
+        grantedManually:
           type: integer
           format: int32
           description: The units granted manually by staff.
@@ -29336,7 +29336,7 @@ components:
           description: The units ordered from the share.
       required:
       - declined
-      - given
+      - grantedManually
       - granted
       - orders
       - quantity

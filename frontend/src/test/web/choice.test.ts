@@ -9,7 +9,7 @@ test("a case counts with all its bottles", () => {
   expect(choiceOf([bottle, box], { bottle: 1, box: 1 }, 8)).toMatchObject({
     bottles: 7,
     total: 600,
-    lacking: 1,
+    shortfall: 1,
   });
 });
 
@@ -22,13 +22,13 @@ test("a remembered choice is cut to the wines and limits that the offer has now"
 test("a sold-out wine lowers the minimum, and does not count towards it", () => {
   const choice = choiceOf([bottle, { ...box, left: 0 }], { bottle: 1, box: 1 }, 6);
 
-  expect(choice).toMatchObject({ minimum: 3, lacking: 2 });
+  expect(choice).toMatchObject({ minimum: 3, shortfall: 2 });
 });
 
 test("unpaid bottles neither lower the minimum nor count towards it", () => {
   const choice = choiceOf([bottle, { ...box, left: 0, unpaid: 1 }], { bottle: 3, box: 1 }, 6);
 
-  expect(choice).toMatchObject({ minimum: 6, lacking: 3, awaitsOthers: true });
+  expect(choice).toMatchObject({ minimum: 6, shortfall: 3, awaitsOthers: true });
 });
 
 test("a customer who can reach the minimum does not wait for unpaid orders", () => {

@@ -81,7 +81,7 @@ test.each([
   ["deleted", { person: "another" }, "LOT_MISSING"],
   ["made smaller", wines(1), "LOT_MISSING"],
   ["skipped in its draw", { state: "UNDRAWN" }, "LOT_MISSING"],
-  ["marked as given up", { state: "LEFT" }, "LOT_GIVEN_UP"],
+  ["marked as withdrawn", { state: "LEFT" }, "LOT_WITHDRAWN"],
 ])("a lot that was %s fails the check", async (_, forgery, expected) => {
   const lot = { person: await hash("sale:me"), drawAt: START, state: "DRAWN", ...wines(2) };
 

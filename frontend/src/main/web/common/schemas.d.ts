@@ -677,7 +677,7 @@ export interface paths {
         post: operations["listColumns"];
     };
     "/api/sales/{id}/allocations/grants": {
-        post: operations["listGive"];
+        post: operations["listGrantManually"];
     };
     "/api/sales/{id}/allocations/log": {
         get: operations["listLog"];
@@ -1191,7 +1191,7 @@ export interface components {
         AllocationTotals: {
             customers: number;
             free: number;
-            given: number;
+            grantedManually: number;
             granted: number;
             listed: number;
             paid: number;
@@ -2373,7 +2373,7 @@ export interface components {
             customerId: string;
             declined: boolean;
             email?: string;
-            given: number;
+            grantedManually: number;
             granted: number;
             items?: components["schemas"]["ShareView"][];
             name?: string;
@@ -2408,7 +2408,7 @@ export interface components {
             step?: string;
         };
         LoggedAction: {
-            action: "ALLOTTED" | "LISTED" | "UNLISTED" | "OPENED" | "TAKEN" | "DECLINED" | "REQUESTED" | "REMINDED" | "ENDED" | "GRANTED" | "GIVEN" | "RETURNED";
+            action: "ALLOTTED" | "LISTED" | "UNLISTED" | "OPENED" | "TAKEN" | "DECLINED" | "REQUESTED" | "REMINDED" | "ENDED" | "GRANTED" | "GRANTED_MANUALLY" | "RETURNED";
             at: string;
             customerId?: string;
             number: number;
@@ -2913,7 +2913,7 @@ export interface components {
             cancellationMessage?: string;
             declined: boolean;
             endsAt: string;
-            given: number;
+            grantedManually: number;
             granted: number;
             items?: components["schemas"]["OwnItem"][];
             message?: string;
@@ -2947,7 +2947,7 @@ export interface components {
         OwnItem: {
             cancellationMessage?: string;
             declined: boolean;
-            given: number;
+            grantedManually: number;
             granted: number;
             orders: components["schemas"]["ShareOrder"][];
             price: number;
@@ -3919,7 +3919,7 @@ export interface components {
         };
         ShareView: {
             declined: boolean;
-            given: number;
+            grantedManually: number;
             granted: number;
             orders: components["schemas"]["ShareOrder"][];
             quantity: number;
@@ -8776,7 +8776,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    listGive: {
+    listGrantManually: {
         parameters: {
             query?: {
                 productId?: string | null;

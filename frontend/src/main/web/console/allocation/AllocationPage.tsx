@@ -39,7 +39,15 @@ import { MessageField } from "./MessageField";
 import { AnnounceLink } from "../announcement/AnnounceLink";
 import { CustomerName } from "../customer/CustomerName";
 
-const FIGURES = ["listed", "taken", "requested", "granted", "given", "paid", "free"] as const;
+const FIGURES = [
+  "listed",
+  "taken",
+  "requested",
+  "granted",
+  "grantedManually",
+  "paid",
+  "free",
+] as const;
 
 type Props = { allocation: Allocation; reload: () => Promise<unknown> };
 type ItemProps = Props & { item: AllocationItem };
@@ -298,9 +306,9 @@ function Changes({ allocation, item, reload }: ItemProps) {
     <>
       {status !== "ALLOTTING" && status !== "SHORT" && (
         <Action
-          title={words.give}
-          button={words.giveNow}
-          successMessage={words.givenNow}
+          title={words.grant}
+          button={words.grantButton}
+          successMessage={words.grantCreated}
           isCumulative
           action={async ({ email, quantity }: Fields<"email" | "quantity">) => {
             const body = { email, quantity: Number(quantity) };
@@ -308,7 +316,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
             await reload();
           }}
         >
-          <p class="soft">{words.giveDetail({ free: totals?.free ?? 0 })}</p>
+          <p class="soft">{words.grantDetail({ free: totals?.free ?? 0 })}</p>
           <Field name="email" type="email" label={text.address} required />
           <Field name="quantity" type="number" min={1} max={999} label={text.bottles} required />
         </Action>

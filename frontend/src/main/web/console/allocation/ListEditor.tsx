@@ -185,7 +185,7 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
       ? {
           productId: item.productId,
           sum: good.reduce((all, { quantities }) => all + (quantities?.[index] ?? 0), 0),
-          most: item.quantity - (item.totals?.given ?? 0),
+          most: item.quantity - (item.totals?.grantedManually ?? 0),
         }
       : [],
   );

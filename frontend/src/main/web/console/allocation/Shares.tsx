@@ -6,7 +6,7 @@ import { OrderLink } from "../order/OrdersPage";
 import { WineTitle } from "../release/ItemTable";
 import { text } from "../text";
 
-const COLUMNS = ["quantity", "taken", "requested", "granted", "given"] as const;
+const COLUMNS = ["quantity", "taken", "requested", "granted", "grantedManually"] as const;
 
 /** The headings of a table that has a column for each wine. */
 export const WineColumns = ({ items }: { items: AllocationItem[] }) => (
@@ -63,7 +63,7 @@ function Row({ of: row }: { of: ListedShare }) {
         ? itemsOf(row).map((share) => (
             <td class="amount">
               {share.quantity > 0 ? words.takenOf(share) : "–"}
-              {(["requested", "granted", "given"] as const)
+              {(["requested", "granted", "grantedManually"] as const)
                 .filter((name) => share[name] > 0)
                 .map((name) => (
                   <div class="soft">

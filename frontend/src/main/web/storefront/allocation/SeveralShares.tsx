@@ -107,7 +107,7 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
         <ChoiceBar
           choice={choice}
           label={offerTexts.order}
-          isBlocked={isBusy || choice.bottles === 0 || choice.lacking > 0}
+          isBlocked={isBusy || choice.bottles === 0 || choice.shortfall > 0}
           problem={problem}
           onClick={() => take(choice.items)}
         />

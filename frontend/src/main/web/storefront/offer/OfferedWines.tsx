@@ -97,7 +97,7 @@ type BarProps = {
 
 /** The total of a choice and the button that sends it. They stay on the screen below the wines. */
 export function ChoiceBar({ choice, label, isBlocked, problem, onClick }: BarProps) {
-  const { bottles, total, minimum, lacking, awaitsOthers } = choice;
+  const { bottles, total, minimum, shortfall, awaitsOthers } = choice;
   const delivery = useDeliveryCost(total);
   return (
     <div class="offer-bar">
@@ -113,10 +113,10 @@ export function ChoiceBar({ choice, label, isBlocked, problem, onClick }: BarPro
             : text.nothingChosen}
         </strong>{" "}
         {bottles > 0 && delivery.note}
-        {lacking > 0 && (
+        {shortfall > 0 && (
           <span class="badge warning">
             {text.minimum({ count: minimum })}{" "}
-            {bottles > 0 && !awaitsOthers && text.lacking({ count: lacking })}
+            {bottles > 0 && !awaitsOthers && text.shortfall({ count: shortfall })}
           </span>
         )}{" "}
         {awaitsOthers && text.awaitsOthers}

@@ -47,7 +47,7 @@ export function choiceOf(offered: Offered[], quantities: Quantities, minimumBott
     total: sum((it) => quantityOf(it) * it.price),
     minimum,
     /** The bottles that the choice lacks to reach the minimum. */
-    lacking: Math.max(0, minimum - obtainable(quantityOf)),
+    shortfall: Math.max(0, minimum - obtainable(quantityOf)),
     /** Whether bottles are left, but too few for the minimum until unpaid orders have ended. */
     awaitsOthers:
       most > 0 &&

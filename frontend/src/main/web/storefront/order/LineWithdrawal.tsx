@@ -27,7 +27,7 @@ export function LineWithdrawal({ order, line, of }: Props) {
   const text = orderTexts.withdrawal;
   const [reason, setReason] = useState<WithdrawalReason>("CHANGED_MIND");
   const cancellation = useAction();
-  const explain = reason === "CHANGED_MIND" ? text.detail : text.shopsFault;
+  const explain = reason === "CHANGED_MIND" ? text.detail : text.merchantFault;
   const requested = of.data?.withdrawals.filter(
     ({ productId, status }) => productId === line.productId && status === "REQUESTED",
   );

@@ -50,7 +50,7 @@ export type Verdict =
         | "OTHER_SALE"
         | "NOT_IN_LOG"
         | "LOT_MISSING"
-        | "LOT_GIVEN_UP"
+        | "LOT_WITHDRAWN"
         | "OTHER_LOTTERY"
         | "PASSED_OVER";
     }
@@ -126,7 +126,7 @@ async function verifyLot(
   if (!lot || !hasSameUnits(lot, claims) || lot.acceptsFewer !== acceptsFewer) {
     return { isRight: false, because: "LOT_MISSING" };
   }
-  if (lot.state === "LEFT") return { isRight: false, because: "LOT_GIVEN_UP" };
+  if (lot.state === "LEFT") return { isRight: false, because: "LOT_WITHDRAWN" };
 
   const draw = lots.filter((it) => it.drawAt === drawAt && it.state !== "LEFT");
   const rank = draw.indexOf(lot) + 1;

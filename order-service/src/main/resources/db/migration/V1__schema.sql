@@ -612,7 +612,7 @@ create table sale (
     written_off_at         timestamptz, -- of the last write-off, which a stock count may precede (ADR 88)
     write_off_reason       text,
     pos_taken          integer     not null default 0,
-    pos_lacking        integer     not null default 0,
+    pos_shortfall      integer     not null default 0,
     shrinkage_confirmed    boolean     not null default true,
 
     -- Its cancellation.
@@ -729,7 +729,7 @@ create table allocation_log (
     constraint allocation_log_once_per_number primary key (allocation_id, number),
     constraint allocation_log_once_per_order unique (order_id, allocation_id),
     constraint allocation_log_draw_has_an_order
-        check ((action in ('TAKEN', 'GRANTED', 'GIVEN')) = (order_id is not null)),
+        check ((action in ('TAKEN', 'GRANTED', 'GRANTED_MANUALLY')) = (order_id is not null)),
     constraint allocation_log_of_a_sale foreign key (allocation_id) references sale (id)
 );
 
@@ -812,8 +812,8 @@ select id, coalesce((line ->> 'itemId')::uuid, sale_id) as sale_id, status, reas
             else (line ->> 'quantity')::integer end as held,
        status in ('PREPARING', 'READY', 'SHIPPING', 'DELIVERED', 'COLLECTED') as is_paid,
        coalesce((line ->> 'writtenOff')::integer, 0) as written_off,
-       coalesce((basis -> 'lines' -> (line_number::integer - 1) ->> 'shopsFault')::integer, 0) as shops_fault,
-       coalesce((basis -> 'lines' -> (line_number::integer - 1) ->> 'givenUp')::integer, 0) as given_up,
+       coalesce((basis -> 'lines' -> (line_number::integer - 1) ->> 'removedByShop')::integer, 0) as removed_by_shop,
+       coalesce((basis -> 'lines' -> (line_number::integer - 1) ->> 'refundedOnRequest')::integer, 0) as refunded_on_request,
        is_reopened,
        case when reason = 'PAYMENT_TIMEOUT' then least(
            (select min(at) from staff_action

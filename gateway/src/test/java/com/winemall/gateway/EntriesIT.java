@@ -258,7 +258,7 @@ class EntriesIT {
 
     @Test
     void the_limits_count_an_entry_once_also_if_it_is_sent_again() {
-        reply(_ -> Mono.just(batches.size() % 2 == 1 ? again("TURN") : ADMITTED));
+        reply(_ -> Mono.just(batches.size() % 2 == 1 ? again("QUEUE") : ADMITTED));
         await().atMost(TIMEOUT)
                 .until(() -> {
                     double limitedLocally = meters.get("winemall.limits.local").counter().count();
@@ -318,7 +318,7 @@ class EntriesIT {
 
     @Test
     void an_entry_that_cannot_be_decided_gets_503_in_the_end() {
-        reply(_ -> Mono.just(Map.of("retryAfterMillis", 500, "waitsFor", "TURN")));
+        reply(_ -> Mono.just(Map.of("retryAfterMillis", 500, "waitsFor", "QUEUE")));
 
         assertThat(enter("{}").code()).isEqualTo("SERVICE_UNAVAILABLE");
     }

@@ -10,7 +10,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.SagaReply;
@@ -129,7 +129,7 @@ class PosSaleIT {
 
         replies.await(it -> it instanceof StockSoldAtPos && it.orderId().equals(unpaid));
         notices.await(it ->
-                it instanceof AllotmentTaken taken
+                it instanceof AllotmentSoldAtPos taken
                         && taken.saleId().equals(sale)
                         && taken.quantity() == 3);
         awaitShort(wine, paid);

@@ -36,7 +36,7 @@ class CouponAudit {
     }
 
     @Bean
-    Invariant ordersUseAssignedCoupons() {
+    Invariant usedCouponIsAssigned() {
         return new Invariant(
                 AuditRule.USED_COUPON_IS_ASSIGNED,
                 """
@@ -51,7 +51,7 @@ class CouponAudit {
     }
 
     @Bean
-    Invariant noMoreThanIssued() {
+    Invariant couponsWithinIssued() {
         return new Invariant(
                 AuditRule.COUPONS_WITHIN_ISSUED,
                 """
@@ -67,7 +67,7 @@ class CouponAudit {
     }
 
     @Bean
-    Invariant discountCodesStayWithinLimits() {
+    Invariant discountCodeWithinLimits() {
         return new Invariant(
                 AuditRule.DISCOUNT_CODE_WITHIN_LIMITS,
                 """
@@ -85,7 +85,7 @@ class CouponAudit {
     }
 
     @Bean
-    Invariant poolsHaveWhatWasIssued() {
+    Invariant campaignMatchesPool() {
         return new Invariant(
                 AuditRule.CAMPAIGN_MATCHES_POOL,
                 """
@@ -119,14 +119,14 @@ class CouponAudit {
 
     /// The pool is paused by itself when the difference has lasted for a while.
     @Bean
-    Invariant noCampaignDrifts() {
+    Invariant campaignMatchesRedis() {
         return new Invariant(
                 AuditRule.CAMPAIGN_MATCHES_REDIS,
                 "select pool_id, pool_id || ' is paused' from pool where state = 'PAUSED' and pause_reason = 'DRIFT'");
     }
 
     @Bean
-    Invariant admissionsHaveTheirCoupons() {
+    Invariant claimHasCoupon() {
         return new Invariant(
                 AuditRule.CLAIM_HAS_COUPON,
                 """

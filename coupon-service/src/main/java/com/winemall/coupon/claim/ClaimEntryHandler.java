@@ -153,8 +153,8 @@ class ClaimEntryHandler implements EntryApi<Claim> {
     /// @throws ProblemException unless the customer has a coupon or a position on the waitlist
     static ResponseEntity<ClaimResponse> response(CampaignId campaignId, ClaimOutcome outcome) {
         return switch (outcome) {
-            case ClaimOutcome.Claimed(var claim, var again) ->
-                    again ? ResponseEntity.ok(claim) : created(campaignId, claim);
+            case ClaimOutcome.Claimed(var claim, var replayed) ->
+                    replayed ? ResponseEntity.ok(claim) : created(campaignId, claim);
             case ClaimOutcome.NotOpen _ ->
                     throw new ProblemException(
                             CouponApiProblem.CAMPAIGN_NOT_OPEN,

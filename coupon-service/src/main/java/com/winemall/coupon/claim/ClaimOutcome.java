@@ -8,8 +8,8 @@ public sealed interface ClaimOutcome {
 
     /// The customer has a coupon or a position on the waitlist.
     ///
-    /// @param again whether the customer had it before
-    record Claimed(ClaimResponse claim, boolean again) implements ClaimOutcome {}
+    /// @param replayed whether the customer had it before
+    record Claimed(ClaimResponse claim, boolean replayed) implements ClaimOutcome {}
 
     /// The campaign has not begun, is paused or is over.
     record NotOpen() implements ClaimOutcome {}

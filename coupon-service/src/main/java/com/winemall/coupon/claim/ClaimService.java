@@ -71,7 +71,7 @@ public class ClaimService {
                                             .orElseGet(() ->
                                                     new ClaimOutcome.Retry(
                                                             RELEASE_DELAY,
-                                                            AdmissionAttempt.Wait.TURN));
+                                                            AdmissionAttempt.Wait.QUEUE));
                         })
                 .toList();
     }

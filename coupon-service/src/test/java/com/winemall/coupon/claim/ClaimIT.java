@@ -301,7 +301,7 @@ class ClaimIT {
         var had = codes(campaign);
         assertThat(had.values()).doesNotHaveDuplicates().hasSize(500);
         for (int i = 0; i < twice.size(); i++) {
-            if (outcomes.get(i) instanceof Claimed(var claim, var again) && again) {
+            if (outcomes.get(i) instanceof Claimed(var claim, var replayed) && replayed) {
                 assertThat(findClaim(campaign, twice.get(i))).isEqualTo(claim);
             }
         }
@@ -631,11 +631,11 @@ class ClaimIT {
     }
 
     /// @param again whether to return those that the customers had before
-    private static List<ClaimResponse> claimed(List<ClaimOutcome> outcomes, boolean again) {
+    private static List<ClaimResponse> claimed(List<ClaimOutcome> outcomes, boolean replayed) {
         assertThat(outcomes).hasOnlyElementsOfType(Claimed.class);
         return outcomes.stream()
                 .map(Claimed.class::cast)
-                .filter(outcome -> outcome.again() == again)
+                .filter(outcome -> outcome.replayed() == replayed)
                 .map(Claimed::claim)
                 .toList();
     }

@@ -68,7 +68,7 @@ class RedisTokenBucketStore {
 
     /// Rate limit checks time out much sooner than the connection probe.
     @Bean
-    static LettuceClientOptionsBuilderCustomizer shortTimeoutForBuckets(
+    static LettuceClientOptionsBuilderCustomizer bucketTimeoutCustomizer(
             BucketsTimeout timeout, DataRedisProperties redis) {
         long forBuckets = timeout.value().toMillis();
         long forOthers = Objects.requireNonNull(redis.getTimeout()).toMillis();

@@ -280,7 +280,7 @@ final class EntryBatchQueue {
                 later.execute(
                         () -> receive(waiting.entry(), waiting.outcome()).join(waiting.customer()));
             }
-            case TURN -> {
+            case QUEUE -> {
                 if (waiting.mayBeRetried()) {
                     later.execute(() -> queue.add(waiting));
                 } else {

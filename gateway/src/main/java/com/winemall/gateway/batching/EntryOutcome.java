@@ -26,7 +26,7 @@ sealed interface EntryOutcome {
     /// What an undecided entry is waiting for.
     enum Wait {
         /// Its turn in the waiting room, or a write or a rebuild in progress. It keeps its place.
-        TURN,
+        QUEUE,
         /// The opening. Its lot is stored, so it requests the result as a new arrival.
         OPENING,
         /// The draw of a lottery, for which this or another gateway may still hold entries. No

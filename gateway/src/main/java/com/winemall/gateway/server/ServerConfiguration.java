@@ -37,7 +37,7 @@ public class ServerConfiguration {
     /// would then wait in the kernel, where the gateway cannot distinguish a payment from a page
     /// load.
     @Bean
-    NettyServerCustomizer promptAccepting() {
+    NettyServerCustomizer acceptorCustomizer() {
         var accepting = new ServerChannelRecvByteBufAllocator();
         accepting.respectMaybeMoreData(false).maxMessagesPerRead(ACCEPTED_AT_ONCE);
         return server -> server.option(ChannelOption.RECVBUF_ALLOCATOR, accepting);

@@ -17,7 +17,7 @@ class ServerConfigurationTest {
     @Test
     void all_waiting_connections_are_accepted_in_one_round_of_the_event_loop() {
         var local = HttpServer.create().host("127.0.0.1");
-        var server = new ServerConfiguration().promptAccepting().apply(local).bindNow();
+        var server = new ServerConfiguration().acceptorCustomizer().apply(local).bindNow();
         try {
             var firstRound = new FirstRound();
 

@@ -9,7 +9,7 @@ public enum WithdrawalReason {
     FAULTY,
     WRONG_WINE;
 
-    public boolean isShopsFault() {
+    public boolean isMerchantFault() {
         return this != CHANGED_MIND;
     }
 }

@@ -69,8 +69,8 @@ import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
-import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
@@ -632,8 +632,8 @@ final class Samples {
 
         add(Topics.ORDER_REPLIES, new StockEarmarked(EARMARK, SALE, 120));
         add(Topics.ORDER_REPLIES, new StockAllotted(ALLOTMENT, SALE, 500, 390_000, null, null));
-        add(Topics.ORDER_REPLIES, new EarmarkTaken(ALLOTMENT, SALE, 23, 23));
-        add(Topics.ORDER_REPLIES, new AllotmentTaken(ALLOTMENT, SALE, 2));
+        add(Topics.ORDER_REPLIES, new EarmarkSoldAtPos(ALLOTMENT, SALE, 23, 23));
+        add(Topics.ORDER_REPLIES, new AllotmentSoldAtPos(ALLOTMENT, SALE, 2));
         add(
                 Topics.ORDER_REPLIES,
                 new ShortageChanged(
@@ -1147,7 +1147,7 @@ final class Samples {
         var first = (OrderPaid) byGoldenFile.get("order.events/OrderPaid");
         add(
                 Topics.ORDER_EVENTS,
-                "again",
+                "repeated",
                 new OrderPaid(ORDER, 5, CUSTOMER, 3, 939_000, AT, first.purchase(), true));
         add(Topics.ORDER_EVENTS, new PaymentChargedBack(ORDER, 10, 939_000, true, AT));
     }

@@ -79,7 +79,7 @@ final class TestPools {
         while (attempt instanceof AdmissionAttempt.Retry(var after, var waitsFor)
                 && timeoutMillis > 0) {
             LockSupport.parkNanos(after.toNanos());
-            timeoutMillis -= waitsFor == AdmissionAttempt.Wait.TURN ? after.toMillis() : 0;
+            timeoutMillis -= waitsFor == AdmissionAttempt.Wait.QUEUE ? after.toMillis() : 0;
             attempt =
                     service.attemptAsync(pool, List.of(arrival.withReference(UUID.randomUUID())))
                             .getFirst()

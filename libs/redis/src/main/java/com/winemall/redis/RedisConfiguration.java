@@ -23,7 +23,7 @@ public class RedisConfiguration {
     /// [FailoverRedisClient] replaces a lost connection. Commands run at most once: Lettuce's
     /// auto-reconnect would replay pending commands, and a script could then run twice.
     @Bean
-    LettuceClientOptionsBuilderCustomizer commandsAtMostOnce() {
+    LettuceClientOptionsBuilderCustomizer atMostOnceCustomizer() {
         return options ->
                 options.autoReconnect(false)
                         .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);

@@ -11,7 +11,7 @@ class AnnouncementAudit {
 
     /// An announcement cannot begin while order-service or product-service does not respond.
     @Bean
-    Invariant announcementsBegin() {
+    Invariant announcementBegins() {
         return new Invariant(
                 AuditRule.ANNOUNCEMENT_BEGINS,
                 """

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 class EmailAudit {
 
     @Bean
-    Invariant oneEmailForEachCause() {
+    Invariant emailIsSentOnce() {
         return new Invariant(
                 AuditRule.EMAIL_IS_SENT_ONCE,
                 """
@@ -25,7 +25,7 @@ class EmailAudit {
     }
 
     @Bean
-    Invariant leasesEnd() {
+    Invariant emailLeaseEnds() {
         return new Invariant(
                 AuditRule.EMAIL_LEASE_ENDS,
                 """
@@ -36,7 +36,7 @@ class EmailAudit {
     }
 
     @Bean
-    Invariant knownAddressesAreUsed() {
+    Invariant knownAddressIsUsed() {
         return new Invariant(
                 AuditRule.KNOWN_ADDRESS_IS_USED,
                 """
@@ -48,7 +48,7 @@ class EmailAudit {
     }
 
     @Bean
-    Invariant failuresHaveReasons() {
+    Invariant failedEmailHasReason() {
         return new Invariant(
                 AuditRule.FAILED_EMAIL_HAS_REASON,
                 """

@@ -25,7 +25,7 @@ final class OrderEmailCauses {
                         || event instanceof OrderEvent.PaymentMethodChosen
                         || event instanceof OrderEvent.PaymentRequestRevised
                         || event instanceof OrderEvent.OfflinePaymentRecorded
-                        || (event instanceof OrderEvent.OrderPaid paid && paid.again() != null)
+                        || (event instanceof OrderEvent.OrderPaid paid && paid.repeated() != null)
                         || event instanceof OrderEvent.OrderRefunded
                 ? event.orderId() + "/" + event.version()
                 : event.orderId().toString();

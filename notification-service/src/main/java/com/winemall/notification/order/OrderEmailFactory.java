@@ -95,7 +95,7 @@ final class OrderEmailFactory {
                                     it.orderId(),
                                     line(it.line()),
                                     it.requestedAt(),
-                                    it.reason() != null && it.reason().isShopsFault()
+                                    it.reason() != null && it.reason().isMerchantFault()
                                             ? it.reason()
                                             : null));
             case OrderEvent.WithdrawalEnded it ->

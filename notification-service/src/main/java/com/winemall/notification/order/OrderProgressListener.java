@@ -276,7 +276,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     }
 
     private boolean awaitsInvoice(OrderEvent.OrderPaid paid) {
-        boolean isFirstPayment = paid.again() == null;
+        boolean isFirstPayment = paid.repeated() == null;
         return currentSettings.get().invoices().enabled() && paid.total() > 0 && isFirstPayment;
     }
 

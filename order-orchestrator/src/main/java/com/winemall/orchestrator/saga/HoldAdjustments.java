@@ -36,7 +36,7 @@ final class HoldAdjustments {
 
     private static List<Message> commands(Saga saga, OrderAdjusted event) {
         var id = new CommandId(saga.orderId() + "/" + STEP + "/" + event.version());
-        var adjust = new AdjustHold(id, saga.orderId(), event.version(), event.left());
+        var adjust = new AdjustHold(id, saga.orderId(), event.version(), event.remaining());
         var coupon = saga.order().promoCode();
         return coupon == null || !event.promoCodeLapsed()
                 ? List.of(adjust)

@@ -208,7 +208,7 @@ class AllocationIT {
     @Test
     void the_audit_expects_one_offer_for_two_wines_and_the_repair_sends_it(
             @Autowired @Qualifier("dueOffers") AuditFacts due,
-            @Autowired @Qualifier("sendOffersAgain") Resync repair) {
+            @Autowired @Qualifier("offerResync") Resync repair) {
         planTwoWines();
         csv("PUT", "", kim.email() + " 2 3").expect(200);
         var email = "ALLOCATION_OFFERED " + kim.id();

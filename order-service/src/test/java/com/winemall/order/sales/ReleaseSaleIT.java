@@ -27,7 +27,7 @@ import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
@@ -296,7 +296,7 @@ class ReleaseSaleIT {
         enter(sale, newGuest()).expect(202);
 
         open(Topics.ORDER_REPLIES)
-                .send(new AllotmentTaken(new CommandId(sale + "/taken/1"), sale, 1));
+                .send(new AllotmentSoldAtPos(new CommandId(sale + "/taken/1"), sale, 1));
         await().until(() -> merchant.view(sale).number("quantity") == 1);
         saga.cancel(newer.orderId(), CancelReason.SOLD_AT_POS);
         saga.cancel(older.orderId(), CancelReason.STOCK_LOST);

@@ -130,7 +130,7 @@ class StockFacts {
     }
 
     @Bean
-    Resync correctShipment(OpenOrderRepository orders) {
+    Resync shipmentResync(OpenOrderRepository orders) {
         return new Resync(
                 "shipment",
                 gap ->

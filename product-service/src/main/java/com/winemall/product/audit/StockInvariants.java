@@ -38,7 +38,7 @@ class StockInvariants {
             """;
 
     @Bean
-    Invariant onHandIsTheSumOfItsMovements() {
+    Invariant onHandMatchesLedger() {
         return new Invariant(
                 AuditRule.ON_HAND_MATCHES_LEDGER,
                 """
@@ -50,7 +50,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant heldIsTheSumOfItsHolds() {
+    Invariant heldMatchesHolds() {
         return new Invariant(
                 AuditRule.HELD_MATCHES_HOLDS,
                 """
@@ -76,7 +76,7 @@ class StockInvariants {
     /// Units that orders release after the end of a sale no longer count as the sale's, so a
     /// returned allotment may add up to less than its quantity.
     @Bean
-    Invariant aSaleSellsWhatItWasAllotted() {
+    Invariant allotmentAddsUp() {
         return new Invariant(
                 AuditRule.ALLOTMENT_ADDS_UP,
                 """
@@ -99,7 +99,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant whatASaleHasWrittenOffIsInTheLedger() {
+    Invariant writeOffIsInLedger() {
         return new Invariant(
                 AuditRule.WRITE_OFF_IS_IN_LEDGER,
                 """
@@ -118,7 +118,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant onlyASalesOrdersHaveItsUnits() {
+    Invariant orderDrawsFromAllotment() {
         return new Invariant(
                 AuditRule.ORDER_DRAWS_FROM_ALLOTMENT,
                 """
@@ -136,7 +136,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant plannedSalesComeBeforeTheShelf() {
+    Invariant earmarkComesFirst() {
         return new Invariant(
                 AuditRule.EARMARK_COMES_FIRST,
                 """
@@ -153,7 +153,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant neverMoreSoldThanReceived() {
+    Invariant soldWithinReceived() {
         return new Invariant(
                 AuditRule.SOLD_WITHIN_RECEIVED,
                 "select product_id, product_id || ': balance ' || ledger from %s where ledger < 0"
@@ -161,7 +161,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant soldIsWhatOrdersCommitted() {
+    Invariant soldMatchesCommitted() {
         return new Invariant(
                 AuditRule.SOLD_MATCHES_COMMITTED,
                 """
@@ -188,7 +188,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant whatPaidOrdersLackIsInTheLedger() {
+    Invariant shortageIsInLedger() {
         return new Invariant(
                 AuditRule.SHORTAGE_IS_IN_LEDGER,
                 """
@@ -203,7 +203,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant shortOrdersAreNamedAndComeFirst() {
+    Invariant shortOrdersComeFirst() {
         return new Invariant(
                 AuditRule.SHORT_ORDERS_COME_FIRST,
                 """
@@ -221,7 +221,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant backordersAreCountedRight() {
+    Invariant backordersAreCounted() {
         return new Invariant(
                 AuditRule.BACKORDERS_ARE_COUNTED,
                 """

@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Configuration;
 class DeliveryInvariants {
 
     @Bean
-    Invariant everyDeliveryIsInTheLedger() {
+    Invariant deliveryIsInLedger() {
         return new Invariant(
                 AuditRule.DELIVERY_IS_IN_LEDGER,
                 """
@@ -28,7 +28,7 @@ class DeliveryInvariants {
     }
 
     @Bean
-    Invariant whatIsDeliveredIsWhatDeliveriesSay() {
+    Invariant deliveriesAddUp() {
         return new Invariant(
                 AuditRule.DELIVERIES_ADD_UP,
                 """

@@ -7,7 +7,7 @@ import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.product.stock.Allotment.Promise;
 import com.winemall.product.stock.Allotment.State;
@@ -29,7 +29,7 @@ final class Allotments {
     private final Map<Key, Allotment> byCommand = new HashMap<>();
     private final Map<SaleId, Allotment> bySale = new HashMap<>();
     private final Map<Key, Allotment> changed = new LinkedHashMap<>();
-    private final Map<SaleId, AllotmentTaken> notices = new LinkedHashMap<>();
+    private final Map<SaleId, AllotmentSoldAtPos> notices = new LinkedHashMap<>();
     private final Map<SaleId, StockAllotted> restorations = new LinkedHashMap<>();
 
     Allotments(Collection<Allotment> existing) {
@@ -87,7 +87,7 @@ final class Allotments {
         var units = open.units().soldAtPos(sold);
         put(allotment.to(new State.Open(units, open.remaining() - sold)));
         var id = new CommandId(saleId + "/taken/" + units.taken());
-        notices.put(saleId, new AllotmentTaken(id, saleId, units.taken()));
+        notices.put(saleId, new AllotmentSoldAtPos(id, saleId, units.taken()));
     }
 
     /// Restores units to the open sales that lost some to the point of sale, the oldest first, and

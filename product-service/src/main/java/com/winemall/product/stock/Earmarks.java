@@ -2,7 +2,7 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +21,7 @@ final class Earmarks {
     private final Map<SaleId, Earmark> all = new HashMap<>();
     private final Set<SaleId> changed = new LinkedHashSet<>();
     private final Set<SaleId> grown = new LinkedHashSet<>();
-    private final List<EarmarkTaken> notices = new ArrayList<>();
+    private final List<EarmarkSoldAtPos> notices = new ArrayList<>();
 
     Earmarks(Collection<Earmark> existing) {
         existing.forEach(earmark -> all.put(earmark.saleId(), earmark));
@@ -60,7 +60,7 @@ final class Earmarks {
         put(reduced);
         if (reduced.requested() > 0) {
             notices.add(
-                    new EarmarkTaken(
+                    new EarmarkSoldAtPos(
                             reduced.commandId(),
                             reduced.saleId(),
                             reduced.requested(),
@@ -68,7 +68,7 @@ final class Earmarks {
         }
     }
 
-    List<EarmarkTaken> notices() {
+    List<EarmarkSoldAtPos> notices() {
         return notices;
     }
 

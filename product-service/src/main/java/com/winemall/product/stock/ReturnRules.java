@@ -39,7 +39,7 @@ final class ReturnRules {
     /// Returns the units that a partial cancellation removed. The others are returned when the
     /// order ends.
     StockReply adjust(AdjustHold command) {
-        for (var line : command.left()) {
+        for (var line : command.remaining()) {
             var hold = holds.of(command.orderId(), line.productId());
             if (hold == null) {
                 continue;

@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.StockReply;
@@ -25,7 +25,7 @@ final class StockReplies {
 
     static Outgoing outgoing(OrderReply reply) {
         var id = reply.commandId() + "/" + reply.getClass().getSimpleName();
-        if (reply instanceof EarmarkTaken taken) {
+        if (reply instanceof EarmarkSoldAtPos taken) {
             id += "/" + taken.quantity();
         } else if (reply instanceof StockEarmarked earmarked) {
             id += "/" + earmarked.quantity();

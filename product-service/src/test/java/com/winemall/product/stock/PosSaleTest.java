@@ -11,8 +11,8 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
-import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply;
@@ -124,7 +124,7 @@ class PosSaleTest {
         change(it -> it.handle(earmark));
 
         assertThat(stocks.notices())
-                .containsExactly(new EarmarkTaken(earmark.commandId(), SALE, 3, 3));
+                .containsExactly(new EarmarkSoldAtPos(earmark.commandId(), SALE, 3, 3));
         assertThat(stock().available()).isEqualTo(1);
     }
 
@@ -139,7 +139,7 @@ class PosSaleTest {
         allot(3);
 
         assertThat(stocks.notices())
-                .containsExactly(new AllotmentTaken(new CommandId(SALE + "/taken/2"), SALE, 2));
+                .containsExactly(new AllotmentSoldAtPos(new CommandId(SALE + "/taken/2"), SALE, 2));
         assertThat(stocks.allotted(WINE)).isEqualTo(1);
     }
 
@@ -240,7 +240,7 @@ class PosSaleTest {
         assertThat(stocks.announcements()).singleElement().isInstanceOf(StockSoldAtPos.class);
         assertThat(stock().onHand()).isEqualTo(1);
         assertThat(stocks.allotted(WINE)).isEqualTo(1);
-        assertThat(stocks.notices()).allMatch(it -> ((AllotmentTaken) it).quantity() == 2);
+        assertThat(stocks.notices()).allMatch(it -> ((AllotmentSoldAtPos) it).quantity() == 2);
     }
 
     @Test

@@ -36,7 +36,7 @@ final class MerchantInvariantChecker {
             "A customer never pays more for what the shop has done.";
     private static final String FULL_REFUND =
             "All of the money is back exactly when all of the goods are.";
-    private static final String SHOPS_FAULT =
+    private static final String MERCHANT_FAULT =
             "The shop's fault never makes the remaining bottles dearer.";
     private static final String SAME =
             "Two histories that leave the same goods, for the same reasons, cost the same and have the same VAT.";
@@ -514,7 +514,7 @@ final class MerchantInvariantChecker {
         long repaid = costBefore - costOfBox(notes);
         require(
                 repaid >= worth - ROUNDING,
-                SHOPS_FAULT,
+                MERCHANT_FAULT,
                 "%s gets %,d for %s, and has paid %,d for that.",
                 notes.customer,
                 repaid,
@@ -528,7 +528,7 @@ final class MerchantInvariantChecker {
                         || notes.kept.isEmpty()
                         || notes.coupon.on(notes.wanted()) == 0
                         || shop.coupons.isUsedBy(notes.id),
-                SHOPS_FAULT,
+                MERCHANT_FAULT,
                 "%s has lost its coupon, although %s has given up too little for that.",
                 notes,
                 notes.customer);

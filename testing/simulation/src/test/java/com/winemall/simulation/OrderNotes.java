@@ -113,7 +113,7 @@ final class OrderNotes {
     /// Returns those of these announced bottles that have no fault.
     Bottles unwantedAmong(Bottles returnedBottles) {
         return returnedBottles.wines().stream()
-                .filter(it -> !reasons.get(it).isShopsFault())
+                .filter(it -> !reasons.get(it).isMerchantFault())
                 .map(it -> Bottles.of(it, returnedBottles.count(it)))
                 .reduce(Bottles.NONE, Bottles::plus);
     }

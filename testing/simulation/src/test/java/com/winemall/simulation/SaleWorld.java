@@ -676,7 +676,7 @@ final class SaleWorld {
                 !hasJustEnded
                         || !hadUnits
                         || current.cancellation() != null
-                        || item.unitsInOrders() >= quantity - current.shrinkage().lacking()
+                        || item.unitsInOrders() >= quantity - current.shrinkage().shortfall()
                         || !isRequestOpen,
                 "units left although they were requested");
         statuses.put(item.id(), current.status());

@@ -222,8 +222,8 @@ final class SimulatedItem implements SaleRecordRepository {
                 order.updatedAt(),
                 lineOf(order).quantity(),
                 lineOf(order).writtenOff(),
-                basis == null ? 0 : basis.shopsFault(),
-                basis == null ? 0 : basis.givenUp(),
+                basis == null ? 0 : basis.removedByShop(),
+                basis == null ? 0 : basis.refundedOnRequest(),
                 state(order) == AllocationOrder.State.ENDED ? 0 : unitsOf(order),
                 orders.isTouched(id) || ballot.changedByStaff.contains(order.customerId()));
     }

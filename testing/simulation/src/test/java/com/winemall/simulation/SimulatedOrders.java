@@ -221,7 +221,7 @@ final class SimulatedOrders implements SimulatedService {
             case ExtensionReply reply ->
                     change(reply.orderId(), it -> it.extension().applyReply(reply));
             // A World has only an allotment, without a sale that could shrink.
-            case AllotmentReply.AllotmentTaken _ -> Following.nothing();
+            case AllotmentReply.AllotmentSoldAtPos _ -> Following.nothing();
             case ShortageChanged report -> shortageChanged(report);
             default -> throw new Violation("order-service got " + message);
         };

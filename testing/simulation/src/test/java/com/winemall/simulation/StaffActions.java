@@ -490,7 +490,7 @@ final class StaffActions {
             long costBefore) {
         var notes = context.notes();
         var unwanted = reason == null ? notes.unwantedAmong(returnedBottles) : bottles;
-        if (reason == null ? context.order().status().isEnded() : reason.isShopsFault()) {
+        if (reason == null ? context.order().status().isEnded() : reason.isMerchantFault()) {
             unwanted = Bottles.NONE;
         }
         notes.takenOutByShop = notes.takenOutByShop.plus(bottles.minus(unwanted));

@@ -92,7 +92,7 @@ class UserAudit {
     }
 
     @Bean
-    Resync republishUser(RepublishUserHandler handler) {
+    Resync userResync(RepublishUserHandler handler) {
         return new Resync(
                 "user",
                 gap ->
@@ -103,12 +103,12 @@ class UserAudit {
     }
 
     @Bean
-    Resync deleteUserAgain(DeleteAccountHandler handler) {
+    Resync deletedUserResync(DeleteAccountHandler handler) {
         return new Resync("deleted-user", gap -> handler.reapplyDeletion(new CustomerId(gap.id())));
     }
 
     @Bean
-    Resync correctGrade(PaidOrderListener paidOrderListener, TransactionOperations transaction) {
+    Resync gradeResync(PaidOrderListener paidOrderListener, TransactionOperations transaction) {
         return new Resync(
                 "grade",
                 gap -> {

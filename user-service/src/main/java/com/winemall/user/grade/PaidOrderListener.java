@@ -101,7 +101,7 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
                             new Row(
                                     adjusted.orderId(),
                                     null,
-                                    Bottles.sum(adjusted.left(), AdjustedLine::bottles)));
+                                    Bottles.sum(adjusted.remaining(), AdjustedLine::bottles)));
             case OrderCancelRequested cancelled ->
                     Optional.of(new Row(cancelled.orderId(), null, Bottles.NONE));
             // Only a full refund counts here, because a partial refund of money removes no bottles.

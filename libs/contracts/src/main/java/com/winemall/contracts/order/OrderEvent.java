@@ -197,7 +197,7 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param units the sum over all lines, in which a case counts once
     /// @param total the order total in minor units
-    /// @param again true if staff have withdrawn an earlier payment of the order; otherwise absent
+    /// @param repeated true if staff have withdrawn an earlier payment of the order; otherwise absent
     record OrderPaid(
             OrderId orderId,
             long version,
@@ -206,7 +206,7 @@ public sealed interface OrderEvent extends Message {
             long total,
             Instant paidAt,
             Purchase purchase,
-            @Nullable Boolean again)
+            @Nullable Boolean repeated)
             implements OrderEvent {
 
         /// Creates the event about the first payment of an order.
@@ -264,7 +264,7 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param removed the cancelled or refunded units; empty if only units that were written off
     ///   are for sale again
-    /// @param left the remaining quantity of each wine
+    /// @param remaining the remaining quantity of each wine
     /// @param total the remaining total, in minor units
     /// @param repriced the price increase of the remaining items, in minor units, because they no
     ///   longer reach the coupon minimum or the free delivery threshold; absent if there is none
@@ -275,7 +275,7 @@ public sealed interface OrderEvent extends Message {
             long version,
             CustomerId customerId,
             List<PricedLine> removed,
-            List<AdjustedLine> left,
+            List<AdjustedLine> remaining,
             long total,
             Instant adjustedAt,
             @Nullable Long repriced,
@@ -283,7 +283,7 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {
         public OrderAdjusted {
             removed = List.copyOf(removed);
-            left = List.copyOf(left);
+            remaining = List.copyOf(remaining);
         }
     }
 

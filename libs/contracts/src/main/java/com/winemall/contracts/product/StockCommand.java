@@ -63,17 +63,17 @@ public sealed interface StockCommand extends ProductCommand {
     /// The order was adjusted: release the removed units. Has no effect on an order that has ended.
     ///
     /// @param orderVersion the order version after the adjustment
-    /// @param left the remaining quantity of each wine
+    /// @param remaining the remaining quantity of each wine
     record AdjustHold(
-            CommandId commandId, OrderId orderId, long orderVersion, List<AdjustedLine> left)
+            CommandId commandId, OrderId orderId, long orderVersion, List<AdjustedLine> remaining)
             implements StockCommand {
         public AdjustHold {
-            left = List.copyOf(left);
+            remaining = List.copyOf(remaining);
         }
 
         @Override
         public List<OrderLine> lines() {
-            return left.stream()
+            return remaining.stream()
                     .map(line -> new OrderLine(line.productId(), line.quantity()))
                     .toList();
         }

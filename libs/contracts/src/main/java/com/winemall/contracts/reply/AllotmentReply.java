@@ -48,13 +48,13 @@ public sealed interface AllotmentReply extends OrderReply {
     ///
     /// @param requested the quantity that the plan is to have from now on
     /// @param quantity the units that are still set aside
-    record EarmarkTaken(CommandId commandId, SaleId saleId, int requested, int quantity)
+    record EarmarkSoldAtPos(CommandId commandId, SaleId saleId, int requested, int quantity)
             implements AllotmentReply {}
 
     /// Units of the allotment have been sold at the POS.
     ///
     /// @param quantity all units that it has lost in this way so far
-    record AllotmentTaken(CommandId commandId, SaleId saleId, int quantity)
+    record AllotmentSoldAtPos(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
     /// There are fewer units in stock than the sale requested.

@@ -208,9 +208,9 @@ public class AdmissionService {
     private AdmissionAttempt attempt(
             ScriptReply reply, UUID person, Map<String, String> rejections) {
         return switch (reply.text(0)) {
-            case SOON -> new AdmissionAttempt.Retry(Duration.ofMillis(reply.number(1)), Wait.TURN);
+            case SOON -> new AdmissionAttempt.Retry(Duration.ofMillis(reply.number(1)), Wait.QUEUE);
             case IN_LOTTERY, DRAWN_SOON -> attemptWithLot(reply, rejections);
-            case UNWRITTEN -> new AdmissionAttempt.Retry(ATTEMPT_DELAY, Wait.TURN);
+            case UNWRITTEN -> new AdmissionAttempt.Retry(ATTEMPT_DELAY, Wait.QUEUE);
             case BEHIND -> new AdmissionAttempt.Retry(DRAW_DELAY, Wait.DRAW);
             case NOT_READY -> {
                 var absent = absentPools.get(reply.poolId(), this::resultForAbsentPool);
@@ -218,7 +218,7 @@ public class AdmissionService {
                     yield new AdmissionAttempt.Decided(absent.get());
                 }
                 dirtyPools.add(reply.poolId());
-                yield new AdmissionAttempt.Retry(DELAY_MAX, Wait.TURN);
+                yield new AdmissionAttempt.Retry(DELAY_MAX, Wait.QUEUE);
             }
             default -> new AdmissionAttempt.Decided(result(reply, person, rejections));
         };
@@ -230,7 +230,7 @@ public class AdmissionService {
             ScriptReply reply, Map<String, String> rejections) {
         var entry = (StreamEntry.OfLot) reply.entry(1);
         if (rejections.containsKey(entry.id())) {
-            return new AdmissionAttempt.Retry(DELAY_MAX, Wait.TURN);
+            return new AdmissionAttempt.Retry(DELAY_MAX, Wait.QUEUE);
         }
         return reply.text(0).equals(IN_LOTTERY)
                 ? new AdmissionAttempt.Decided(new AdmissionResult.InLottery(entry.lot()))

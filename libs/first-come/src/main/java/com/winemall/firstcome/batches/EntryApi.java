@@ -73,7 +73,7 @@ public interface EntryApi<C> {
                 case Decision.SoldOut(var problem) -> throw problem;
                 case Decision.Retry(var after, var waitsFor) -> {
                     LockSupport.parkNanos(after.toNanos());
-                    waited = waitsFor == AdmissionAttempt.Wait.TURN ? waited.plus(after) : waited;
+                    waited = waitsFor == AdmissionAttempt.Wait.QUEUE ? waited.plus(after) : waited;
                 }
             }
         }

@@ -354,7 +354,7 @@ public class EntryBatchHandler {
     ///
     /// @param retryAfterMillis the delay in milliseconds before the gateway retries the entry in
     ///   another batch
-    /// @param waitsFor the reason for the retry; see [AdmissionAttempt.Again]
+    /// @param waitsFor the reason for the retry; see [AdmissionAttempt.Retry]
     public record Reply(
             @Nullable Response response,
             @Nullable Long retryAfterMillis,

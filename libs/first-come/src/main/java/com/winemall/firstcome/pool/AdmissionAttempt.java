@@ -14,7 +14,7 @@ public sealed interface AdmissionAttempt {
     enum Wait {
         /// Its turn in the entry queue, or a write or a rebuild in progress. The arrival keeps its
         /// time.
-        TURN,
+        QUEUE,
         /// The opening, which is at most a second away. The person has a lot, and requests its
         /// result as a new arrival.
         OPENING,

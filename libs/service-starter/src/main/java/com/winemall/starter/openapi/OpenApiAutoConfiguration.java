@@ -202,7 +202,7 @@ public class OpenApiAutoConfiguration {
     /// A list that can also be downloaded as a file is described by its JSON alone. Generators
     /// would otherwise give it the type "a page or a string".
     @Bean
-    OpenApiCustomizer filesInWords() {
+    OpenApiCustomizer fileDescriptions() {
         return document ->
                 operations(document)
                         .flatMap(

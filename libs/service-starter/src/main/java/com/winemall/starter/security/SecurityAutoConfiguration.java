@@ -66,7 +66,7 @@ public class SecurityAutoConfiguration {
     }
 
     @Bean
-    SecurityFilterChain tokensOnly(
+    SecurityFilterChain bearerTokenFilterChain(
             HttpSecurity http,
             BearerTokenResolver tokens,
             ServiceKeys keys,
@@ -124,7 +124,7 @@ public class SecurityAutoConfiguration {
 
     /// An observation for each security filter took longer than the filters themselves.
     @Bean
-    SecurityObservationSettings noObservationPerFilter() {
+    SecurityObservationSettings securityObservationSettings() {
         return SecurityObservationSettings.noObservations();
     }
 

@@ -35,7 +35,7 @@ public class WebAutoConfiguration {
     /// the converters for YAML and CBOR: springdoc and webauthn4j bring their libraries, and Spring
     /// would then accept request bodies in these formats.
     @Bean
-    WebMvcConfigurer callersAndJsonOnly() {
+    WebMvcConfigurer callerAndJsonConfigurer() {
         return new WebMvcConfigurer() {
             @Override
             public void configureMessageConverters(HttpMessageConverters.ServerBuilder builder) {

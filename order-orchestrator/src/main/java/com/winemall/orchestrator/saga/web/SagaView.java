@@ -107,7 +107,7 @@ record SagaView(
         private SagaLine after(@Nullable OrderAdjusted adjusted) {
             return adjusted == null
                     ? this
-                    : adjusted.left().stream()
+                    : adjusted.remaining().stream()
                             .filter(it -> it.productId().equals(productId))
                             .findFirst()
                             .map(it -> new SagaLine(productId, quantity, title, it.quantity()))

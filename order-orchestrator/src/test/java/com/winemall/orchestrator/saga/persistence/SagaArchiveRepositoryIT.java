@@ -159,7 +159,7 @@ class SagaArchiveRepositoryIT {
         var cancelled = handle(mall.cancelRequest(order));
 
         assertThat(adjusted.messages()).singleElement().isInstanceOf(AdjustHold.class);
-        assertThat(adjustments.get(id).left()).isEqualTo(left);
+        assertThat(adjustments.get(id).remaining()).isEqualTo(left);
         assertThat(cancelled.messages()).singleElement().isInstanceOf(ReturnStock.class);
         assertThat(timeline(order))
                 .startsWith(before.toArray(JsonNode[]::new))

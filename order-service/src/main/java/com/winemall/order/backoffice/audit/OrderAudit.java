@@ -74,7 +74,7 @@ class OrderAudit {
     /// Checks that the timeout job keeps up with payment deadlines and with events that must be
     /// resent. Consumer lag can defer a resend.
     @Bean
-    Invariant noOrderIsOverdue() {
+    Invariant dueOrderIsHandled() {
         return new Invariant(
                 AuditRule.DUE_ORDER_IS_HANDLED,
                 """
@@ -91,7 +91,7 @@ class OrderAudit {
     /// order has the rate of its box, and is checked with that. This checks the rates that have a
     /// highest price.
     @Bean
-    Invariant ordersKeepTheirDeliveryCost() {
+    Invariant deliveryCostIsKept() {
         return new Invariant(
                 AuditRule.DELIVERY_COST_IS_KEPT,
                 """
@@ -108,7 +108,7 @@ class OrderAudit {
 
     /// Order, payment and adjustments change in one transaction, so this needs no grace period.
     @Bean
-    Invariant paymentsMatchTheirTotals() {
+    Invariant paymentMatchesTotal() {
         return new Invariant(
                 AuditRule.PAYMENT_MATCHES_TOTAL,
                 """
@@ -134,7 +134,7 @@ class OrderAudit {
     /// No ledger can confirm an offline payment, so it is compared with the entries of staff. Any
     /// difference must be the order's balance, which staff see as a task.
     @Bean
-    Invariant recordedMoneyIsAccountedFor() {
+    Invariant recordedMoneyMatchesPayment() {
         return new Invariant(
                 AuditRule.RECORDED_MONEY_MATCHES_PAYMENT,
                 """
@@ -161,7 +161,7 @@ class OrderAudit {
 
     /// A withdrawal that is open although its bottles were refunded would refund other bottles.
     @Bean
-    Invariant announcedBottlesAreNotRefundedYet() {
+    Invariant withdrawalWithinOrder() {
         return new Invariant(
                 AuditRule.WITHDRAWAL_WITHIN_ORDER,
                 """
@@ -185,7 +185,7 @@ class OrderAudit {
     /// The orders of a box may share its delivery. This rule bounds their sum by the dearest price
     /// of the rate, and [BalanceFactProvider] has the exact amounts.
     @Bean
-    Invariant aBoxPaysOneDelivery() {
+    Invariant boxPaysOneDelivery() {
         return new Invariant(
                 AuditRule.BOX_PAYS_ONE_DELIVERY,
                 """
@@ -205,7 +205,7 @@ class OrderAudit {
     /// The saga ends an order in any status. That order can have left if this database had lost its
     /// cancellation.
     @Bean
-    Invariant noEndedOrderHasLeft() {
+    Invariant endedOrderHasNotLeft() {
         return new Invariant(
                 AuditRule.ENDED_ORDER_HAS_NOT_LEFT,
                 """
@@ -220,7 +220,7 @@ class OrderAudit {
     }
 
     @Bean
-    Invariant adjustmentsAreSettled() {
+    Invariant adjustmentIsSettled() {
         return new Invariant(
                 AuditRule.ADJUSTMENT_IS_SETTLED,
 """

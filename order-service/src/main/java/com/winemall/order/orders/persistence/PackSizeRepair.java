@@ -12,7 +12,7 @@ class PackSizeRepair {
 
     /// The one missing item is `PACK_SIZE` and the number of bottles.
     @Bean
-    Resync correctPackSize(
+    Resync packSizeResync(
             JdbcPackSizeRepository packSizeRepository, TransactionOperations transaction) {
         return new Resync(
                 "pack-size",

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 class PaymentInvariants {
 
     @Bean
-    Invariant paidOrdersHaveTheirMoney() {
+    Invariant paidOrderIsCaptured() {
         return new Invariant(
                 AuditRule.PAID_ORDER_IS_CAPTURED,
                 """
@@ -27,7 +27,7 @@ class PaymentInvariants {
     }
 
     @Bean
-    Invariant moneyHasAnOrderThatKeepsIt() {
+    Invariant paymentMatchesStatus() {
         return new Invariant(
                 AuditRule.PAYMENT_MATCHES_STATUS,
                 """
@@ -49,7 +49,7 @@ class PaymentInvariants {
     }
 
     @Bean
-    Invariant payingOrdersHaveAPaymentInFlight() {
+    Invariant payingOrderHasPayment() {
         return new Invariant(
                 AuditRule.PAYING_ORDER_HAS_PAYMENT,
                 """

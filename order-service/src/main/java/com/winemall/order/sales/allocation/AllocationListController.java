@@ -37,7 +37,7 @@ class AllocationListController {
 
     private static final String CSV = "text/csv";
     private static final List<String> COLUMNS_OF_A_WINE =
-            List.of("quantity", "taken", "declined", "requested", "granted", "given", "paid");
+            List.of("quantity", "taken", "declined", "requested", "granted", "grantedManually", "paid");
 
     private final SaleRepository sales;
     private final SaleFinder saleFinder;
@@ -140,7 +140,7 @@ class AllocationListController {
                     it.declined(),
                     it.requested(),
                     it.granted(),
-                    it.given(),
+                    it.grantedManually(),
                     it.paid());
         }
         return cells;

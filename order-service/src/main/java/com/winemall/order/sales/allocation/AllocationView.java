@@ -131,7 +131,7 @@ record AllocationView(
     /// @param taken the units ordered from shares
     /// @param requested the additional units requested
     /// @param granted the requested units that were granted
-    /// @param given the units granted manually by staff
+    /// @param grantedManually the units granted manually by staff
     /// @param paid the units paid for
     /// @param free the units that staff can still grant; after the allocation ends, the units not
     ///   in any order
@@ -141,7 +141,7 @@ record AllocationView(
             int taken,
             int requested,
             int granted,
-            int given,
+            int grantedManually,
             int paid,
             int free) {
 
@@ -153,7 +153,7 @@ record AllocationView(
                     balances.units(it -> it.isLive() && it.action() == Action.TAKEN),
                     shares.stream().mapToInt(Share::requested).sum(),
                     balances.units(it -> it.isLive() && it.action() == Action.GRANTED),
-                    balances.units(it -> it.isLive() && it.action() == Action.GIVEN),
+                    balances.units(it -> it.isLive() && it.action() == Action.GRANTED_MANUALLY),
                     balances.units(it -> it.state() == AllocationOrder.State.PAID),
                     balances.free(allocation));
         }

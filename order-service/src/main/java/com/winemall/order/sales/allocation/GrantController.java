@@ -103,7 +103,7 @@ class GrantController {
     @ApiResponse(
             responseCode = "201",
             content = @Content(schema = @Schema(implementation = ShareOrder.class)))
-    ResponseEntity<?> give(
+    ResponseEntity<?> grantManually(
             Caller caller,
             HttpServletRequest request,
             @PathVariable UUID id,

@@ -14,7 +14,7 @@ class OfferRepair {
 
     /// Each missing item is `ALLOCATION_OFFERED` and the id of a customer.
     @Bean
-    Resync sendOffersAgain(SaleChangeService saleChanges) {
+    Resync offerResync(SaleChangeService saleChanges) {
         return new Resync(
                 "offers",
                 gap -> {

@@ -14,7 +14,7 @@ import java.util.List;
 /// @param declined whether the customer declined the offer
 /// @param requested the additional units requested
 /// @param granted the requested units that were granted
-/// @param given the units granted manually by staff
+/// @param grantedManually the units granted manually by staff
 /// @param orders the customer's orders from the allocation
 record ShareView(
         int quantity,
@@ -22,7 +22,7 @@ record ShareView(
         boolean declined,
         int requested,
         int granted,
-        int given,
+        int grantedManually,
         List<ShareOrder> orders) {
 
     static ShareView of(CustomerId customer, AllocationBalances balances) {
@@ -37,7 +37,7 @@ record ShareView(
                 share.declined(),
                 share.requested(),
                 balances.ordered(customer, Action.GRANTED),
-                balances.ordered(customer, Action.GIVEN),
+                balances.ordered(customer, Action.GRANTED_MANUALLY),
                 balances.drawsOf(customer).stream()
                         .filter(it -> it.isLive() && it.quantity() > 0)
                         .map(ShareOrder::of)

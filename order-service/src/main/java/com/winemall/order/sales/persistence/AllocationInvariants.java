@@ -22,13 +22,13 @@ class AllocationInvariants {
             """;
 
     @Bean
-    Invariant allocationsPromiseNoMoreThanTheyHave() {
+    Invariant allocationWithinQuantity() {
         return new Invariant(
                 AuditRule.ALLOCATION_WITHIN_QUANTITY,
                 DRAWN
                         + """
                         select id, id || ' has ' || quantity || ', its list ' || listed
-                               || ', granted manually ' || given || ', its orders ' || ordered
+                               || ', granted manually ' || granted_manually || ', its orders ' || ordered
                         from sale as allocation
                         cross join lateral (
                             select coalesce(sum(quantity), 0) as listed
@@ -36,19 +36,19 @@ class AllocationInvariants {
                             where allocation_id = allocation.id) as list
                         cross join lateral (
                             select coalesce(sum(quantity), 0) as ordered,
-                                   coalesce(sum(quantity) filter (where action = 'GIVEN'), 0)
-                                       as given
+                                   coalesce(sum(quantity) filter (where action = 'GRANTED_MANUALLY'), 0)
+                                       as granted_manually
                             from drawn
                             where allocation_id = allocation.id) as orders
                         where (:all or id = any(:ids::uuid[]))
                           and (ordered > quantity
                                or status in ('SCHEDULED', 'ALLOTTING') and listed > quantity
-                               or status = 'OPEN' and listed + given > quantity)
+                               or status = 'OPEN' and listed + granted_manually > quantity)
                         """);
     }
 
     @Bean
-    Invariant noCustomerHasMoreThanShareAndRequest() {
+    Invariant allocationWithinShares() {
         return new Invariant(
                 AuditRule.ALLOCATION_WITHIN_SHARES,
                 DRAWN
@@ -58,7 +58,7 @@ class AllocationInvariants {
                                || sum(drawn.quantity)
                         from drawn
                         left join allocation_share share using (allocation_id, customer_id)
-                        where action <> 'GIVEN'
+                        where action <> 'GRANTED_MANUALLY'
                         group by allocation_id, customer_id, action, share.quantity, share.requested
                         having sum(drawn.quantity)
                                > coalesce(case action when 'TAKEN' then share.quantity
@@ -67,7 +67,7 @@ class AllocationInvariants {
     }
 
     @Bean
-    Invariant theLogOfAnAllocationIsComplete() {
+    Invariant allocationLogIsComplete() {
         return new Invariant(
                 AuditRule.ALLOCATION_LOG_IS_COMPLETE,
                 """

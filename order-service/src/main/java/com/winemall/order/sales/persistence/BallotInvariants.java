@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Configuration;
 class BallotInvariants {
 
     @Bean
-    Invariant ballotsGrantNoMoreThanTheyMay() {
+    Invariant ballotWithinLimits() {
         return new Invariant(
                 AuditRule.BALLOT_WITHIN_LIMITS,
                 """
@@ -37,7 +37,7 @@ class BallotInvariants {
     }
 
     @Bean
-    Invariant ordersOfBallotsWereWon() {
+    Invariant ballotOrderHasLot() {
         return new Invariant(
                 AuditRule.BALLOT_ORDER_HAS_LOT,
                 """
@@ -97,7 +97,7 @@ class BallotInvariants {
     }
 
     @Bean
-    Invariant noBallotIsOverdue() {
+    Invariant dueBallotIsHandled() {
         return new Invariant(
                 AuditRule.DUE_BALLOT_IS_HANDLED,
                 """

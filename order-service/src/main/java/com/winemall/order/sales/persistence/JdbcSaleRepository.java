@@ -127,7 +127,7 @@ class JdbcSaleRepository implements SaleRepository {
                             column("returned", "integer", it -> it.shrinkage().returned()),
                             column("written_off", "integer", it -> it.shrinkage().writtenOff()),
                             column("pos_taken", "integer", it -> it.shrinkage().taken()),
-                            column("pos_lacking", "integer", it -> it.shrinkage().lacking()),
+                            column("pos_shortfall", "integer", it -> it.shrinkage().shortfall()),
                             column("write_off_reason", "text", it -> it.shrinkage().reason()),
                             column(
                                     "written_off_at",
@@ -464,7 +464,7 @@ class JdbcSaleRepository implements SaleRepository {
                         instantOrNull(row, "written_off_at"),
                         row.getBoolean("shrinkage_confirmed"),
                         row.getInt("pos_taken"),
-                        row.getInt("pos_lacking")),
+                        row.getInt("pos_shortfall")),
                 new Sale.Offers(
                         instantOrNull(row, "offered_at"),
                         row.getBoolean("reminded"),

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 class SaleInvariants {
 
     @Bean
-    Invariant salesAdmitNoMoreThanTheyHave() {
+    Invariant admissionsAreCounted() {
         return new Invariant(
                 AuditRule.ADMISSIONS_ARE_COUNTED,
                 """
@@ -30,7 +30,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant poolsHaveTheUnitsOfTheirSales() {
+    Invariant releaseMatchesPool() {
         return new Invariant(
                 AuditRule.RELEASE_MATCHES_POOL,
                 """
@@ -42,7 +42,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant cancellationsComplete() {
+    Invariant cancelledSaleHasNoOrder() {
         return new Invariant(
                 AuditRule.CANCELLED_SALE_HAS_NO_ORDER,
                 """
@@ -62,7 +62,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant noSaleIsOverdue() {
+    Invariant dueSaleIsHandled() {
         return new Invariant(
                 AuditRule.DUE_SALE_IS_HANDLED,
                 """
@@ -75,7 +75,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant noCustomerHasMoreOfASaleThanAllowed() {
+    Invariant entriesWithinLimit() {
         return new Invariant(
                 AuditRule.ENTRIES_WITHIN_LIMIT,
                 """
@@ -93,7 +93,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant entriesAreOrders() {
+    Invariant admissionMatchesOrder() {
         return new Invariant(
                 AuditRule.ADMISSION_MATCHES_ORDER,
                 """

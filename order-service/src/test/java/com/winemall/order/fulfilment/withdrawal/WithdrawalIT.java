@@ -61,7 +61,7 @@ class WithdrawalIT {
         assertThat(cellar.post(receipt, RESTOCK).text("status")).isEqualTo("REFUNDED");
         assertThat(cellar.post(receipt, RESTOCK).text("status")).isEqualTo("REFUNDED");
         assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(19_750);
-        assertThat(shop.saga.await(order, OrderAdjusted.class).left().getLast().writtenOff())
+        assertThat(shop.saga.await(order, OrderAdjusted.class).remaining().getLast().writtenOff())
                 .isZero();
 
         // A bottle of the other wine was corked.
@@ -93,7 +93,7 @@ class WithdrawalIT {
         assertThat(awaited()).doesNotContain(withdrawal);
         var restocked = shop.saga.await(2, order, OrderAdjusted.class).getLast();
         shop.saga.settleStock(restocked);
-        assertThat(restocked.left().getFirst()).isEqualTo(new AdjustedLine(ALMAVIVA, 1, 0));
+        assertThat(restocked.remaining().getFirst()).isEqualTo(new AdjustedLine(ALMAVIVA, 1, 0));
         shop.awaitRefunds(order, "REFUNDED");
         assertThat(provider.booksOf(order).returned()).isEqualTo(29_625);
         assertThat(shop.brokenChecks()).isEmpty();

@@ -52,7 +52,7 @@ class CancelLinesIT {
         assertThat(adjusted.number("discount")).isEqualTo(750);
         assertThat(adjusted.number("total")).isEqualTo(59_250);
         var event = shop.saga.await(order, OrderAdjusted.class);
-        assertThat(event.left())
+        assertThat(event.remaining())
                 .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 0));
         assertThat(event.total()).isEqualTo(59_250);
         assertThat(cancel(order, BAROLO, 1).number("total")).isEqualTo(59_250);

@@ -46,7 +46,7 @@ class RefundIT {
         assertThat(refund.text("id")).isNotEmpty();
         assertThat(refund.number("amount")).isEqualTo(19_750);
         assertThat(refund.text("status")).isEqualTo("PENDING");
-        assertThat(shop.saga.await(order, OrderAdjusted.class).left())
+        assertThat(shop.saga.await(order, OrderAdjusted.class).remaining())
                 .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 1));
         var event = shop.saga.await(order, OrderRefunded.class);
         assertThat(event.amount()).isEqualTo(19_750);

@@ -75,7 +75,7 @@ public final class AllocationDemo extends Demo {
         var totals = allocation().get("totals");
         check("bottles ordered", 220, totals.get("taken").asLong());
         check("bottles granted to requests", 75, totals.get("granted").asLong());
-        check("bottles granted manually", MANUAL_GRANT, totals.get("given").asLong());
+        check("bottles granted manually", MANUAL_GRANT, totals.get("grantedManually").asLong());
         check("bottles paid", BOTTLES, totals.get("paid").asLong());
         checkStock(wine, 0);
         return finish();

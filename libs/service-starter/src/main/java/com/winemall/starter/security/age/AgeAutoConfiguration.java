@@ -16,7 +16,7 @@ public class AgeAutoConfiguration {
     }
 
     @Bean
-    WebMvcConfigurer checkOfAge(AgeCheck age) {
+    WebMvcConfigurer ageCheckConfigurer(AgeCheck age) {
         return new WebMvcConfigurer() {
             @Override
             public void addInterceptors(InterceptorRegistry registry) {

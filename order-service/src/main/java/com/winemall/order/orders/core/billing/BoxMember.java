@@ -77,7 +77,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
 
     private List<UnitTotals> alternativesOf(LineItem item) {
         var facts = basis.lineOf(item.productId());
-        return IntStream.rangeClosed(0, facts.givenUp())
+        return IntStream.rangeClosed(0, facts.refundedOnRequest())
                 .mapToObj(units -> UnitTotals.of(item, facts, facts.kept() + units))
                 .toList();
     }

@@ -25,7 +25,7 @@ public record UnitTotals(long counted, int bottles, long price, long priceWithou
     static UnitTotals of(LineItem item, BillingBasis.Line facts, int units) {
         var line = item.withUnits(units);
         return new UnitTotals(
-                item.withUnits(units + facts.shopsFault()).amount(),
+                item.withUnits(units + facts.removedByShop()).amount(),
                 line.bottles().count(),
                 Math.max(0, line.amount() - facts.goodwill() - facts.couponShareOf(units)),
                 Math.max(0, line.amount() - facts.goodwill()));

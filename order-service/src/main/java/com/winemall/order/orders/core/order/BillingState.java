@@ -49,7 +49,7 @@ public final class BillingState {
                         it ->
                                 order.bill()
                                         .lineOf(it.productId())
-                                        .withUnits(it.shopsFault())
+                                        .withUnits(it.removedByShop())
                                         .bottles());
         return Math.clamp(
                 (long) order.minimumBottles() - takenOut.count(), 0, order.bottles().count());

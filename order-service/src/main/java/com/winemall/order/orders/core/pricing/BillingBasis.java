@@ -135,18 +135,18 @@ public record BillingBasis(
     /// What has become of the units of one wine.
     ///
     /// @param couponShare the coupon discount on all ordered units, in minor units
-    /// @param shopsFault the units that have left the order through no choice of the customer
+    /// @param removedByShop the units that have left the order through no choice of the customer
     /// @param refunded the units that have left the order since the payment
-    /// @param givenUp the refunded units that were removed by the customer's choice
+    /// @param refundedOnRequest the refunded units that were removed by the customer's choice
     /// @param goodwill what staff have refunded as amounts for this wine
     public record Line(
             ProductId productId,
             int ordered,
             long couponShare,
             int kept,
-            int shopsFault,
+            int removedByShop,
             int refunded,
-            int givenUp,
+            int refundedOnRequest,
             long goodwill) {
 
         private static Line of(LineItem item) {
@@ -183,9 +183,9 @@ public record BillingBasis(
                     ordered,
                     couponShare,
                     kept - units,
-                    shopsFault + units - byCustomer,
+                    removedByShop + units - byCustomer,
                     refunded + (isPaid ? units : 0),
-                    givenUp + (isPaid ? byCustomer : 0),
+                    refundedOnRequest + (isPaid ? byCustomer : 0),
                     goodwill);
         }
 
@@ -195,9 +195,9 @@ public record BillingBasis(
                     ordered,
                     couponShare,
                     kept,
-                    shopsFault,
+                    removedByShop,
                     refunded,
-                    givenUp,
+                    refundedOnRequest,
                     goodwill + amount);
         }
     }

@@ -178,7 +178,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         var requestedUnits = withdrawals().requestedUnits();
         // Bottles that are still in the shop can only be cancelled, which is the customer's choice.
         var byCustomer =
-                reason.isShopsFault() && order.status().isDispatched()
+                reason.isMerchantFault() && order.status().isDispatched()
                         ? List.<OrderLine>of()
                         : lines;
         return LineSplit.of(order.lines(), lines)
@@ -233,14 +233,14 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         var units = split.removedUnits();
         var byCustomer = returnedByChoice(withdrawn);
         if (reason != null) {
-            byCustomer = reason.isShopsFault() ? List.of() : units;
+            byCustomer = reason.isMerchantFault() ? List.of() : units;
         }
         return BillChange.without(billing().box(), order.id(), units, byCustomer);
     }
 
     private static List<OrderLine> returnedByChoice(List<Withdrawal> withdrawn) {
         return withdrawn.stream()
-                .filter(it -> !it.reason().isShopsFault())
+                .filter(it -> !it.reason().isMerchantFault())
                 .map(Withdrawal::units)
                 .toList();
     }

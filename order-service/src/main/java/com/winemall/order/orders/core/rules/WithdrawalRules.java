@@ -91,7 +91,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
             return new Outcome.NotPossible("The order has not left the shop");
         }
         if (withdrawal.refundedInAdvance()
-                && reason.isShopsFault() != withdrawal.reason().isShopsFault()) {
+                && reason.isMerchantFault() != withdrawal.reason().isMerchantFault()) {
             return new Outcome.NotPossible(
                     "These bottles were refunded in advance, so whose fault it was cannot be changed");
         }

@@ -43,7 +43,7 @@ public record AllocationLogEntry(
         /// An order for an allocation request.
         GRANTED,
         /// An order that staff placed for a customer.
-        GIVEN,
+        GRANTED_MANUALLY,
         RETURNED
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An order that draws from an allocation: its entry in the log, and what has become of it.
 ///
-/// @param action the log action: TAKEN, GRANTED or GIVEN
+/// @param action the log action: TAKEN, GRANTED or GRANTED_MANUALLY
 /// @param ordered the units with which the order was placed
 /// @param quantity the ordered units without those that the order has released, once these are back
 ///   in the allotment; in the state WRITTEN_OFF, only those that are lost

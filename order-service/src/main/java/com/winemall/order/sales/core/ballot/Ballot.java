@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param list the entry list; null until published
 /// @param beacon the beacon value; null until the round arrives, or if the ballot uses no beacon
 /// @param resultHash the hash of the result's last line; null until published
-/// @param unwanted the free unit count, per item, that was too small for every waiting lot
+/// @param unallocatable the free unit count, per item, that was too small for every waiting lot
 public record Ballot(
         Step step,
         @Nullable Instant dueAt,
@@ -21,7 +21,7 @@ public record Ballot(
         @Nullable ClosedList list,
         Beacon.@Nullable Value beacon,
         @Nullable String resultHash,
-        List<Integer> unwanted) {
+        List<Integer> unallocatable) {
 
     public static final Ballot NEW =
             new Ballot(

@@ -3,9 +3,9 @@ package com.winemall.order.sales.core.ballot;
 /// What the file of a ballot's outcomes has said about a lot so far.
 ///
 /// @param held the units that the lot has now
-/// @param writtenOff the units written off; defined in [WonOrder], as are `shopsFault` and
-///   `givenUp`
-public record LotOutcome(Stage stage, int held, int writtenOff, int shopsFault, int givenUp) {
+/// @param writtenOff the units written off; defined in [WonOrder], as are `removedByShop` and
+///   `refundedOnRequest`
+public record LotOutcome(Stage stage, int held, int writtenOff, int removedByShop, int refundedOnRequest) {
 
     /// Returns the outcome of a lot that the file has not named yet.
     public static LotOutcome asDrawn(BallotLot lot) {

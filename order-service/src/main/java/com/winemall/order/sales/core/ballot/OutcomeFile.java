@@ -15,7 +15,7 @@ public record OutcomeFile(int lines, String lastHash, List<Wine> wines) {
     public record Wine(int units, int writtenOff, int soldAtPos, boolean closed) {
 
         public static Wine of(Shrinkage lost, int units, boolean closed) {
-            return new Wine(units, lost.writtenOff(), lost.taken() + lost.lacking(), closed);
+            return new Wine(units, lost.writtenOff(), lost.taken() + lost.shortfall(), closed);
         }
 
         public Wine without(int shelved) {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param reason the cancellation reason; null until the order ends
 /// @param quantity the line quantity, which an ended order retains
 /// @param writtenOff the units removed from the order and not restocked
-/// @param shopsFault the units removed through no choice of the customer
-/// @param givenUp the units refunded at the customer's request
+/// @param removedByShop the units removed through no choice of the customer
+/// @param refundedOnRequest the units refunded at the customer's request
 /// @param unitsKept the units that product-service has not released from the order
 /// @param isTouched whether the order expired after staff or an API key had touched it, its money
 ///   or its customer's account (ADR 123)
@@ -22,8 +22,8 @@ public record WonOrder(
         Instant updatedAt,
         int quantity,
         int writtenOff,
-        int shopsFault,
-        int givenUp,
+        int removedByShop,
+        int refundedOnRequest,
         int unitsKept,
         boolean isTouched) {
 

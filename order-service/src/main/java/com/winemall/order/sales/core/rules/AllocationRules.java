@@ -145,7 +145,7 @@ public final class AllocationRules implements AdmissionRules {
         if (balances().shareOf(customer) == null) {
             list.put(Share.of(customer, balances().shares().size(), 0));
         }
-        var draw = list.draw(sale.current(), Action.GIVEN, customer, quantity, staff);
+        var draw = list.draw(sale.current(), Action.GRANTED_MANUALLY, customer, quantity, staff);
         sale.closing().reconsiderKeptUnits();
         return new AllocationOrderResult.Placed(draw);
     }

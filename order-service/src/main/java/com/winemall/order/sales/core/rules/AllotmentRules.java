@@ -12,8 +12,8 @@ import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
-import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.order.sales.core.sale.SaleStatus;
@@ -83,8 +83,8 @@ public record AllotmentRules(LockedSale sale) {
             case StockAllotted allotted when sale.status == SaleStatus.ALLOTTING ->
                     allotted(allotted);
             case StockAllotted allotted -> grown(allotted.quantity() - sale.shrinkage.units());
-            case EarmarkTaken taken -> new PosSaleRules(sale).apply(taken);
-            case AllotmentTaken taken -> new PosSaleRules(sale).apply(taken);
+            case EarmarkSoldAtPos taken -> new PosSaleRules(sale).apply(taken);
+            case AllotmentSoldAtPos taken -> new PosSaleRules(sale).apply(taken);
             case AllotmentReduced _ -> sale.shrinkage = sale.shrinkage.asConfirmed();
             case AllotmentRejected rejected ->
                     rejected(rejected.available() - sale.shrinkage.units());
@@ -101,8 +101,8 @@ public record AllotmentRules(LockedSale sale) {
         if (reply instanceof AllotmentReduced reduced) {
             return !sale.shrinkage.confirmed() && reduced.quantity() >= sale.shrinkage.reduction();
         }
-        if (reply instanceof AllotmentTaken taken) {
-            return taken.quantity() > sale.shrinkage.taken() + sale.shrinkage.lacking();
+        if (reply instanceof AllotmentSoldAtPos taken) {
+            return taken.quantity() > sale.shrinkage.taken() + sale.shrinkage.shortfall();
         }
         return switch (sale.status) {
             case SCHEDULED -> isReplyTo(reply, earmarkStock());

@@ -89,7 +89,7 @@ final class BallotFile {
                         + value("writtenOff", item.shrinkage.writtenOff())
                         + value(
                                 "soldAtCounter",
-                                item.shrinkage.taken() + item.shrinkage.lacking()));
+                                item.shrinkage.taken() + item.shrinkage.shortfall()));
     }
 
     void addWin(ProductId wine, BallotLot lot) {

@@ -24,7 +24,7 @@ final class BallotOrderAllocator {
     private final LockedOffer offer;
     private final BallotRecordRepository records;
     private final int pageSize;
-    private final List<Integer> unwanted;
+    private final List<Integer> unallocatable;
 
     /// Empty until the result is published. No units are handed out before that.
     private final Optional<BallotOutcomePublisher> outcomes;
@@ -32,22 +32,22 @@ final class BallotOrderAllocator {
     BallotOrderAllocator(
             LockedOffer offer,
             int pageSize,
-            List<Integer> unwanted,
+            List<Integer> unallocatable,
             Optional<BallotOutcomePublisher> outcomes) {
         this.outcomes = outcomes;
         this.offer = offer;
         this.pageSize = pageSize;
-        this.unwanted = new ArrayList<>(unwanted);
+        this.unallocatable = new ArrayList<>(unallocatable);
         records = offer.first().records.ballot();
-        while (this.unwanted.size() < offer.items().size()) {
-            this.unwanted.add(0);
+        while (this.unallocatable.size() < offer.items().size()) {
+            this.unallocatable.add(0);
         }
     }
 
     /// Returns the units that the orders of a wine can have in all.
     static int unitsOf(LockedSale item) {
         return item.status == SaleStatus.OPEN
-                ? Math.max(0, item.plan.quantity() - item.shrinkage.lacking())
+                ? Math.max(0, item.plan.quantity() - item.shrinkage.shortfall())
                 : 0;
     }
 
@@ -62,13 +62,13 @@ final class BallotOrderAllocator {
             int free = freeUnits(item);
             if (free < 0) {
                 revoke(item, -free);
-                unwanted.set(i, 0);
+                unallocatable.set(i, 0);
                 hasChanged = true;
-            } else if (free > unwanted.get(i) && !item.isOver()) {
+            } else if (free > unallocatable.get(i) && !item.isOver()) {
                 if (grant(item, free)) {
                     hasChanged = true;
                 } else {
-                    unwanted.set(i, free);
+                    unallocatable.set(i, free);
                 }
             }
         }
@@ -181,7 +181,7 @@ final class BallotOrderAllocator {
 
     /// Returns for each wine a number of free units that no waiting lot takes. It is stored, so
     /// that the ballot need not search all its lots at each step.
-    List<Integer> unwanted() {
-        return List.copyOf(unwanted);
+    List<Integer> unallocatable() {
+        return List.copyOf(unallocatable);
     }
 }

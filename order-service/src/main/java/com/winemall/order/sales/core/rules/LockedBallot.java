@@ -67,7 +67,7 @@ public final class LockedBallot {
         beacon = stored.beacon();
         resultHash = stored.resultHash();
         outcomes = BallotOutcomePublisher.caughtUp(offer, resultHash);
-        orders = new BallotOrderAllocator(offer, sizes.orders(), stored.unwanted(), outcomes);
+        orders = new BallotOrderAllocator(offer, sizes.orders(), stored.unallocatable(), outcomes);
     }
 
     /// Stores the verified round. Only a published list can get it.
@@ -345,7 +345,7 @@ public final class LockedBallot {
     }
 
     private Ballot store() {
-        var progress = new Ballot(step, dueAt, cursor, list, beacon, resultHash, orders.unwanted());
+        var progress = new Ballot(step, dueAt, cursor, list, beacon, resultHash, orders.unallocatable());
         records.store(progress);
         outcomes.ifPresent(BallotOutcomePublisher::store);
         return progress;

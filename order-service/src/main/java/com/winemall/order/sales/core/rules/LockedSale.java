@@ -190,7 +190,7 @@ public final class LockedSale {
         }
         new PosSaleRules(this).reducePlan();
         var next = admission.runDueSteps();
-        if (shrinkage.lacking() > 0) {
+        if (shrinkage.shortfall() > 0) {
             next = earlier(next, now.plus(SaleTimes.RETURN_INTERVAL));
         }
         if (!shrinkage.confirmed()) {

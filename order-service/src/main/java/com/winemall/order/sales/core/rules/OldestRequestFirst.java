@@ -22,7 +22,7 @@ record OldestRequestFirst(LockedSale sale) implements GrantPolicy {
             return true;
         }
         var unitsLeft = sale.records.unitsLeft();
-        int free = unitsLeft.free() - sale.shrinkage.lacking();
+        int free = unitsLeft.free() - sale.shrinkage.shortfall();
         var open = sale.records.lockNextRequests(Math.max(1, free));
         if (open.isEmpty() || free <= 0) {
             return !open.isEmpty() && unitsLeft.mayGrow();

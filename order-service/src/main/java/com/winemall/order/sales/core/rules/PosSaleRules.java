@@ -1,13 +1,13 @@
 package com.winemall.order.sales.core.rules;
 
-import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
-import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 
 /// Makes a sale follow what the POS has sold of its units (ADR 88).
 record PosSaleRules(LockedSale sale) {
 
     /// A planned sale becomes smaller. If its list does not allow that, it waits for new units.
-    void apply(EarmarkTaken reply) {
+    void apply(EarmarkSoldAtPos reply) {
         var next = sale.plan.withQuantity(Math.min(sale.plan.quantity(), reply.requested()));
         if (sale.admission.checkChangeTo(next).isEmpty()) {
             sale.plan = next;
@@ -22,7 +22,7 @@ record PosSaleRules(LockedSale sale) {
     }
 
     /// A sale that does not know of its allotment yet follows when it opens.
-    void apply(AllotmentTaken reply) {
+    void apply(AllotmentSoldAtPos reply) {
         sale.shrinkage = sale.shrinkage.soldAtPos(reply.quantity());
         switch (sale.status) {
             case OPEN -> sale.advanceWhileOpen();
@@ -32,9 +32,9 @@ record PosSaleRules(LockedSale sale) {
         }
     }
 
-    /// Takes as many of the lacking units out of the plan as is possible now.
+    /// Takes as much of the shortfall out of the plan as is possible now.
     void reducePlan() {
-        int missing = Math.min(sale.shrinkage.lacking(), sale.plan.quantity());
+        int missing = Math.min(sale.shrinkage.shortfall(), sale.plan.quantity());
         int units = missing == 0 ? 0 : sale.admission.lose(missing);
         if (units > 0) {
             sale.plan = sale.plan.withQuantity(sale.plan.quantity() - units);

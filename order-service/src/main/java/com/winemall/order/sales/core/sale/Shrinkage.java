@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param writtenOffAt when these were written off; null if that is not known
 /// @param confirmed whether product-service has taken all these units out of the allotment
 /// @param taken the units sold at the point of sale (ADR 88)
-/// @param lacking the further units sold at the point of sale that the plan's quantity still
+/// @param shortfall the further units sold at the point of sale that the plan's quantity still
 ///   includes
 public record Shrinkage(
         int returned,
@@ -21,7 +21,7 @@ public record Shrinkage(
         @Nullable Instant writtenOffAt,
         boolean confirmed,
         int taken,
-        int lacking) {
+        int shortfall) {
 
     static final Shrinkage NONE = new Shrinkage(0, 0, null, null, true, 0, 0);
 
@@ -36,16 +36,16 @@ public record Shrinkage(
 
     public Shrinkage returning(int more) {
         return new Shrinkage(
-                returned + more, writtenOff, reason, writtenOffAt, false, taken, lacking);
+                returned + more, writtenOff, reason, writtenOffAt, false, taken, shortfall);
     }
 
     public Shrinkage writingOff(int more, String writeOffReason, Instant now) {
         return new Shrinkage(
-                returned, writtenOff + more, writeOffReason, now, false, taken, lacking);
+                returned, writtenOff + more, writeOffReason, now, false, taken, shortfall);
     }
 
     public Shrinkage asConfirmed() {
-        return new Shrinkage(returned, writtenOff, reason, writtenOffAt, true, taken, lacking);
+        return new Shrinkage(returned, writtenOff, reason, writtenOffAt, true, taken, shortfall);
     }
 
     public Shrinkage soldAtPos(int total) {
@@ -61,6 +61,6 @@ public record Shrinkage(
                 writtenOffAt,
                 confirmed,
                 taken + units,
-                lacking - units);
+                shortfall - units);
     }
 }

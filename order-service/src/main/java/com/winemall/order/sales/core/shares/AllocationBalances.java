@@ -106,7 +106,7 @@ public final class AllocationBalances {
     }
 
     public int grantedUnits() {
-        return units(it -> it.action() == Action.GIVEN && it.hasUnits());
+        return units(it -> it.action() == Action.GRANTED_MANUALLY && it.hasUnits());
     }
 
     /// Returns the units that are promised to no customer. Before the end, these are the units that

@@ -49,7 +49,7 @@ public record AllocationChanges(
 
     /// Places an order of one wine for a customer who may be away.
     ///
-    /// @param action the log action: GRANTED or GIVEN
+    /// @param action the log action: GRANTED or GRANTED_MANUALLY
     public AllocationOrder draw(
             Sale sale, Action action, CustomerId customer, int quantity, @Nullable String staff) {
         var origin = action == Action.GRANTED ? OrderOrigin.ALLOCATION_REQUEST : OrderOrigin.STAFF;

@@ -101,7 +101,7 @@ class BoxTest {
             var unit = List.of(new OrderLine(step.wine(), 1));
             var after =
                     BillChange.without(
-                                    box, step.order(), unit, step.isShopsFault() ? List.of() : unit)
+                                    box, step.order(), unit, step.isMerchantFault() ? List.of() : unit)
                             .after();
             for (var member : box.members()) {
                 long refund = member.bill().total() - after.member(member.id()).bill().total();
@@ -160,5 +160,5 @@ class BoxTest {
         return new BoxMember(new OrderId(new UUID(0, number)), BoxMember.Stage.PAID, basis, bill);
     }
 
-    private record Step(OrderId order, ProductId wine, boolean isShopsFault) {}
+    private record Step(OrderId order, ProductId wine, boolean isMerchantFault) {}
 }

@@ -60,7 +60,7 @@ class AdjustmentRulesTest {
 
         assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.Adjusted.class);
 
-        assertThat(it.event(OrderAdjusted.class).left())
+        assertThat(it.event(OrderAdjusted.class).remaining())
                 .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 0));
         assertThat(it.order.remainingLines()).hasSize(1);
         assertThat(it.refunds).isEmpty();
@@ -232,7 +232,7 @@ class AdjustmentRulesTest {
         refund(it, null, false, ONE_ALMAVIVA);
         cancel(it, THE_BAROLO);
 
-        assertThat(it.event(OrderAdjusted.class).left())
+        assertThat(it.event(OrderAdjusted.class).remaining())
                 .containsExactly(new AdjustedLine(ALMAVIVA, 1, 1), new AdjustedLine(BAROLO, 0, 0));
         assertThat(it.order)
                 .extracting(Order::status, Order::total, order -> order.billing().hasWrittenOff())
@@ -308,7 +308,7 @@ class AdjustmentRulesTest {
     void a_quote_keeps_the_discount_only_for_the_shops_fault_after_the_delivery() {
         var fault =
                 Stream.of(WithdrawalReason.values())
-                        .filter(WithdrawalReason::isShopsFault)
+                        .filter(WithdrawalReason::isMerchantFault)
                         .toList();
         var delivered = withPromoCodeMinimum().delivered();
 

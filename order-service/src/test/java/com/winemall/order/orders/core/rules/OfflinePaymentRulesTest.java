@@ -443,7 +443,7 @@ class OfflinePaymentRulesTest {
 
         assertMoney(PREPARING, 0, 0);
         assertThat(stored.payment.isOffline()).isFalse();
-        assertThat(stored.event(OrderPaid.class).again()).isTrue();
+        assertThat(stored.event(OrderPaid.class).repeated()).isTrue();
     }
 
     @Test

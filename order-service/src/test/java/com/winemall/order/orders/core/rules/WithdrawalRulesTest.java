@@ -40,7 +40,7 @@ class WithdrawalRulesTest {
             a_bottle_that_the_office_has_refunded_and_restocked_is_not_refunded_or_restocked_by_its_receipt() {
         var withdrawal = it.requestWithdrawal(BAROLO, 1);
         it.refund(BAROLO, 1, true);
-        assertThat(it.event(OrderAdjusted.class).left())
+        assertThat(it.event(OrderAdjusted.class).remaining())
                 .containsExactly(new AdjustedLine(BAROLO, 2, 0));
 
         assertThat(it.receive(withdrawal, null, 0, true)).isInstanceOf(Outcome.Done.class);
@@ -53,14 +53,14 @@ class WithdrawalRulesTest {
     void a_bottle_that_was_refunded_in_advance_is_restocked_when_it_is_returned() {
         var withdrawal = it.requestWithdrawal(BAROLO, 1);
         it.refund(BAROLO, 1, false);
-        assertThat(it.event(OrderAdjusted.class).left())
+        assertThat(it.event(OrderAdjusted.class).remaining())
                 .containsExactly(new AdjustedLine(BAROLO, 2, 1));
         assertThat(it.withdrawals.get(withdrawal).awaitsBottles()).isTrue();
 
         it.receive(withdrawal, null, 0, true);
 
         assertThat(it.event(OrderAdjusted.class))
-                .extracting(OrderAdjusted::removed, OrderAdjusted::left)
+                .extracting(OrderAdjusted::removed, OrderAdjusted::remaining)
                 .containsExactly(List.of(), List.of(new AdjustedLine(BAROLO, 2, 0)));
         assertThat(it.payment.refunded()).isEqualTo(100_000);
         assertThat(it.withdrawals.get(withdrawal).awaitsBottles()).isFalse();
@@ -88,7 +88,7 @@ class WithdrawalRulesTest {
         assertThat(refundOthers(1)).isInstanceOf(AdjustOrder.Outcome.Adjusted.class);
         it.receive(withdrawal, null, 0, true);
 
-        assertThat(it.event(OrderAdjusted.class).left())
+        assertThat(it.event(OrderAdjusted.class).remaining())
                 .containsExactly(new AdjustedLine(BAROLO, 0, 1));
         assertThat(it.payment.refundableAmount()).isZero();
     }

@@ -542,7 +542,7 @@ class BallotTest {
 
         lapse(0);
         assertThat(orders).hasSize(2);
-        assertThat(tables.progress().unwanted()).containsExactly(1);
+        assertThat(tables.progress().unallocatable()).containsExactly(1);
         lapse(1);
         assertThat(ordered()).containsExactly("0:[1]", "1:[1]", "2:[2]");
 
@@ -1017,7 +1017,7 @@ class BallotTest {
 
     /// Changes the person's paid order, whose other units are back unless it still `keeps` them.
     private void paid(
-            int person, int units, int writtenOff, int shopsFault, int givenUp, int keeps) {
+            int person, int units, int writtenOff, int removedByShop, int refundedOnRequest, int keeps) {
         follow(
                 person,
                 new WonOrder(
@@ -1027,8 +1027,8 @@ class BallotTest {
                         records.now,
                         units,
                         writtenOff,
-                        shopsFault,
-                        givenUp,
+                        removedByShop,
+                        refundedOnRequest,
                         keeps,
                         false));
     }

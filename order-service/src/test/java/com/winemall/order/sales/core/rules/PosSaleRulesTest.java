@@ -14,8 +14,8 @@ import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
-import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkSoldAtPos;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
@@ -35,8 +35,8 @@ class PosSaleRulesTest {
         var stored = planned(RELEASE).earmarked(5);
         var id = stored.last(EarmarkStock.class).commandId();
 
-        stored.then(it -> it.allotment().apply(new EarmarkTaken(id, ID, 3, 3)));
-        stored.then(it -> it.allotment().apply(new EarmarkTaken(id, ID, 4, 4)));
+        stored.then(it -> it.allotment().apply(new EarmarkSoldAtPos(id, ID, 3, 3)));
+        stored.then(it -> it.allotment().apply(new EarmarkSoldAtPos(id, ID, 4, 4)));
 
         assertThat(stored.sale.available()).isEqualTo(3);
         assertThat(stored.earmarked(3).whenDue().last(AllotStock.class).quantity()).isEqualTo(3);
@@ -118,7 +118,7 @@ class PosSaleRulesTest {
         var stored = planned(ALLOCATION).promising(5);
         var id = stored.last(EarmarkStock.class).commandId();
 
-        stored.then(it -> it.allotment().apply(new EarmarkTaken(id, ID, 3, 3)));
+        stored.then(it -> it.allotment().apply(new EarmarkSoldAtPos(id, ID, 3, 3)));
 
         assertThat(stored.last(EarmarkStock.class).quantity()).isEqualTo(5);
         assertThat(stored.last(EarmarkStock.class).commandId()).isNotEqualTo(id);
@@ -164,7 +164,7 @@ class PosSaleRulesTest {
     void a_duplicate_report_is_ignored_while_its_units_are_still_in_an_order() {
         var stored = open(ALLOCATION).promising(5);
         stored.changeShare(KIM, it -> it.take(Map.of(ID, 5), null));
-        var again = new AllotmentTaken(new CommandId("taken"), ID, 2);
+        var again = new AllotmentSoldAtPos(new CommandId("taken"), ID, 2);
 
         boolean isApplied = taken(stored, 2).change(it -> it.allotment().apply(again));
 
@@ -203,6 +203,6 @@ class PosSaleRulesTest {
 
     private static StoredSale taken(StoredSale stored, int inAll) {
         return stored.then(
-                it -> it.allotment().apply(new AllotmentTaken(new CommandId("taken"), ID, inAll)));
+                it -> it.allotment().apply(new AllotmentSoldAtPos(new CommandId("taken"), ID, inAll)));
     }
 }
