@@ -16,7 +16,7 @@ groups:
         annotations:
           summary: "{{ $value }} dead letters from {{ $labels.topic }} are waiting in {{ $labels.service }} ({{ $labels.consumer }})"
           runbook_url: docs/operations/runbook.md#replay-dead-letters
-      - alert: DeadLettersUncounted
+      - alert: DeadLetterMetricsMissing
         expr: absent(winemall_dead_letters)
         for: 5m
         labels:
@@ -83,7 +83,7 @@ groups:
         annotations:
           summary: "The {{ $labels.service }} database has lost committed transactions"
           runbook_url: docs/operations/runbook.md#database-data-loss
-      - alert: ClocksDiffer
+      - alert: ClockSkew
         # Each instance has its own clock. A stock hold outlasts its payment deadline by only 15 s.
         expr: abs(winemall_clock_offset_seconds) > 2
         for: 1m
@@ -107,7 +107,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }} {{ $labels.instance }} is not responding"
           runbook_url: docs/operations/runbook.md#service-down
-      - alert: ServiceGone
+      - alert: ServiceMissing
         # A service that Prometheus does not find has no metric `up`.
         expr: >-
           absent(up{job="winemall/gateway"})
@@ -146,7 +146,7 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of gateway requests return 5xx"
           runbook_url: docs/operations/runbook.md#service-down
-      - alert: DatabaseConnectionsShort
+      - alert: DatabasePoolExhausted
         # Requests that wait for a connection get 503 after three seconds.
         expr: sum by (service, instance) (hikaricp_connections_pending) > 0
         for: 1m
@@ -217,7 +217,7 @@ groups:
         annotations:
           summary: "An order has been undecided for {{ $value | humanizeDuration }}"
           runbook_url: docs/operations/runbook.md#stuck-sagas
-      - alert: SagasUncounted
+      - alert: SagaMetricsMissing
         expr: absent(winemall_sagas_open)
         for: 2m
         labels:
@@ -235,7 +235,7 @@ groups:
           runbook_url: docs/operations/runbook.md#orders-end-as-overdue-or-stock_lost
   - name: messages
     rules:
-      - alert: OutboxOld
+      - alert: OutboxDelayed
         # Messages are sent within milliseconds, after a crash within the lease of 15 s.
         expr: max by (service) (winemall_outbox_oldest_age_seconds) > 60
         labels:
@@ -250,7 +250,7 @@ groups:
         annotations:
           summary: "{{ $value }} outbox messages in {{ $labels.service }} are parked after exhausting their retries"
           runbook_url: docs/operations/runbook.md#outbox-backlog
-      - alert: ConsumerBehind
+      - alert: ConsumerLagging
         # One instance handles about 1,000 records a second, so this takes it ten seconds; and the lag
         # does not shrink.
         expr: >-
@@ -272,7 +272,7 @@ groups:
           runbook_url: docs/operations/runbook.md#kafka-consumer-lag
   - name: payments
     rules:
-      - alert: PaymentsUnanswered
+      - alert: PaymentsRetrying
         expr: sum(max by (status) (winemall_payment_retrying)) > 0
         for: 1m
         labels:
@@ -287,7 +287,7 @@ groups:
         annotations:
           summary: "A ballot draw has been waiting for the beacon for {{ $value | humanizeDuration }}"
           runbook_url: docs/operations/runbook.md#ballot-beacon-unavailable
-      - alert: PaymentsDoNotMove
+      - alert: PaymentsStuck
         # Open payments are retried at least every five seconds.
         expr: max by (status) (winemall_payment_oldest_age_seconds) > 60
         labels:
@@ -295,14 +295,14 @@ groups:
         annotations:
           summary: "A payment has been in status {{ $labels.status }} for {{ $value | humanizeDuration }}"
           runbook_url: docs/operations/runbook.md#stuck-payments
-      - alert: PaymentKeyRefused
+      - alert: PaymentKeyRejected
         expr: sum(increase(winemall_payment_key_rejected_total[5m])) > 0
         labels:
           severity: page
         annotations:
           summary: "The payment provider is rejecting the API key"
           runbook_url: docs/operations/runbook.md#stuck-payments
-      - alert: PaymentProviderSilent
+      - alert: PaymentProviderUnavailable
         expr: max(max_over_time(resilience4j_circuitbreaker_state{name="payment-provider",state="open"}[30s])) == 1
         for: 1m
         labels:
@@ -310,7 +310,7 @@ groups:
         annotations:
           summary: "The payment provider is not responding"
           runbook_url: docs/operations/runbook.md#stuck-payments
-      - alert: RefundsHang
+      - alert: RefundsStuck
         expr: >-
           max(winemall_payment_refunds_oldest_age_seconds{state="REQUESTED"}) > 300
           or max(winemall_payment_refunds_oldest_age_seconds{state="ACCEPTED"}) > 864000
@@ -334,7 +334,7 @@ groups:
         annotations:
           summary: "Invoices or credit notes are not being issued"
           runbook_url: docs/operations/runbook.md#invoices-not-issued
-      - alert: PaymentsDiffer
+      - alert: PaymentLedgerMismatch
         expr: max(winemall_payment_differences) > 0
         for: 2m
         labels:
@@ -360,7 +360,7 @@ groups:
         annotations:
           summary: "{{ $value }} expired stock holds have not been removed"
           runbook_url: docs/operations/runbook.md#expired-stock-holds
-      - alert: SupplierSilent
+      - alert: SupplierUnavailable
         # Requests are retried for longer than this.
         expr: max(max_over_time(resilience4j_circuitbreaker_state{name="supplier",state="open"}[1m])) == 1
         for: 10m
@@ -371,7 +371,7 @@ groups:
           runbook_url: docs/operations/runbook.md#supplier-orders-failing
   - name: emails
     rules:
-      - alert: EmailsOld
+      - alert: EmailsDelayed
         # Emails are sent within seconds, but 10,000 at once take twelve minutes at SES's 14 a second.
         # Announcements, invitations, invoices and release reminders are bulk email with lower priority.
         expr: max by (kind) (winemall_email_oldest_age_seconds{kind!~"ANNOUNCEMENT|ACCOUNT_INVITATION|INVOICE_ISSUED|RELEASE_REMINDER"}) > 600

@@ -42,7 +42,7 @@ spec:
           annotations:
             summary: "The database {{ $labels.job }} has {{ $value }} of its 2 replicas"
             runbook_url: docs/operations/runbook.md#backup-or-replication-failure
-        - alert: DatabaseReplicaBehind
+        - alert: DatabaseReplicaLagging
           # Before it can take over, it has to apply the log it received.
           expr: max by (job, pod) (cnpg_pg_replication_lag{namespace="winemall"}) > 60
           for: 5m
@@ -79,7 +79,7 @@ spec:
             runbook_url: docs/operations/runbook.md#kafka-or-valkey-pod-not-ready
     - name: releases
       rules:
-        - alert: JobFails
+        - alert: JobFailed
           # Kubernetes retries it for more than an hour before it counts as failed.
           expr: >-
             max by (job_name) (kube_job_status_failed{namespace="winemall"}) > 0
@@ -103,7 +103,7 @@ spec:
             runbook_url: docs/operations/runbook.md#stuck-rollout
     - name: certificates
       rules:
-        - alert: KafkaCertificateEnds
+        - alert: KafkaCertificateExpiring
           # Strimzi renews them 30 days before.
           expr: >-
             min by (type) (strimzi_certificate_expiration_timestamp_ms{cluster="winemall"}) / 1000 - time()
@@ -114,7 +114,7 @@ spec:
           annotations:
             summary: "Kafka's {{ $labels.type }} expires in {{ $value | humanizeDuration }} and has not been renewed"
             runbook_url: docs/operations/runbook.md#kafka-certificates-expiring
-        - alert: KafkaCertificateNotTaken
+        - alert: KafkaCertificateNotReloaded
           # They are valid for 365 days, as are the services' own, and read at start only.
           expr: >-
             min by (service) (process_start_time_seconds{namespace="winemall", service!="gateway"})
@@ -127,7 +127,7 @@ spec:
             runbook_url: docs/operations/runbook.md#kafka-certificates-expiring
     - name: watching
       rules:
-        - alert: PlatformUnwatched
+        - alert: PlatformMetricsMissing
           # Without these metrics the alerts above cannot fire.
           expr: >-
             absent(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall"})

@@ -16,13 +16,13 @@ tests:
           - exp_labels: {severity: warning, service: order-service, topic: order.outcomes, consumer: orders}
             exp_annotations: {summary: "3 dead letters from order.outcomes are waiting in order-service (orders)"}
 
-  - name: "DeadLettersUncounted: the last service stops reporting"
+  - name: "DeadLetterMetricsMissing: the last service stops reporting"
     interval: 1m
     input_series:
       - {series: 'winemall_dead_letters', values: 0 0 stale}
     alert_rule_test:
-      - {alertname: DeadLettersUncounted, eval_time: 6m}
-      - alertname: DeadLettersUncounted
+      - {alertname: DeadLetterMetricsMissing, eval_time: 6m}
+      - alertname: DeadLetterMetricsMissing
         eval_time: 7m
         exp_alerts:
           - exp_labels: {severity: warning}
@@ -101,14 +101,14 @@ tests:
           - exp_labels: {severity: page, service: product-service}
             exp_annotations: {summary: "The product-service database has lost committed transactions"}
 
-  - name: "ClocksDiffer: Redis is three minutes behind, and PostgreSQL within the limit"
+  - name: "ClockSkew: Redis is three minutes behind, and PostgreSQL within the limit"
     interval: 1m
     input_series:
       - {series: 'winemall_clock_offset_seconds{service="order-service",instance="a",server="Redis"}', values: 0 -180 -180 -180}
       - {series: 'winemall_clock_offset_seconds{service="order-service",instance="a",server="PostgreSQL"}', values: 2x3}
     alert_rule_test:
-      - {alertname: ClocksDiffer, eval_time: 1m}
-      - alertname: ClocksDiffer
+      - {alertname: ClockSkew, eval_time: 1m}
+      - alertname: ClockSkew
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: page, service: order-service, instance: a, server: Redis}
@@ -128,7 +128,7 @@ tests:
           - exp_labels: {severity: page, job: winemall/gateway, instance: old}
             exp_annotations: {summary: "winemall/gateway old is not responding"}
 
-  - name: "ServiceGone: one service loses its last instance"
+  - name: "ServiceMissing: one service loses its last instance"
     interval: 1m
     input_series:
       - {series: 'up{job="winemall/gateway"}', values: 1x5}
@@ -139,8 +139,8 @@ tests:
       - {series: 'up{job="winemall/notification-service"}', values: 1x5}
       - {series: 'up{job="winemall/coupon-service"}', values: 1 stale}
     alert_rule_test:
-      - {alertname: ServiceGone, eval_time: 2m}
-      - alertname: ServiceGone
+      - {alertname: ServiceMissing, eval_time: 2m}
+      - alertname: ServiceMissing
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: page, job: winemall/coupon-service}
@@ -176,13 +176,13 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations: {summary: "10% of gateway requests return 5xx"}
 
-  - name: "DatabaseConnectionsShort: threads keep waiting"
+  - name: "DatabasePoolExhausted: threads keep waiting"
     interval: 1m
     input_series:
       - {series: 'hikaricp_connections_pending{service="order-service",instance="a"}', values: 0 4x3}
     alert_rule_test:
-      - {alertname: DatabaseConnectionsShort, eval_time: 1m}
-      - alertname: DatabaseConnectionsShort
+      - {alertname: DatabasePoolExhausted, eval_time: 1m}
+      - alertname: DatabasePoolExhausted
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, service: order-service, instance: a}
@@ -289,13 +289,13 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations: {summary: "An order has been undecided for 6m 0s"}
 
-  - name: "SagasUncounted: the orchestrator stops reporting"
+  - name: "SagaMetricsMissing: the orchestrator stops reporting"
     interval: 1m
     input_series:
       - {series: 'winemall_sagas_open', values: 0 stale}
     alert_rule_test:
-      - {alertname: SagasUncounted, eval_time: 2m}
-      - alertname: SagasUncounted
+      - {alertname: SagaMetricsMissing, eval_time: 2m}
+      - alertname: SagaMetricsMissing
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning}
@@ -314,13 +314,13 @@ tests:
           - exp_labels: {severity: warning, reason: OVERDUE}
             exp_annotations: {summary: "10 orders ended as OVERDUE in ten minutes"}
 
-  - name: "OutboxOld: a message outlasts its lease"
+  - name: "OutboxDelayed: a message outlasts its lease"
     interval: 1m
     input_series:
       - {series: 'winemall_outbox_oldest_age_seconds{service="order-service"}', values: 15 75}
     alert_rule_test:
-      - {alertname: OutboxOld, eval_time: 0m}
-      - alertname: OutboxOld
+      - {alertname: OutboxDelayed, eval_time: 0m}
+      - alertname: OutboxDelayed
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: page, service: order-service}
@@ -338,13 +338,13 @@ tests:
           - exp_labels: {severity: page, service: order-service}
             exp_annotations: {summary: "2 outbox messages in order-service are parked after exhausting their retries"}
 
-  - name: "ConsumerBehind: a consumer that catches up is left alone, and one that stands still is not"
+  - name: "ConsumerLagging: a consumer that catches up is left alone, and one that stands still is not"
     interval: 30s
     input_series:
       - {series: 'kafka_consumer_fetch_manager_records_lag{service="product-service",client_id="stock"}', values: 30000-1000x10 20000x14}
     alert_rule_test:
-      - {alertname: ConsumerBehind, eval_time: 5m}
-      - alertname: ConsumerBehind
+      - {alertname: ConsumerLagging, eval_time: 5m}
+      - alertname: ConsumerLagging
         eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: warning, service: product-service, client_id: stock}
@@ -362,15 +362,15 @@ tests:
           - exp_labels: {severity: warning, service: product-service, consumer: stock}
             exp_annotations: {summary: "Batches in stock (product-service) are failing and being replayed record by record"}
 
-  - name: "PaymentsUnanswered: statuses add up, and instances do not"
+  - name: "PaymentsRetrying: statuses add up, and instances do not"
     interval: 1m
     input_series:
       - {series: 'winemall_payment_retrying{status="AUTHORIZING",instance="a"}', values: 0 2x3}
       - {series: 'winemall_payment_retrying{status="AUTHORIZING",instance="b"}', values: 0 2x3}
       - {series: 'winemall_payment_retrying{status="CAPTURING",instance="a"}', values: 0 1x3}
     alert_rule_test:
-      - {alertname: PaymentsUnanswered, eval_time: 1m}
-      - alertname: PaymentsUnanswered
+      - {alertname: PaymentsRetrying, eval_time: 1m}
+      - alertname: PaymentsRetrying
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: page}
@@ -388,50 +388,50 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "A ballot draw has been waiting for the beacon for 10m 30s"}
 
-  - name: "PaymentsDoNotMove: a payment stays in its status"
+  - name: "PaymentsStuck: a payment stays in its status"
     interval: 1m
     input_series:
       - {series: 'winemall_payment_oldest_age_seconds{status="CAPTURING"}', values: 30 90}
     alert_rule_test:
-      - {alertname: PaymentsDoNotMove, eval_time: 0m}
-      - alertname: PaymentsDoNotMove
+      - {alertname: PaymentsStuck, eval_time: 0m}
+      - alertname: PaymentsStuck
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: page, status: CAPTURING}
             exp_annotations: {summary: "A payment has been in status CAPTURING for 1m 30s"}
 
-  - name: "PaymentKeyRefused: one rejection is enough"
+  - name: "PaymentKeyRejected: one rejection is enough"
     interval: 1m
     input_series:
       - {series: 'winemall_payment_key_rejected_total', values: 0 0 0 1}
     alert_rule_test:
-      - {alertname: PaymentKeyRefused, eval_time: 2m}
-      - alertname: PaymentKeyRefused
+      - {alertname: PaymentKeyRejected, eval_time: 2m}
+      - alertname: PaymentKeyRejected
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations: {summary: "The payment provider is rejecting the API key"}
 
-  - name: "PaymentProviderSilent: the breaker stays open"
+  - name: "PaymentProviderUnavailable: the breaker stays open"
     interval: 15s
     input_series:
       - {series: 'resilience4j_circuitbreaker_state{name="payment-provider",state="open"}', values: 0 1x8}
     alert_rule_test:
-      - {alertname: PaymentProviderSilent, eval_time: 1m}
-      - alertname: PaymentProviderSilent
+      - {alertname: PaymentProviderUnavailable, eval_time: 1m}
+      - alertname: PaymentProviderUnavailable
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations: {summary: "The payment provider is not responding"}
 
-  - name: "RefundsHang: an accepted refund may take days, and a requested one only minutes"
+  - name: "RefundsStuck: an accepted refund may take days, and a requested one only minutes"
     interval: 1m
     input_series:
       - {series: 'winemall_payment_refunds_oldest_age_seconds{state="ACCEPTED"}', values: 86400x1}
       - {series: 'winemall_payment_refunds_oldest_age_seconds{state="REQUESTED"}', values: 300 360}
     alert_rule_test:
-      - {alertname: RefundsHang, eval_time: 0m}
-      - alertname: RefundsHang
+      - {alertname: RefundsStuck, eval_time: 0m}
+      - alertname: RefundsStuck
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: ticket}
@@ -474,13 +474,13 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations: {summary: "Invoices or credit notes are not being issued"}
 
-  - name: "PaymentsDiffer: differences stay for hours"
+  - name: "PaymentLedgerMismatch: differences stay for hours"
     interval: 1m
     input_series:
       - {series: 'winemall_payment_differences', values: 0 2x180}
     alert_rule_test:
-      - {alertname: PaymentsDiffer, eval_time: 2m}
-      - alertname: PaymentsDiffer
+      - {alertname: PaymentLedgerMismatch, eval_time: 2m}
+      - alertname: PaymentLedgerMismatch
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: page}
@@ -510,25 +510,25 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "4 expired stock holds have not been removed"}
 
-  - name: "SupplierSilent: the breaker stays open for ten minutes"
+  - name: "SupplierUnavailable: the breaker stays open for ten minutes"
     interval: 30s
     input_series:
       - {series: 'resilience4j_circuitbreaker_state{name="supplier",state="open"}', values: 1x24}
     alert_rule_test:
-      - {alertname: SupplierSilent, eval_time: 9m}
-      - alertname: SupplierSilent
+      - {alertname: SupplierUnavailable, eval_time: 9m}
+      - alertname: SupplierUnavailable
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "The supplier is not responding"}
 
-  - name: "EmailsOld: an email keeps waiting"
+  - name: "EmailsDelayed: an email keeps waiting"
     interval: 1m
     input_series:
       - {series: 'winemall_email_oldest_age_seconds{kind="PAID"}', values: 600+60x8}
     alert_rule_test:
-      - {alertname: EmailsOld, eval_time: 5m}
-      - alertname: EmailsOld
+      - {alertname: EmailsDelayed, eval_time: 5m}
+      - alertname: EmailsDelayed
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, kind: PAID}
@@ -634,13 +634,13 @@ tests:
           - exp_labels: {severity: warning, job: orders}
             exp_annotations: {summary: "The database orders has 1 of its 2 replicas"}
 
-  - name: "DatabaseReplicaBehind: a replica stays behind"
+  - name: "DatabaseReplicaLagging: a replica stays behind"
     interval: 1m
     input_series:
       - {series: 'cnpg_pg_replication_lag{namespace="winemall",job="orders",pod="orders-2"}', values: 0 120x7}
     alert_rule_test:
-      - {alertname: DatabaseReplicaBehind, eval_time: 5m}
-      - alertname: DatabaseReplicaBehind
+      - {alertname: DatabaseReplicaLagging, eval_time: 5m}
+      - alertname: DatabaseReplicaLagging
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: orders, pod: orders-2}
@@ -673,15 +673,15 @@ tests:
           - exp_labels: {severity: warning, pod: valkey-0}
             exp_annotations: {summary: "valkey-0 is not ready"}
 
-  - name: "JobFails: a Job that succeeds after a failure is left alone"
+  - name: "JobFailed: a Job that succeeds after a failure is left alone"
     interval: 1m
     input_series:
       - {series: 'kube_job_status_failed{namespace="winemall",job_name="broken"}', values: 1x12}
       - {series: 'kube_job_status_failed{namespace="winemall",job_name="retried"}', values: 1x12}
       - {series: 'kube_job_status_succeeded{namespace="winemall",job_name="retried"}', values: 0 1x11}
     alert_rule_test:
-      - {alertname: JobFails, eval_time: 9m}
-      - alertname: JobFails
+      - {alertname: JobFailed, eval_time: 9m}
+      - alertname: JobFailed
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning, job_name: broken}
@@ -699,19 +699,19 @@ tests:
           - exp_labels: {severity: warning, deployment: gateway}
             exp_annotations: {summary: "Rollout of gateway is stuck: new pods are not ready"}
 
-  - name: "KafkaCertificateEnds: a certificate has 24 days left"
+  - name: "KafkaCertificateExpiring: a certificate has 24 days left"
     interval: 1m
     input_series:
       - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall",type="cluster_ca"}', values: 2077200000x62}
     alert_rule_test:
-      - {alertname: KafkaCertificateEnds, eval_time: 59m}
-      - alertname: KafkaCertificateEnds
+      - {alertname: KafkaCertificateExpiring, eval_time: 59m}
+      - alertname: KafkaCertificateExpiring
         eval_time: 1h
         exp_alerts:
           - exp_labels: {severity: ticket, type: cluster_ca}
             exp_annotations: {summary: "Kafka's cluster_ca expires in 24d 0h 0m 0s and has not been renewed"}
 
-  - name: "KafkaCertificateNotTaken: one service was not restarted after a renewal; the gateway has no certificate"
+  - name: "KafkaCertificateNotReloaded: one service was not restarted after a renewal; the gateway has no certificate"
     interval: 5m
     input_series:
       - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall"}', values: 31536100000x300}
@@ -719,22 +719,22 @@ tests:
       - {series: 'process_start_time_seconds{namespace="winemall",service="gateway"}', values: 50x300}
       - {series: 'process_start_time_seconds{namespace="winemall",service="user-service"}', values: 200x300}
     alert_rule_test:
-      - {alertname: KafkaCertificateNotTaken, eval_time: 23h}
-      - alertname: KafkaCertificateNotTaken
+      - {alertname: KafkaCertificateNotReloaded, eval_time: 23h}
+      - alertname: KafkaCertificateNotReloaded
         eval_time: 24h
         exp_alerts:
           - exp_labels: {severity: ticket, service: order-service}
             exp_annotations: {summary: "order-service has not loaded the renewed certificates"}
 
-  - name: "PlatformUnwatched: the metrics of pods are missing"
+  - name: "PlatformMetricsMissing: the metrics of pods are missing"
     interval: 1m
     input_series:
       - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall"}', values: 1x32}
       - {series: 'kubelet_volume_stats_available_bytes{namespace="winemall"}', values: 1x32}
       - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall"}', values: 1x32}
     alert_rule_test:
-      - {alertname: PlatformUnwatched, eval_time: 29m}
-      - alertname: PlatformUnwatched
+      - {alertname: PlatformMetricsMissing, eval_time: 29m}
+      - alertname: PlatformMetricsMissing
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: ticket, namespace: winemall}

@@ -18,7 +18,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 /// one clock and read by another, so skew delays emails, or keeps an open release closed.
 class ClockSkewMonitor {
 
-    /// The alert `ClocksDiffer` has the same limit.
+    /// The alert `ClockSkew` has the same limit.
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     private static final Logger log = LoggerFactory.getLogger(ClockSkewMonitor.class);
