@@ -379,7 +379,7 @@ window.PortOne = {
     @Test
     void staff_find_a_dispute_with_its_evidence_and_settle_a_refund() {
         var customer = shop.newShopper();
-        var cancelled = paidAndCancelled(customer, "tok_refund_refused");
+        var cancelled = paidAndCancelled(customer, "tok_refund_rejected");
         // The shop gives up after three attempts, which are up to an hour apart.
         eventually()
                 .until(() -> {

@@ -109,7 +109,7 @@ public final class OrderDemo extends Demo {
         step("%d customers order one of %d bottles.", CUSTOMERS, UNITS);
         cohort.orderConcurrently(wine);
         await("all orders are decided", cohort::isSettled);
-        check("orders accepted (NOTPAYED)", UNITS, cohort.count("NOTPAYED"));
+        check("payments requested (NOTPAYED)", UNITS, cohort.count("NOTPAYED"));
         check("orders rejected (STOCK_OUT)", LOSERS, cohort.count("STOCK_OUT"));
         check("bottles reserved", UNITS, stock(wine, "held"));
     }

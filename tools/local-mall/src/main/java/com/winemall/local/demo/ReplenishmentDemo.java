@@ -87,7 +87,7 @@ public final class ReplenishmentDemo extends Demo {
         step("%d customers order one of %d bottles of an advertised wine.", CUSTOMERS, UNITS);
         cohort.orderConcurrently(wine);
         await("all orders are decided", cohort::isSettled);
-        check("orders accepted (NOTPAYED)", UNITS, cohort.count("NOTPAYED"));
+        check("payments requested (NOTPAYED)", UNITS, cohort.count("NOTPAYED"));
         check("orders rejected (STOCK_OUT)", LOSERS, cohort.count("STOCK_OUT"));
         check("payments accepted", UNITS, cohort.withOrderStatus("NOTPAYED").payConcurrently());
         await(

@@ -31,7 +31,7 @@ final class OrderWorkload implements Workload {
                 backlog.map(SampleOrder::customer),
                 backlog.map(SampleOrder::storedLines));
 
-        timer.drain("orders accepted", OUTCOMES, backlog);
+        timer.drain("payments requested", OUTCOMES, backlog);
 
         database.expect(
                 backlog.lines() * SampleOrder.PRICE,

@@ -23,7 +23,7 @@ enum Card {
     REFUND_PENDING,
 
     /// Its bank rejects each refund.
-    REFUND_REFUSED,
+    REFUND_REJECTED,
     UNKNOWN;
 
     /// Tokens such as `tok_ok_anna` pay like `tok_ok`, each with a card of its own.
@@ -43,7 +43,7 @@ enum Card {
             case "tok_lost_reply" -> LOST_REPLY;
             case "tok_test_channel" -> TEST_CHANNEL;
             case "tok_refund_pending" -> REFUND_PENDING;
-            case "tok_refund_refused" -> REFUND_REFUSED;
+            case "tok_refund_rejected" -> REFUND_REJECTED;
             default -> token.startsWith(NAMED) ? GOOD : UNKNOWN;
         };
     }
@@ -54,7 +54,7 @@ enum Card {
             case DECLINED -> Rejection.CARD_DECLINED;
             case UNKNOWN -> Rejection.TOKEN_UNKNOWN;
             case TEST_CHANNEL -> expectsTest ? null : Rejection.TEST_CHANNEL;
-            case GOOD, SLOW, UNAVAILABLE, LOST_REPLY, REFUND_PENDING, REFUND_REFUSED -> null;
+            case GOOD, SLOW, UNAVAILABLE, LOST_REPLY, REFUND_PENDING, REFUND_REJECTED -> null;
         };
     }
 }

@@ -64,7 +64,7 @@ class CheckoutController {
         return backToShop(session);
     }
 
-    @PostMapping("/pay/{key}/refusal")
+    @PostMapping("/pay/{key}/rejection")
     ResponseEntity<Void> decline(@PathVariable String key) {
         return backToShop(decide(key, State.DECLINED));
     }

@@ -109,7 +109,7 @@ final class CheckoutPage {
         return """
         <form method="post">
           <button formaction="%s/approval">%s</button>
-          <button formaction="%s/refusal">%s</button>
+          <button formaction="%s/rejection">%s</button>
         </form>
         """
                 .formatted(key, text.pay, key, text.decline);

@@ -207,10 +207,10 @@ record PaymentIntent(
             return Decision.rejected(Rejection.TOO_MANY_CANCELLATIONS);
         }
         var card = terms == null ? Card.GOOD : terms.card();
-        if (card == Card.REFUND_REFUSED) {
+        if (card == Card.REFUND_REJECTED) {
             return new Decision(
                     after(postCapture.withRejectedRefund(), refunded, at),
-                    Rejection.REFUND_REFUSED);
+                    Rejection.REFUND_REJECTED);
         }
         var refund =
                 new PostCapture.Refund(

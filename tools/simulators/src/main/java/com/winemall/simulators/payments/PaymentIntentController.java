@@ -122,8 +122,8 @@ class PaymentIntentController {
         PaymentIntent.checkId("id", id);
         IdempotencyKeys.checkKey(key);
         var result = payments.move(key, id, movement);
-        if (result.call().refusal() != null) {
-            throw result.call().refusal().problem();
+        if (result.call().rejection() != null) {
+            throw result.call().rejection().problem();
         }
         return result;
     }

@@ -43,12 +43,12 @@ class PaymentIntentRepository {
     /// One request and its response.
     ///
     /// @param intent the resulting intent; null if the request was rejected and changed nothing
-    /// @param refusal the rejection reason; null if the money has moved
+    /// @param rejection the rejection reason; null if the money has moved
     record StoredCall(
             String key,
             String request,
             @Nullable PaymentIntent intent,
-            @Nullable Rejection refusal) {}
+            @Nullable Rejection rejection) {}
 
     /// @param replayed whether this replays a stored response, with no new effect
     record Result(StoredCall call, boolean replayed) {}

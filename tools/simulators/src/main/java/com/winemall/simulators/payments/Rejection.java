@@ -16,7 +16,7 @@ enum Rejection {
     NOT_AUTHORIZED(HttpStatus.CONFLICT, "No money is authorized"),
     NOT_CAPTURED(HttpStatus.CONFLICT, "No money is captured"),
     DISPUTED(HttpStatus.CONFLICT, "The payment is disputed"),
-    REFUND_REFUSED(HttpStatus.CONFLICT, "The bank has rejected the refund"),
+    REFUND_REJECTED(HttpStatus.CONFLICT, "The bank has rejected the refund"),
     TOO_MANY_CANCELLATIONS(HttpStatus.CONFLICT, "No further refund can be requested"),
     NO_REFUND(HttpStatus.CONFLICT, "There is no refund, or the last one has failed"),
     AMOUNT_MISMATCH(HttpStatus.UNPROCESSABLE_CONTENT, "This is not the amount of the intent"),

@@ -66,14 +66,14 @@ class BankTest {
 
     @Test
     void rejected_refunds_count_towards_the_limit() {
-        paidWith("tok_refund_refused");
+        paidWith("tok_refund_rejected");
 
         var codes =
                 IntStream.rangeClosed(0, PostCapture.CANCELLATIONS_MAX)
                         .mapToObj(i -> refund("r-" + i).code())
                         .toList();
 
-        assertThat(codes.subList(0, PostCapture.CANCELLATIONS_MAX)).containsOnly("REFUND_REFUSED");
+        assertThat(codes.subList(0, PostCapture.CANCELLATIONS_MAX)).containsOnly("REFUND_REJECTED");
         assertThat(codes.getLast()).isEqualTo("TOO_MANY_CANCELLATIONS");
     }
 

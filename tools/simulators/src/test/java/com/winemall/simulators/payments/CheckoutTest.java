@@ -112,7 +112,7 @@ class CheckoutTest {
         var declined = begin();
         var left = begin();
 
-        assertThat(simulator.call("POST", declined + "/refusal").header("Location"))
+        assertThat(simulator.call("POST", declined + "/rejection").header("Location"))
                 .contains("paymentKey=");
         assertThat(simulator.call("POST", declined + "/approval").header("Location"))
                 .contains("paymentKey=");
