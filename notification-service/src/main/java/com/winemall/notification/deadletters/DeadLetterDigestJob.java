@@ -8,7 +8,7 @@ import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
-import com.winemall.starter.messaging.deadletter.WaitingLettersApi;
+import com.winemall.starter.messaging.deadletter.DeadLetterCountApi;
 import jakarta.validation.constraints.NotBlank;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ class DeadLetterDigestJob {
     }
 
     private List<DeadLetters.Waiting> fetch(ShopService service) {
-        var response = clients.withServiceKey(WaitingLettersApi.class, service).waiting();
+        var response = clients.withServiceKey(DeadLetterCountApi.class, service).waiting();
         return response.waiting().stream()
                 .map(it ->
                         new DeadLetters.Waiting(

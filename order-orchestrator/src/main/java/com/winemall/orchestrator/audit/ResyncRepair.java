@@ -115,7 +115,7 @@ class ResyncRepair implements Repair {
         if (rule.equals(ReadModelRule.USERS)
                 && readModel != null
                 && readModel.items().contains("DELETION")) {
-            return Kind.DELETE_ACCOUNT_AGAIN;
+            return Kind.REAPPLY_ACCOUNT_DELETION;
         }
         return Stream.of(Kind.values())
                 .filter(it -> it.rules.contains(rule))
@@ -131,7 +131,7 @@ class ResyncRepair implements Repair {
                             .toList();
             case PUBLISH_USER,
                     PUBLISH_DELETION,
-                    DELETE_ACCOUNT_AGAIN,
+                    REAPPLY_ACCOUNT_DELETION,
                     SEND_OFFERS,
                     CORRECT_PACK_SIZE ->
                     List.of(
@@ -149,7 +149,7 @@ class ResyncRepair implements Repair {
                         versionOf(difference.readModel()));
         switch (kind) {
             case PUBLISH_USER, PUBLISH_DELETION -> call(ShopService.USERS, "user", gap, request);
-            case DELETE_ACCOUNT_AGAIN -> call(ShopService.USERS, "deleted-user", gap, request);
+            case REAPPLY_ACCOUNT_DELETION -> call(ShopService.USERS, "deleted-user", gap, request);
             case CORRECT_GRADE -> call(ShopService.USERS, "grade", gap, request);
             case CORRECT_SHIPMENT -> call(ShopService.PRODUCTS, "shipment", gap, request);
             case CORRECT_PACK_SIZE -> call(ShopService.ORDERS, "pack-size", gap, request);
@@ -185,7 +185,7 @@ class ResyncRepair implements Repair {
     private enum Kind {
         PUBLISH_USER(ReadModelRule.USERS),
         PUBLISH_DELETION(ReadModelRule.ADDRESSES, ReadModelRule.FORMER_USERS),
-        DELETE_ACCOUNT_AGAIN,
+        REAPPLY_ACCOUNT_DELETION,
         WRITE_MISSING_EMAILS(ReadModelRule.EMAILS),
         SEND_OFFERS(ReadModelRule.OFFERS),
         CORRECT_GRADE(ReadModelRule.GRADES),

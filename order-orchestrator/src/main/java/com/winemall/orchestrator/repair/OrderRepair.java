@@ -5,7 +5,7 @@ import com.winemall.audit.RepairKind;
 import com.winemall.audit.RepairService;
 import com.winemall.audit.order.OrderRepairApi.OrderAndMoney;
 import com.winemall.audit.order.OrderSnapshot;
-import com.winemall.audit.order.OrderSnapshot.Keeping;
+import com.winemall.audit.order.OrderSnapshot.KeepOption;
 import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CancelReason;
@@ -89,13 +89,13 @@ class OrderRepair implements Repair {
         }
 
         Optional<Plan> keepPlan(OrderSnapshot order) {
-            if (order.keeping() == Keeping.NOT_POSSIBLE) {
+            if (order.keepOption() == KeepOption.NOT_POSSIBLE) {
                 return Optional.empty();
             }
             Set<OrderId> displaced = new LinkedHashSet<>();
             var stock = previewStock(order, displaced);
             boolean isRefundPlausible =
-                    order.keeping() == Keeping.RECORD_REFUND
+                    order.keepOption() == KeepOption.RECORD_REFUND
                             && (order.hasLeft() || !isEverything(order, stock.alreadyReturned()));
             if (!stock.missing().isEmpty()
                     || (!stock.alreadyReturned().isEmpty() && !isRefundPlausible)) {
@@ -143,7 +143,7 @@ class OrderRepair implements Repair {
                 steps.add(RepairTexts.sold(order, stock.sold()));
             }
             if (!stock.reclaimed().isEmpty()) {
-                steps.add(RepairTexts.takenBack(order, stock.reclaimed()));
+                steps.add(RepairTexts.restocked(order, stock.reclaimed()));
             }
             if (participants.restoreRedemption(order, true)) {
                 steps.add(RepairTexts.COUPON_USED);
@@ -151,9 +151,9 @@ class OrderRepair implements Repair {
             if (!isSagaPaid(order)) {
                 steps.add(RepairTexts.SAGA_PAID);
             }
-            if (order.keeping() == Keeping.ACCEPT_PAYMENT) {
+            if (order.keepOption() == KeepOption.ACCEPT_PAYMENT) {
                 steps.add(RepairTexts.PAYMENT_ACCEPTED);
-            } else if (order.keeping() == Keeping.RECORD_REFUND) {
+            } else if (order.keepOption() == KeepOption.RECORD_REFUND) {
                 steps.add(RepairTexts.REFUND_RECORDED.withAmount(order.unrecordedRefund()));
                 steps.add(
                         stock.alreadyReturned().isEmpty()

@@ -51,8 +51,8 @@ final class RepairTexts {
         return ofUnits(order, units, "sold");
     }
 
-    static RepairStep takenBack(OrderSnapshot order, List<OrderLine> units) {
-        return ofUnits(order, units, "takenBack");
+    static RepairStep restocked(OrderSnapshot order, List<OrderLine> units) {
+        return ofUnits(order, units, "restocked");
     }
 
     static RepairStep refunded(OrderSnapshot order, List<OrderLine> units) {

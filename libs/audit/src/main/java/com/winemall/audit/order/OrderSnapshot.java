@@ -31,7 +31,7 @@ public record OrderSnapshot(
         long discount,
         long couponDiscount,
         long sagaVersion,
-        Keeping keeping,
+        KeepOption keepOption,
         long unrecordedRefund) {
 
     public OrderId id() {
@@ -58,7 +58,7 @@ public record OrderSnapshot(
     }
 
     /// What is needed to keep the order as paid, according to the payment provider's records.
-    public enum Keeping {
+    public enum KeepOption {
         NOT_POSSIBLE,
         AS_IT_IS,
         ACCEPT_PAYMENT,

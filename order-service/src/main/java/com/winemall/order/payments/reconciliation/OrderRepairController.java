@@ -123,12 +123,12 @@ class OrderRepairController implements OrderRepairApi {
         var order = locked.order();
         var rules = locked.repairs();
         var lines = order.lines();
-        var keeping =
-                switch (rules.keeping(intent)) {
-                    case NOT_POSSIBLE -> OrderSnapshot.Keeping.NOT_POSSIBLE;
-                    case AS_IT_IS -> OrderSnapshot.Keeping.AS_IT_IS;
-                    case ACCEPT_PAYMENT -> OrderSnapshot.Keeping.ACCEPT_PAYMENT;
-                    case RECORD_REFUND -> OrderSnapshot.Keeping.RECORD_REFUND;
+        var keepOption =
+                switch (rules.keepOption(intent)) {
+                    case NOT_POSSIBLE -> OrderSnapshot.KeepOption.NOT_POSSIBLE;
+                    case AS_IT_IS -> OrderSnapshot.KeepOption.AS_IT_IS;
+                    case ACCEPT_PAYMENT -> OrderSnapshot.KeepOption.ACCEPT_PAYMENT;
+                    case RECORD_REFUND -> OrderSnapshot.KeepOption.RECORD_REFUND;
                 };
         return new OrderSnapshot(
                 rules.placed(),
@@ -141,7 +141,7 @@ class OrderRepairController implements OrderRepairApi {
                 order.bill().discount(),
                 lines.stream().mapToLong(it -> it.discount() - it.goodwill()).sum(),
                 order.sagaVersion(),
-                keeping,
+                keepOption,
                 intent == null ? 0 : rules.unrecordedRefund(intent));
     }
 }

@@ -13,6 +13,6 @@ import org.springframework.context.annotation.Import;
     DeadLetterHandler.class,
     DeadLetterRepository.class,
     DeadLetterWriter.class,
-    WaitingLettersEndpoint.class
+    DeadLetterCountEndpoint.class
 })
 public class DeadLetterAutoConfiguration {}

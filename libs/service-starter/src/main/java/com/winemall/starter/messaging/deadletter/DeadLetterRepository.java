@@ -13,7 +13,7 @@ import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.messaging.DeadRecord;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Action;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Status;
-import com.winemall.starter.messaging.deadletter.WaitingLettersApi.Waiting;
+import com.winemall.starter.messaging.deadletter.DeadLetterCountApi.DeadLetterCount;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -174,7 +174,7 @@ and not exists (select from dead_letter_action
     }
 
     /// Number of waiting dead letters by topic and consumer.
-    List<Waiting> waiting() {
+    List<DeadLetterCount> waiting() {
         return jdbc.sql(
                         """
                         select topic, consumer, count(*) as waiting, min(dead_lettered_at) as oldest_at
@@ -183,7 +183,7 @@ and not exists (select from dead_letter_action
                         group by topic, consumer
                         order by topic, consumer
                         """)
-                .query(RecordMapper.of(Waiting.class))
+                .query(RecordMapper.of(DeadLetterCount.class))
                 .list();
     }
 

@@ -31,7 +31,7 @@ public record RepairRules(Order order, OrderBatch batch) {
     /// Returns the repair needed to keep this as a paid order. Has no side effects.
     ///
     /// @param intent the payment intent; null if the provider has none
-    public Keeping keeping(@Nullable Intent intent) {
+    public KeepOption keepOption(@Nullable Intent intent) {
         var payment = batch.payments.find(order);
         var mode = batch.settings.mode();
         if (order.awaitsPayment()) {
@@ -41,24 +41,24 @@ public record RepairRules(Order order, OrderBatch batch) {
                             && intent.mode().equals(mode)
                             && intent.amount() == order.total()
                             && intent.refunded() == 0
-                    ? Keeping.ACCEPT_PAYMENT
-                    : Keeping.NOT_POSSIBLE;
+                    ? KeepOption.ACCEPT_PAYMENT
+                    : KeepOption.NOT_POSSIBLE;
         }
         if (!order.status().isPaid() || payment == null) {
-            return Keeping.NOT_POSSIBLE;
+            return KeepOption.NOT_POSSIBLE;
         }
         if (payment.isFree() || payment.isOffline() || payment.isTestPaymentInLiveMode(mode)) {
-            return Keeping.AS_IT_IS;
+            return KeepOption.AS_IT_IS;
         }
         if (intent == null || !intent.mode().equals(mode) || intent.amount() != payment.amount()) {
-            return Keeping.NOT_POSSIBLE;
+            return KeepOption.NOT_POSSIBLE;
         }
         boolean isRefundedAfterDispatch =
                 order.status().isDispatched() && intent.refunded() == intent.amount();
         if (intent.status() != IntentStatus.CAPTURED && !isRefundedAfterDispatch) {
-            return Keeping.NOT_POSSIBLE;
+            return KeepOption.NOT_POSSIBLE;
         }
-        return unrecordedRefund(intent) > 0 ? Keeping.RECORD_REFUND : Keeping.AS_IT_IS;
+        return unrecordedRefund(intent) > 0 ? KeepOption.RECORD_REFUND : KeepOption.AS_IT_IS;
     }
 
     /// Returns what the provider has refunded and the shop has no record of, in minor units.
@@ -73,7 +73,7 @@ public record RepairRules(Order order, OrderBatch batch) {
     /// @param restocked whether these are for sale again
     /// @return false if that is not possible; nothing has changed then
     public boolean keep(@Nullable Intent intent, List<OrderLine> refunded, boolean restocked) {
-        return switch (keeping(intent)) {
+        return switch (keepOption(intent)) {
             case NOT_POSSIBLE -> false;
             case AS_IT_IS -> true;
             case ACCEPT_PAYMENT -> {
@@ -157,7 +157,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         return true;
     }
 
-    public enum Keeping {
+    public enum KeepOption {
         /// The order has ended, or the provider does not have its money.
         NOT_POSSIBLE,
         AS_IT_IS,

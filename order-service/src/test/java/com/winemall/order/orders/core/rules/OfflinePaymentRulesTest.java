@@ -882,9 +882,9 @@ class OfflinePaymentRulesTest {
     void an_order_that_was_paid_in_cash_is_kept_without_the_provider() {
         paid();
 
-        var keeping = stored.change(it -> it.repairs().keeping(null));
+        var keepOption = stored.change(it -> it.repairs().keepOption(null));
 
-        assertThat(keeping).isEqualTo(RepairRules.Keeping.AS_IT_IS);
+        assertThat(keepOption).isEqualTo(RepairRules.KeepOption.AS_IT_IS);
     }
 
     @Test

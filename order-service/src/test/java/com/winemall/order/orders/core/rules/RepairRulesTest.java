@@ -29,7 +29,7 @@ import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome.Done;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome.OnHold;
-import com.winemall.order.orders.core.rules.RepairRules.Keeping;
+import com.winemall.order.orders.core.rules.RepairRules.KeepOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -81,14 +81,14 @@ class RepairRulesTest {
 
     @Test
     void an_order_is_kept_only_if_the_provider_has_its_money() {
-        assertThat(keeping(anOrder().paid(), taken(0))).isEqualTo(Keeping.AS_IT_IS);
-        assertThat(keeping(anOrder().paid(), taken(500))).isEqualTo(Keeping.RECORD_REFUND);
-        assertThat(keeping(anOrder().paid(), taken(TOTAL))).isEqualTo(Keeping.NOT_POSSIBLE);
-        assertThat(keeping(anOrder().paid(), null)).isEqualTo(Keeping.NOT_POSSIBLE);
-        assertThat(keeping(anOrder().delivered(), taken(TOTAL))).isEqualTo(Keeping.RECORD_REFUND);
-        assertThat(keeping(anOrder().paymentRequested(), taken(500)))
-                .isEqualTo(Keeping.NOT_POSSIBLE);
-        assertThat(keeping(anOrder().paid().cancelled(), taken(0))).isEqualTo(Keeping.NOT_POSSIBLE);
+        assertThat(keepOption(anOrder().paid(), taken(0))).isEqualTo(KeepOption.AS_IT_IS);
+        assertThat(keepOption(anOrder().paid(), taken(500))).isEqualTo(KeepOption.RECORD_REFUND);
+        assertThat(keepOption(anOrder().paid(), taken(TOTAL))).isEqualTo(KeepOption.NOT_POSSIBLE);
+        assertThat(keepOption(anOrder().paid(), null)).isEqualTo(KeepOption.NOT_POSSIBLE);
+        assertThat(keepOption(anOrder().delivered(), taken(TOTAL))).isEqualTo(KeepOption.RECORD_REFUND);
+        assertThat(keepOption(anOrder().paymentRequested(), taken(500)))
+                .isEqualTo(KeepOption.NOT_POSSIBLE);
+        assertThat(keepOption(anOrder().paid().cancelled(), taken(0))).isEqualTo(KeepOption.NOT_POSSIBLE);
     }
 
     @Test
@@ -198,7 +198,7 @@ class RepairRulesTest {
         var it = anOrder().paid();
         keep(it, taken(500));
 
-        assertThat(keeping(it, taken(500))).isEqualTo(Keeping.AS_IT_IS);
+        assertThat(keepOption(it, taken(500))).isEqualTo(KeepOption.AS_IT_IS);
         keep(it, taken(800));
 
         assertThat(it.refunds.values()).extracting(Refund::amount).containsExactly(500L, 300L);
@@ -236,8 +236,8 @@ class RepairRulesTest {
         return order.change(it -> it.box().ship(PARCEL));
     }
 
-    private static Keeping keeping(StoredOrder order, Intent intent) {
-        return order.change(it -> it.repairs().keeping(intent));
+    private static KeepOption keepOption(StoredOrder order, Intent intent) {
+        return order.change(it -> it.repairs().keepOption(intent));
     }
 
     private static Intent taken(long refunded) {

@@ -7,13 +7,13 @@ import org.springframework.web.service.annotation.GetExchange;
 
 /// Internal per-service API that counts waiting dead letters for the digest.
 @ReadTimeout(seconds = 2)
-public interface WaitingLettersApi {
+public interface DeadLetterCountApi {
 
     @GetExchange("/actuator/deadletters")
-    WaitingLetters waiting();
+    DeadLetterCounts waiting();
 
-    record WaitingLetters(List<Waiting> waiting) {}
+    record DeadLetterCounts(List<DeadLetterCount> waiting) {}
 
     /// The waiting letters of one consumer.
-    record Waiting(String topic, String consumer, long waiting, Instant oldestAt) {}
+    record DeadLetterCount(String topic, String consumer, long waiting, Instant oldestAt) {}
 }

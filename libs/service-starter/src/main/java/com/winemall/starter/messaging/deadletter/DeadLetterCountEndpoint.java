@@ -7,18 +7,18 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 /// Reports the number of waiting dead letters of each consumer, for the digest. The caller needs a
 /// service key.
 @Endpoint(id = "deadletters")
-@ConditionalOnAvailableEndpoint(endpoint = WaitingLettersEndpoint.class)
-class WaitingLettersEndpoint implements WaitingLettersApi {
+@ConditionalOnAvailableEndpoint(endpoint = DeadLetterCountEndpoint.class)
+class DeadLetterCountEndpoint implements DeadLetterCountApi {
 
     private final DeadLetterRepository deadLetterRepository;
 
-    WaitingLettersEndpoint(DeadLetterRepository deadLetterRepository) {
+    DeadLetterCountEndpoint(DeadLetterRepository deadLetterRepository) {
         this.deadLetterRepository = deadLetterRepository;
     }
 
     @Override
     @ReadOperation
-    public WaitingLetters waiting() {
-        return new WaitingLetters(deadLetterRepository.waiting());
+    public DeadLetterCounts waiting() {
+        return new DeadLetterCounts(deadLetterRepository.waiting());
     }
 }
