@@ -6653,7 +6653,7 @@ components:
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
-            problem: NOT_YOURS
+            problem: NOT_OWNER
     CouponReturned:
       name: CouponReturned
       description: The order no longer uses a coupon. A late `RedeemCoupon` for it will be rejected.
@@ -7778,7 +7778,7 @@ components:
       type: string
       enum:
         - UNKNOWN
-        - NOT_YOURS
+        - NOT_OWNER
         - USED
         - EXPIRED
         - NOT_YET_VALID

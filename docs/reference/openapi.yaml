@@ -1540,7 +1540,7 @@ paths:
       description: |-
         Returns imported transfers, which are retained for about three months.
 
-        A matched transfer's `effect` assumes that its order's earlier transfers are recorded first. `sure` is true if the transfer references its order and equals the outstanding balance. A `NAME_AND_AMOUNT` match is only a suggestion. A transfer with a `notCountedReason` can only be dismissed.
+        A matched transfer's `effect` assumes that its order's earlier transfers are recorded first. `exactMatch` is true if the transfer references its order and equals the outstanding balance. A `NAME_AND_AMOUNT` match is only a suggestion. A transfer with a `notCountedReason` can only be dismissed.
 
         A transfer that references several orders and equals their balances is listed once per order, with `wholeAmount`. If two files have different texts for a transfer, it has a `secondText` and the effect `TEXTS_DIFFER`.
 
@@ -5784,7 +5784,7 @@ paths:
 
         - `PAYMENT_DECLINED`: includes `noMoneyMoved: true` if the provider confirmed that nothing was charged.
         - `PAYMENT_ACTION_REQUIRED`: the customer must first confirm the payment at `url`.
-        - `TOTAL_INCREASED`: the total exceeds `shownTotal`. Nothing is changed.
+        - `TOTAL_INCREASED`: the total exceeds `expectedTotal`. Nothing is changed.
         - `FULFILMENT_MISSING`: the shop offers only delivery, and the order has no address.
         - `PAYMENTS_NOT_SET_UP`: no payment provider is configured.
         - `SERVICE_UNAVAILABLE`: includes `behindOtherPayments: true` if the request queued behind other payments for 5 s, or another order in its box is `PAYING`.
@@ -5807,7 +5807,7 @@ paths:
             example:
               method: CARD
               token: tok_ok
-              shownTotal: 81000
+              expectedTotal: 81000
             schema:
               $ref: "#/components/schemas/NewPayment"
         required: true
@@ -6232,7 +6232,7 @@ paths:
 
         Without `amount`, the refund is the cost of `lines`, plus delivery if they are the last items in their box. Without `lines`, it reduces the price of the wine `forProductId`, of delivery (`forDelivery: true`), or otherwise of the whole order. That reduction stays with the items kept, so it lowers a later refund only if they cost less than the reduction.
 
-        Items in open returns are refunded first, which settles those returns, unless `besideWithdrawals` is true. `withdrawalReason` applies to all lines. By default, returned items keep the customer's reason and others count as the shop's fault. An `amount` that covers the lines in full also counts as the shop's fault.
+        Items in open returns are refunded first, which settles those returns, unless `separateFromWithdrawals` is true. `withdrawalReason` applies to all lines. By default, returned items keep the customer's reason and others count as the shop's fault. An `amount` that covers the lines in full also counts as the shop's fault.
 
         Refunding the last items of an unfulfilled order ends it with a full refund. With `CHANGED_MIND`, the delivery cost for the rest of its box is withheld as `keptForBox`.
 
@@ -7271,7 +7271,7 @@ paths:
         - A case changes by `amount` for each of its bottles, unless `perBottle` is false.
         - Each new price is rounded to the nearest multiple of `roundTo`, plus `ending`: 100 and 90 give prices such as 24.90. By default they are 1 and 0. Rounding never moves a price against the rule's direction.
 
-        `changed` counts the prices that would change, and `leftOut` the skipped products.
+        `changed` counts the prices that would change, and `skipped` the skipped products.
 
         **Roles:** `ADMIN`.
 
@@ -14805,7 +14805,7 @@ paths:
         The response includes the first 100 rows of each remark:
 
         - A row is not imported with `NO_ADDRESS`, `FORMER_ADDRESS`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
-        - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
+        - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `GROUP_SKIPPED` or `NOTE_SKIPPED`.
         - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and `OLD_CONSENT` are informational. An unrecognised consent value is treated as an opt-out, so look for that remark in a dry run.
 
         **Roles:** `ADMIN`.
@@ -17201,7 +17201,7 @@ components:
         late:
           type: boolean
           description: Whether the last email would be sent after the release opens.
-        leftOut:
+        skipped:
           type: integer
           format: int32
           description: The number of customers excluded for lack of marketing consent
@@ -17225,7 +17225,7 @@ components:
       required:
       - lastAt
       - late
-      - leftOut
+      - skipped
       - perSecond
       - recipients
       - seconds
@@ -17711,7 +17711,7 @@ components:
           - NOT_COUNTED
           - RECORDED
           - DISMISSED
-        sure:
+        exactMatch:
           type: boolean
           description: Whether the transfer references its order and equals the outstanding
             balance.
@@ -17737,7 +17737,7 @@ components:
       - payer
       - remittance
       - state
-      - sure
+      - exactMatch
       - uploadedAt
       - uploadedBy
     BillingAddress:
@@ -19222,7 +19222,7 @@ components:
           type: integer
           format: int32
           description: The number of affected rows.
-        leftOut:
+        skipped:
           type: boolean
           description: "Whether the rows were skipped, apart from any marketing opt-out."
         remark:
@@ -19243,8 +19243,8 @@ components:
           - AGREED_SINCE
           - DECIDED_SINCE
           - OLD_CONSENT
-          - GROUP_LEFT_OUT
-          - NOTE_LEFT_OUT
+          - GROUP_SKIPPED
+          - NOTE_SKIPPED
         rows:
           type: array
           description: The first 100 affected rows.
@@ -19252,7 +19252,7 @@ components:
             $ref: "#/components/schemas/NamedRow"
       required:
       - count
-      - leftOut
+      - skipped
       - remark
       - rows
     CustomerSales:
@@ -21112,7 +21112,7 @@ components:
     ImportJob:
       type: object
       description: "A background product import. Each row is counted in one of `waiting`,\
-        \ `created`, `changed`, `unchanged`, `leftOut` and `incomplete`."
+        \ `created`, `changed`, `unchanged`, `skipped` and `incomplete`."
       properties:
         changed:
           type: integer
@@ -21144,7 +21144,7 @@ components:
           type: integer
           format: int32
           description: The number of products that could not be reverted.
-        leftOut:
+        skipped:
           type: integer
           format: int32
           description: The number of rows skipped.
@@ -21186,7 +21186,7 @@ components:
       - id
       - incomplete
       - kept
-      - leftOut
+      - skipped
       - photos
       - startedAt
       - status
@@ -21216,7 +21216,7 @@ components:
           format: int32
           description: The number of rows with missing fields that would be kept as
             drafts.
-        leftOut:
+        skipped:
           type: integer
           format: int32
           description: The number of rows that would be skipped.
@@ -21252,7 +21252,7 @@ components:
       - created
       - examples
       - incomplete
-      - leftOut
+      - skipped
       - readings
       - remarked
       - unchanged
@@ -21315,7 +21315,7 @@ components:
           type: integer
           format: int32
           description: The number of products updated.
-        columnsLeftOut:
+        columnsSkipped:
           type: array
           description: The headers of the ignored columns.
           items:
@@ -21340,7 +21340,7 @@ components:
             $ref: "#/components/schemas/InvalidCell"
       required:
       - changed
-      - columnsLeftOut
+      - columnsSkipped
       - created
       - rows
       - unchanged
@@ -21508,7 +21508,7 @@ components:
       type: object
       description: The result of a tracking number import.
       properties:
-        columnsLeftOut:
+        columnsSkipped:
           type: array
           description: The headings of the ignored columns.
           items:
@@ -21524,7 +21524,7 @@ components:
           description: The number of orders shipped; each customer is notified by
             email.
       required:
-      - columnsLeftOut
+      - columnsSkipped
       - rows
       - shipped
     InvalidCell:
@@ -22124,7 +22124,7 @@ components:
           description: The number of units (bottles or cases).
           maximum: 999
           minimum: 1
-        shownPrice:
+        expectedPrice:
           type: integer
           format: int64
           description: "The unit price shown to the customer, in minor units of the\
@@ -22168,7 +22168,7 @@ components:
           type: integer
           format: int32
           description: The number of units (bottles or cases).
-        shownPrice:
+        expectedPrice:
           type: integer
           format: int64
           description: "The unit price shown to the customer, in minor units of the\
@@ -23429,7 +23429,7 @@ components:
           description: The payment type.
           enum:
           - CARD
-        shownTotal:
+        expectedTotal:
           type: integer
           format: int64
           description: "The total that the customer agreed to, in minor units of the\
@@ -23746,7 +23746,7 @@ components:
       type: object
       description: "A request to preview a cancellation, return or refund."
       properties:
-        besideWithdrawals:
+        separateFromWithdrawals:
           type: boolean
           description: True if the items are separate from those in open returns;
             staff only.
@@ -23777,7 +23777,7 @@ components:
           description: "The refund amount, in minor units of the shop's currency;\
             \ defaults to the cost of the items."
           minimum: 1
-        besideWithdrawals:
+        separateFromWithdrawals:
           type: boolean
           description: True if the items are separate from those in open returns.
         forDelivery:
@@ -25963,7 +25963,7 @@ components:
           - PROVIDER
           - AT_PICKUP
           - TRANSFER
-        shownTotal:
+        expectedTotal:
           type: integer
           format: int64
           description: "The total that the customer agreed to, in minor units of the\
@@ -26563,7 +26563,7 @@ components:
           type: integer
           format: int32
           description: The number of prices that an undo could not restore.
-        leftOut:
+        skipped:
           type: integer
           format: int32
           description: The number of products skipped.
@@ -26594,7 +26594,7 @@ components:
       - createdBy
       - id
       - kept
-      - leftOut
+      - skipped
       - rule
       - status
       - undone
@@ -28470,7 +28470,7 @@ components:
           description: "Why the coupon was rejected, if it was."
           enum:
           - UNKNOWN
-          - NOT_YOURS
+          - NOT_OWNER
           - USED
           - EXPIRED
           - NOT_YET_VALID

@@ -146,7 +146,7 @@ test.each([{ available: 0 }, { forSale: false }])(
     expect(input(".line").textContent).toContain("Sold out");
     expect(input(".total").textContent).toContain("50,000");
     expect(vi.mocked(placeOrder).mock.lastCall![0].lines).toEqual([
-      { productId: "chablis", quantity: 1, shownPrice: 50_000 },
+      { productId: "chablis", quantity: 1, expectedPrice: 50_000 },
     ]);
   },
 );

@@ -1225,7 +1225,7 @@ export interface components {
         AnnouncementEstimate: {
             lastAt: string;
             late: boolean;
-            leftOut: number;
+            skipped: number;
             opensAt?: string;
             perSecond: number;
             recipients: number;
@@ -1334,7 +1334,7 @@ export interface components {
             secondText?: string;
             secondUploadedBy?: string;
             state: "MATCHED" | "UNMATCHED" | "NOT_COUNTED" | "RECORDED" | "DISMISSED";
-            sure: boolean;
+            exactMatch: boolean;
             uploadedAt: string;
             uploadedBy: string;
             wholeAmount?: number;
@@ -1673,8 +1673,8 @@ export interface components {
         };
         CustomerRemark: {
             count: number;
-            leftOut: boolean;
-            remark: "NO_ADDRESS" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_LEFT_OUT" | "NOTE_LEFT_OUT";
+            skipped: boolean;
+            remark: "NO_ADDRESS" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_SKIPPED" | "NOTE_SKIPPED";
             rows: components["schemas"]["NamedRow"][];
         };
         CustomerSales: {
@@ -2134,7 +2134,7 @@ export interface components {
             id: string;
             incomplete: number;
             kept: number;
-            leftOut: number;
+            skipped: number;
             photos: number;
             startedAt: string;
             status: "RUNNING" | "DONE" | "CANCELLED" | "PUBLISHING" | "UNDOING" | "UNDONE";
@@ -2147,7 +2147,7 @@ export interface components {
             created: number;
             examples: components["schemas"]["ExampleRow"][];
             incomplete: number;
-            leftOut: number;
+            skipped: number;
             readings: components["schemas"]["ColumnReading"][];
             remarked: components["schemas"]["RemarkedRow"][];
             unchanged: number;
@@ -2164,7 +2164,7 @@ export interface components {
         };
         Imported: {
             changed: number;
-            columnsLeftOut: string[];
+            columnsSkipped: string[];
             created: number;
             rows: components["schemas"]["ImportedRow"][];
             unchanged: number;
@@ -2201,7 +2201,7 @@ export interface components {
             vintage?: number;
         };
         ImportedShipments: {
-            columnsLeftOut: string[];
+            columnsSkipped: string[];
             rows: components["schemas"]["ImportedParcel"][];
             shipped: number;
         };
@@ -2340,7 +2340,7 @@ export interface components {
         Line: {
             productId: string;
             quantity: number;
-            shownPrice?: number;
+            expectedPrice?: number;
         };
         LineView: {
             amount: number;
@@ -2351,7 +2351,7 @@ export interface components {
             packSize?: number;
             productId: string;
             quantity: number;
-            shownPrice?: number;
+            expectedPrice?: number;
             unitPrice: number;
         };
         Listed: {
@@ -2632,7 +2632,7 @@ export interface components {
         };
         NewPayment: {
             method: "CARD";
-            shownTotal?: number;
+            expectedTotal?: number;
             token: string;
         };
         NewPriceChange: {
@@ -2688,13 +2688,13 @@ export interface components {
             vintage?: number;
         };
         NewQuote: {
-            besideWithdrawals?: boolean;
+            separateFromWithdrawals?: boolean;
             lines: components["schemas"]["RequestedLine"][];
             withdrawalReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         NewRefund: {
             amount?: number;
-            besideWithdrawals?: boolean;
+            separateFromWithdrawals?: boolean;
             forDelivery?: boolean;
             forProductId?: string;
             lines?: components["schemas"]["RequestedLine"][];
@@ -3196,7 +3196,7 @@ export interface components {
             confirmedAge?: number;
             fulfilment?: components["schemas"]["NewFulfilment"];
             method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
-            shownTotal?: number;
+            expectedTotal?: number;
             termsVersion?: string;
         };
         PaymentMethodForm: {
@@ -3335,7 +3335,7 @@ export interface components {
             createdBy: string;
             id: string;
             kept: number;
-            leftOut: number;
+            skipped: number;
             rule: components["schemas"]["PriceRule"];
             status: "PREVIEW" | "APPLIED" | "UNDONE";
             undone: number;
@@ -3744,7 +3744,7 @@ export interface components {
             orderId: string;
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
-            promoCodeProblem?: "UNKNOWN" | "NOT_YOURS" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM";
+            promoCodeProblem?: "UNKNOWN" | "NOT_OWNER" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM";
             reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             shortages?: components["schemas"]["SagaShortage"][];
             since: string;

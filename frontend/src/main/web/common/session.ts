@@ -248,4 +248,4 @@ export const getFile = (path: PathFor<"GET">, type: string) =>
  * The key under which the tab keeps the amount that the payment page shows. The payment names that
  * amount, so that the shop charges no more.
  */
-export const shownTotalKey = (orderId: string) => `total:${orderId}`;
+export const expectedTotalKey = (orderId: string) => `total:${orderId}`;

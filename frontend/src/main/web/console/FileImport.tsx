@@ -181,7 +181,7 @@ function FieldTable({ of: { fields, columns }, labels, onChoose }: ChooserProps)
   const id = useId();
   const words = text.files;
   const offered = columns.filter(({ title, examples }) => title || examples.length > 0);
-  const leftOut = columns
+  const skipped = columns
     .filter((it) => it.examples.length > 0 && !fields.some(({ column }) => column === it.number))
     .map((it) => it.title || lettersOf(it.number));
   return (
@@ -218,7 +218,7 @@ function FieldTable({ of: { fields, columns }, labels, onChoose }: ChooserProps)
           ))}
         </tbody>
       </Table>
-      {leftOut.length > 0 && <p class="soft">{words.leftOut({ titles: leftOut.join(", ") })}</p>}
+      {skipped.length > 0 && <p class="soft">{words.skipped({ titles: skipped.join(", ") })}</p>}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { money } from "../common/format";
 import { Page } from "../common/Page";
-import { call, get, shownTotalKey } from "../common/session";
+import { call, get, expectedTotalKey } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useRestored } from "../common/useRestored";
 import { preparePortOne, rejectionAfterRedirect } from "./portOne";
@@ -47,7 +47,7 @@ export function PaymentPage({ id }: { id: string }) {
     const fields = fieldsOf(event);
     if (!prepared) return void start();
     void run(async () => {
-      sessionStorage.setItem(shownTotalKey(id), `${prepared.amount}`);
+      sessionStorage.setItem(expectedTotalKey(id), `${prepared.amount}`);
       if (prepared.opensWindow) await startSession({ id }, { opensWindow: true });
       const { token, rejection } = await withProvider(() => prepared.pay(fields));
       setRejection(rejection);

@@ -223,7 +223,7 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
         </div>
       </div>
       {invalid.length > 0 && (
-        <p class="notice danger">{words.leftOut({ count: invalid.length })}</p>
+        <p class="notice danger">{words.skipped({ count: invalid.length })}</p>
       )}
       {dropped > 0 && <p class="notice danger">{words.dropped({ count: dropped })}</p>}
       <Table label={words.preview}>

@@ -31,7 +31,7 @@ function EstimateText({ of: it }: { of: Estimate }) {
   return (
     <div class="stack" role="status">
       <p>
-        {words.recipients({ count: it.recipients, leftOut: it.leftOut })}{" "}
+        {words.recipients({ count: it.recipients, skipped: it.skipped })}{" "}
         {it.recipients > 0 &&
           words.takes({
             time: duration(roundedUp(it.seconds)),

@@ -36,7 +36,7 @@ export function MatchedTransfers({ loaded, reload }: Props) {
   const [ticks, setTicks] = useState<Record<string, boolean>>({});
   const { isBusy, problem, run } = useAction();
   const all = loaded.data?.content ?? [];
-  const isTicked = (it: Transfer) => ticks[seen(it)] ?? it.sure;
+  const isTicked = (it: Transfer) => ticks[seen(it)] ?? it.exactMatch;
   const ticked = all.filter(isTicked);
   const record = async () => {
     const transfers = ticked.map((it) => ({ id: it.id, orderId: it.orderId!, accept: it.effect! }));
@@ -311,7 +311,7 @@ function outcomeOf(
   const reasons = left.map(({ result }) => problems[result] ?? words.changed);
   return [
     left.length < transfers.length && successText({ count: transfers.length - left.length }),
-    left.length > 0 && words.leftOut({ count: left.length }),
+    left.length > 0 && words.skipped({ count: left.length }),
     ...new Set(reasons),
   ]
     .filter(Boolean)

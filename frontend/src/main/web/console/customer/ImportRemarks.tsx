@@ -6,12 +6,12 @@ const words = text.customerImport;
 /** Names the rows that an import of customers leaves out, or takes only in part. */
 export const ImportRemarks = ({ of: { remarks } }: { of: Api["ImportedCustomers"] }) => (
   <>
-    {remarks.map(({ remark, leftOut, count, rows }) => (
+    {remarks.map(({ remark, skipped, count, rows }) => (
       <details key={remark}>
         <summary>
           <span>
-            <span class={`badge ${leftOut ? "danger" : "warning"}`}>
-              {words.rows({ count })} {leftOut && words.leftOut}
+            <span class={`badge ${skipped ? "danger" : "warning"}`}>
+              {words.rows({ count })} {skipped && words.skipped}
             </span>{" "}
             {words.remarks[remark]}
           </span>

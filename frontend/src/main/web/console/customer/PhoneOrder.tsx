@@ -36,7 +36,7 @@ export function PhoneOrder({ customer, onPlaced }: { customer: User; onPlaced: (
       lines: lines.map(({ wine, quantity }) => ({
         productId: wine.id,
         quantity,
-        shownPrice: wine.price,
+        expectedPrice: wine.price,
       })),
       ...(promoCode && { promoCode }),
       ...(backorder && { whenOutOfStock: "BACKORDER" }),

@@ -37,7 +37,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
       ? {
           lines,
           ...(withdrawalReason && { withdrawalReason }),
-          ...(isAnnounced && areOthers && { besideWithdrawals: true }),
+          ...(isAnnounced && areOthers && { separateFromWithdrawals: true }),
         }
       : undefined;
   const { quote, problem } = useQuote(order, units);

@@ -253,7 +253,7 @@ function Outcome({ order }: { order: Order }) {
               })}
       </p>
       {shipment && <Parcels of={shipment} />}
-      <LeftOut waiting={waiting} after={order} />
+      <Skipped waiting={waiting} after={order} />
       <div class="row">
         <Next waiting={waiting} after={order} label={text.nextOrder} look="primary" />
       </div>
@@ -275,7 +275,7 @@ const seen = new Set<string>();
  * Names the waiting orders that have since been cancelled. Otherwise "Next order" would skip them
  * without telling staff.
  */
-function LeftOut({ waiting, after }: Queue) {
+function Skipped({ waiting, after }: Queue) {
   if (!waiting) return null;
   const gone = [...seen].filter((id) => id !== after.id && !waiting.some((it) => it.id === id));
   waiting.forEach(({ id }) => seen.add(id));
@@ -292,7 +292,7 @@ function IfCancelled({ id }: { id: string }) {
   const { data: order } = useLoaded(apiPath("/api/orders/{id}", { id }));
   if (order && order.status !== "CANCELLED" && order.status !== "PREPARING") seen.delete(id);
   return order?.status === "CANCELLED" ? (
-    <p class="notice warning">{text.leftOut({ order: shortId(id) })}</p>
+    <p class="notice warning">{text.skipped({ order: shortId(id) })}</p>
   ) : null;
 }
 

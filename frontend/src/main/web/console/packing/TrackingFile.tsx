@@ -40,10 +40,10 @@ function Result({ shipped, rows }: Api["ImportedShipments"]) {
     <>
       <p class={`notice ${left.length > 0 ? "warning" : "success"}`} role="alert">
         {text.shipped({ count: shipped })}. {unchanged > 0 && text.rowsKnown({ count: unchanged })}{" "}
-        {left.length > 0 && text.rowsLeftOut({ count: left.length })}
+        {left.length > 0 && text.rowsSkipped({ count: left.length })}
       </p>
       {left.length > 0 && (
-        <Table label={text.rowsLeftOut({ count: left.length })}>
+        <Table label={text.rowsSkipped({ count: left.length })}>
           <Head titles={[text.fileRow, text.order, text.why]} />
           <tbody>
             {left.map(({ row, order, orderId, orderStatus, result }) => (

@@ -108,7 +108,7 @@ export function StockFilePage() {
         <Section title={confirm ? words.preview : words.result}>
           <div class="stack">
             <Changes {...shown.result} />
-            <LeftOut {...shown.result} />
+            <Skipped {...shown.result} />
             <Failure of={problem} />
             {confirm && (
               <div class="row">
@@ -161,7 +161,7 @@ function Changes({ lines, wines }: Result) {
   );
 }
 
-function LeftOut({ lines }: Result) {
+function Skipped({ lines }: Result) {
   const left = lines.filter(
     ({ outcome }) => outcome !== "RECORDED" && outcome !== "ALREADY_RECORDED",
   );
@@ -170,7 +170,7 @@ function LeftOut({ lines }: Result) {
     left.toSorted((a, b) => Number(a.outcome === "UNKNOWN") - Number(b.outcome === "UNKNOWN")),
   );
   if (left.length === 0) return null;
-  const summary = words.leftOut({ count: left.length });
+  const summary = words.skipped({ count: left.length });
   return (
     <>
       <p class="notice warning">{summary}</p>

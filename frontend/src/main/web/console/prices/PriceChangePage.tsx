@@ -35,7 +35,7 @@ function summaryOf(change: Change) {
       ? [words.undone(change), change.kept > 0 && words.kept(change)]
       : [
           change.status === "PREVIEW" ? words.planned(change) : words.applied(change),
-          change.leftOut > 0 && words.leftOut(change),
+          change.skipped > 0 && words.skipped(change),
         ];
   return sentences.filter(Boolean).join(" ");
 }

@@ -70,9 +70,9 @@ export function ImportJob({ job, isOwn, onChange }: Props) {
               <p>{words.undoDetail}</p>
             </ConfirmButton>
           )}
-          {!showsRows && !isUndone && job.leftOut > 0 && (
+          {!showsRows && !isUndone && job.skipped > 0 && (
             <button class="button" type="button" onClick={() => setRequested(true)}>
-              {words.showLeftOut}
+              {words.showSkipped}
             </button>
           )}
         </div>

@@ -12,12 +12,12 @@ type Example = Api["ExampleRow"];
 /** Shows what an import would add, change and leave out. */
 export function ImportPreview({ of: preview }: { of: Api["ImportPreview"] }) {
   const words = text.wineImport;
-  const { created, changed, unchanged, leftOut, incomplete, examples } = preview;
+  const { created, changed, unchanged, skipped, incomplete, examples } = preview;
   const toStore = created + changed + incomplete;
   return (
     <>
-      <p class={`notice ${leftOut > 0 ? "warning" : ""}`} role="status">
-        {toStore + leftOut + preview.withPhotos === 0 && unchanged > 0
+      <p class={`notice ${skipped > 0 ? "warning" : ""}`} role="status">
+        {toStore + skipped + preview.withPhotos === 0 && unchanged > 0
           ? words.importedBefore
           : words.wouldDo(preview)}
       </p>

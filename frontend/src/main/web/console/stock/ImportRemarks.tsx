@@ -18,7 +18,7 @@ export function ImportRemarks({ of: rows }: { of: Row[] }) {
   return (
     <>
       <Remarks
-        title={words.leftOutRows}
+        title={words.skippedRows}
         rows={rows.filter((row) => hasFault(row) && !row.incomplete)}
       />
       <Remarks title={words.incompleteRows} rows={rows.filter((row) => row.incomplete)} />

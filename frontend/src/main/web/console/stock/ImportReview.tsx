@@ -112,7 +112,7 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
                 <button class="button primary" aria-disabled={isOutdated || starting.isBusy}>
                   {wines > 0 ? words.importNow({ wines }) : words.photos.importNow}
                 </button>
-                {preview.leftOut > 0 && <span class="soft">{words.correctLater}</span>}
+                {preview.skipped > 0 && <span class="soft">{words.correctLater}</span>}
               </div>
             </form>
           )}

@@ -39,7 +39,7 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
   const visibleColumns = columns.filter(
     (it) => it.examples.length > 0 || fieldsOf(it.number).length > 0,
   );
-  const leftOut = visibleColumns.filter((it) => fieldsOf(it.number).length === 0);
+  const skipped = visibleColumns.filter((it) => fieldsOf(it.number).length === 0);
   const priceColumn = fields.find(({ name }) => name === "price")?.column;
   const hasSizePrices = fields.some(({ name, column }) => column && /^price\d/.test(name));
   const choose = (column: number, field: string) =>
@@ -108,13 +108,13 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
           <option value="none">{hasSizePrices ? words.pricesBySize : words.noPrices}</option>
         </select>
       </div>
-      {leftOut.length > 0 && (
+      {skipped.length > 0 && (
         <label class="check">
           <input type="checkbox" required defaultChecked={remembered} />
           <span>
             {words.leaveOut({
-              count: leftOut.length,
-              titles: leftOut.map((it) => it.title || lettersOf(it.number)).join(", "),
+              count: skipped.length,
+              titles: skipped.map((it) => it.title || lettersOf(it.number)).join(", "),
             })}
           </span>
         </label>

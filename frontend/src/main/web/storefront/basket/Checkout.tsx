@@ -102,7 +102,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
         lines: lines.map(({ wine, quantity }) => ({
           productId: wine.id,
           quantity,
-          shownPrice: wine.price,
+          expectedPrice: wine.price,
         })),
         ...confirmed,
         ...(coupon && { promoCode: coupon.code }),

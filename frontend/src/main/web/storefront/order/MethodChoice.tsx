@@ -56,7 +56,7 @@ function ChooseButton({
   const choose = () =>
     run(() =>
       choices.submit((chosen) =>
-        chooseOffline(order, { method, shownTotal: total, ...chosen }).finally(reload),
+        chooseOffline(order, { method, expectedTotal: total, ...chosen }).finally(reload),
       ),
     );
   return (

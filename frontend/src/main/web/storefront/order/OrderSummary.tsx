@@ -220,9 +220,9 @@ function Line({ line, wines, children }: LineProps) {
             })}
           </p>
         )}
-        {line.shownPrice !== undefined && (
+        {line.expectedPrice !== undefined && (
           <p class="notice warning">
-            {orderTexts.order.priceRose({ before: money(line.shownPrice) })}
+            {orderTexts.order.priceRose({ before: money(line.expectedPrice) })}
           </p>
         )}
         {children}

@@ -2,7 +2,7 @@ import type { Api, Order, PaymentSession } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { retryWhileUnavailable } from "../../common/postOnce";
 import { go } from "../../common/router";
-import { UnavailableError, call, isRejection, shownTotalKey } from "../../common/session";
+import { UnavailableError, call, isRejection, expectedTotalKey } from "../../common/session";
 import { shop } from "../../common/shop";
 import { storeCheckoutNote } from "./checkoutNote";
 
@@ -26,7 +26,7 @@ export const startSession = ({ id }: Pick<Order, "id">, chosen: Api["Start"] = {
 
 /** Opens the payment provider's page, or the shop's own if the provider's script needs one. */
 export function redirectTo({ url, amount }: PaymentSession, order: Order) {
-  sessionStorage.setItem(shownTotalKey(order.id), `${amount}`);
+  sessionStorage.setItem(expectedTotalKey(order.id), `${amount}`);
   storeCheckoutNote(order);
   go(url);
 }

@@ -3,7 +3,7 @@ import type { Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { payOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
-import { BusyError, problemOf, shownTotalKey, type Problem } from "../../common/session";
+import { BusyError, problemOf, expectedTotalKey, type Problem } from "../../common/session";
 import { noteOf } from "./checkoutNote";
 
 /** After these problems, a reload continues the payment. */
@@ -55,12 +55,12 @@ export function usePayment(id: string) {
 async function pay(id: string, token: string): Promise<Payment> {
   try {
     const path = apiPath("/api/orders/{id}/payment", { id });
-    const shownTotal = sessionStorage.getItem(shownTotalKey(id));
+    const expectedTotal = sessionStorage.getItem(expectedTotalKey(id));
     return {
       updatedOrder: await payOnce(path, {
         method: "CARD",
         token,
-        ...(shownTotal && { shownTotal: +shownTotal }),
+        ...(expectedTotal && { expectedTotal: +expectedTotal }),
       }),
     };
   } catch (error) {

@@ -59,7 +59,7 @@ async function follow({ total, method, box, billingAddress }: PaymentPlan, place
     box && !placed.boxId ? await retryWhileUnavailable(() => addToBox(placed, box)) : placed;
   if (!method || !order.fulfilment || order.total !== total) return undefined;
   if (method !== "PROVIDER") {
-    await chooseOffline(order, { method, shownTotal: total });
+    await chooseOffline(order, { method, expectedTotal: total });
     return undefined;
   }
   const session = await startSession(order);

@@ -41,7 +41,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
     if (!confirmed) return;
     return run(async () => {
       const { id } = await placeOrder({
-        lines: [{ productId: wine.id, quantity, shownPrice: wine.price }],
+        lines: [{ productId: wine.id, quantity, expectedPrice: wine.price }],
         whenOutOfStock: "BACKORDER",
         ...confirmed,
         ...(coupon && { promoCode: coupon.code }),

@@ -451,7 +451,7 @@ class RemindersAndAnnouncementsIT {
                         JsonMapper.shared()
                                 .readTree(
                                         """
-                                        {"recipients":500,"leftOut":3,"perSecond":50.0,"seconds":10,
+                                        {"recipients":500,"skipped":3,"perSecond":50.0,"seconds":10,
                                          "lastAt":"%1$s","opensAt":"%1$s","late":false}
                                         """
                                                 .formatted(opening)));

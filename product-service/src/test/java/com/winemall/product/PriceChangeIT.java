@@ -264,7 +264,7 @@ class PriceChangeIT {
 
     /// Returns the status, and the numbers of changed, left out, undone and kept prices.
     private static String counts(JsonNode change) {
-        return fields(change, "status", "changed", "leftOut", "undone", "kept");
+        return fields(change, "status", "changed", "skipped", "undone", "kept");
     }
 
     private List<String> lines(String change) {

@@ -236,7 +236,7 @@ class ProductFileIT {
                 .expectBody()
                 .json(
                         """
-                        {"created":1,"columnsLeftOut":["shelf"],"warnings":[{"row":2,"field":"abv"}]}
+                        {"created":1,"columnsSkipped":["shelf"],"warnings":[{"row":2,"field":"abv"}]}
                         """);
 
         assertThat(found()).containsExactly(new Found(idOf("포도주"), "포도주", null, 750, 39_000, 2));

@@ -93,9 +93,9 @@ final class WineImports {
                 .getResponseBody();
     }
 
-    /// Returns the numbers of an import: `created changed unchanged leftOut`.
+    /// Returns the numbers of an import: `created changed unchanged skipped`.
     static String counts(JsonNode job) {
-        return Stream.of("created", "changed", "unchanged", "leftOut")
+        return Stream.of("created", "changed", "unchanged", "skipped")
                 .map(it -> job.path(it).asString())
                 .collect(Collectors.joining(" "));
     }

@@ -211,7 +211,7 @@ public final class RedemptionBatch {
         boolean mayDisclose = hasAttemptLeft(customer);
         failedAttempts.merge(customer, 1, Integer::sum);
         return mayDisclose && couponOf(command) != null
-                ? PromoCodeProblem.NOT_YOURS
+                ? PromoCodeProblem.NOT_OWNER
                 : PromoCodeProblem.UNKNOWN;
     }
 

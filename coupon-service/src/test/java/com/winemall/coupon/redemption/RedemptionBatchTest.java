@@ -164,7 +164,7 @@ class RedemptionBatchTest {
         var again = batch.handle(redeem(ORDER, "c1", BEN, 5_000));
 
         assertThat(returned).isEqualTo(new CouponReturned(new CommandId("c2"), ORDER));
-        assertThat(again).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_YOURS));
+        assertThat(again).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_OWNER));
     }
 
     @ParameterizedTest
@@ -194,7 +194,7 @@ class RedemptionBatchTest {
 
         var reply = batch.handle(redeem(ORDER, "c1", BEN, 5_000));
 
-        assertThat(reply).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_YOURS));
+        assertThat(reply).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_OWNER));
     }
 
     @Test
@@ -219,7 +219,7 @@ class RedemptionBatchTest {
         assertThat(over.handle(check(ORDER, ANNA)))
                 .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.EXPIRED));
         assertThat(over.handle(check(ORDER, BEN)))
-                .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.NOT_YOURS));
+                .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.NOT_OWNER));
         assertThat(over.customersWithUnownedCodes(List.of(check(ORDER, BEN)))).containsExactly(BEN);
         assertThat(later.handle(check(ORDER, ANNA))).isInstanceOf(CouponChecked.class);
     }
@@ -234,14 +234,14 @@ class RedemptionBatchTest {
         var second = batch.handle(redeem(OTHER_ORDER, "c1", BEN, 5_000));
         var tooMany = batch.handle(redeem(third, "c1", BEN, 5_000));
 
-        assertThat(second).isEqualTo(rejected(OTHER_ORDER, "c1", PromoCodeProblem.NOT_YOURS));
+        assertThat(second).isEqualTo(rejected(OTHER_ORDER, "c1", PromoCodeProblem.NOT_OWNER));
         assertThat(tooMany).isEqualTo(rejected(third, "c1", PromoCodeProblem.UNKNOWN));
         assertThat(batch.failedAttempts()).containsExactly(Map.entry(BEN, 3));
     }
 
     @Test
     void only_new_orders_with_invalid_codes_count_as_attempts() {
-        var replied = new Redemption(ORDER, CODE, new State.Rejected(PromoCodeProblem.NOT_YOURS));
+        var replied = new Redemption(ORDER, CODE, new State.Rejected(PromoCodeProblem.NOT_OWNER));
         var batch =
                 new RedemptionBatch(NOW, List.of(annasCoupon(OPEN)), List.of(), List.of(replied));
 

@@ -227,7 +227,7 @@ class RedemptionIT {
         assertThat(replyTo(order, "redeem"))
                 .isEqualTo(rejected(order, PromoCodeProblem.BELOW_MINIMUM));
 
-        assertThat(rejectionOf(anna, used)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(rejectionOf(anna, used)).isEqualTo(PromoCodeProblem.NOT_OWNER);
         assertThat(rejectionOf(bens, returned)).isEqualTo(PromoCodeProblem.UNKNOWN);
         assertThat(rejectionOf(anna, new PromoCode("ZZZZ-ZZZZ-ZZZZ-ZZZZ")))
                 .isEqualTo(PromoCodeProblem.UNKNOWN);
@@ -261,16 +261,16 @@ class RedemptionIT {
                     .isEqualTo(PromoCodeProblem.UNKNOWN);
         }
 
-        assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_OWNER);
         assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.UNKNOWN);
 
         assertThat(mall.returnCoupon(annas, anna).problem()).isEqualTo("429 TOO_MANY_REQUESTS");
         commands.send(redeem(order, anna, annas, 5_000));
         assertThat(replyTo(order, "redeem"))
                 .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, null));
-        assertThat(rejectionOf(mall.aCustomer(), bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(rejectionOf(mall.aCustomer(), bens)).isEqualTo(PromoCodeProblem.NOT_OWNER);
         clock.advance(Duration.ofMinutes(10));
-        assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_OWNER);
     }
 
     @Test

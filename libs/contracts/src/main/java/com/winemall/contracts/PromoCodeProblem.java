@@ -3,7 +3,7 @@ package com.winemall.contracts;
 /// Why a promo code was rejected.
 public enum PromoCodeProblem {
     UNKNOWN,
-    NOT_YOURS,
+    NOT_OWNER,
     USED,
     EXPIRED,
     NOT_YET_VALID,

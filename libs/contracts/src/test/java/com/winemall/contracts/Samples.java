@@ -1163,7 +1163,7 @@ final class Samples {
         add(Topics.ORCHESTRATOR_REPLIES, new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
-                new CouponRejected(APPLY_COUPON, ORDER, PromoCodeProblem.NOT_YOURS));
+                new CouponRejected(APPLY_COUPON, ORDER, PromoCodeProblem.NOT_OWNER));
         add(Topics.ORCHESTRATOR_REPLIES, new CouponReturned(UNDO_APPLY_COUPON, ORDER));
 
         add(

@@ -97,7 +97,7 @@ public final class MappedFile {
 
     /// Names the columns that have values and are not read: by their titles, or else by their
     /// letters.
-    public List<String> columnsLeftOut() {
+    public List<String> columnsSkipped() {
         return IntStream.range(0, sheet.width())
                 .filter(it -> !columns.containsValue(it) && sheet.hasValues(it))
                 .mapToObj(this::nameOf)

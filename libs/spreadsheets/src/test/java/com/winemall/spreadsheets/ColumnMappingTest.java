@@ -30,7 +30,7 @@ class ColumnMappingTest {
         assertThat(file.rows())
                 .map(it -> it.number() + " " + it.get("email") + " " + it.get("bottles"))
                 .containsExactly("4 kim@example.com 6");
-        assertThat(file.columnsLeftOut()).containsExactly("Grade", "E");
+        assertThat(file.columnsSkipped()).containsExactly("Grade", "E");
     }
 
     @ParameterizedTest
@@ -67,7 +67,7 @@ class ColumnMappingTest {
 
         assertThat(chosen.rows().getFirst().get("bottles")).isEqualTo("3");
         assertThat(again.rows().getFirst().get("bottles")).isEqualTo("2");
-        assertThat(again.columnsLeftOut()).containsExactly("Qty", "B");
+        assertThat(again.columnsSkipped()).containsExactly("Qty", "B");
     }
 
     @ParameterizedTest

@@ -54,7 +54,7 @@ class AudienceRepository {
         return jdbc.sql(
                         """
                         select count(*) filter (where eligible) as recipients,
-                               count(*) filter (where not eligible) as left_out
+                               count(*) filter (where not eligible) as skipped
                         from (select %s as eligible from customer where %s) as members
                         """
                                 .formatted(IS_ELIGIBLE, IN_GROUP))
@@ -63,5 +63,5 @@ class AudienceRepository {
                 .single();
     }
 
-    record Size(int recipients, int leftOut) {}
+    record Size(int recipients, int skipped) {}
 }

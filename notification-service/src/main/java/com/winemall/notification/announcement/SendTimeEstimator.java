@@ -42,7 +42,7 @@ class SendTimeEstimator {
         var opensAt = sale != null && sale.release() ? sale.opensAt() : null;
         return new AnnouncementEstimate(
                 size.recipients(),
-                size.leftOut(),
+                size.skipped(),
                 settings.perSecond(),
                 duration.toSeconds(),
                 lastAt,
@@ -75,7 +75,7 @@ class SendTimeEstimator {
     /// The estimated audience and sending time of an announcement.
     ///
     /// @param recipients the number of customers who would receive it now
-    /// @param leftOut the number of customers excluded for lack of marketing consent or a
+    /// @param skipped the number of customers excluded for lack of marketing consent or a
     ///   suppressed address
     /// @param perSecond the sending rate, in emails per second
     /// @param seconds the sending duration at that rate, in seconds
@@ -84,7 +84,7 @@ class SendTimeEstimator {
     /// @param late whether the last email would be sent after the release opens
     record AnnouncementEstimate(
             int recipients,
-            int leftOut,
+            int skipped,
             double perSecond,
             long seconds,
             Instant lastAt,

@@ -64,7 +64,7 @@ class BankTransferController {
                     Returns imported transfers, which are retained for about three months.
 
                     A matched transfer's `effect` assumes that its order's earlier transfers are
-                    recorded first. `sure` is true if the transfer references its order and equals
+                    recorded first. `exactMatch` is true if the transfer references its order and equals
                     the outstanding balance. A `NAME_AND_AMOUNT` match is only a suggestion. A
                     transfer with a `notCountedReason` can only be dismissed.
 

@@ -64,12 +64,12 @@ class BankTransferViewAssembler {
             var order = Objects.requireNonNull(orders.get(match.orderId()));
             var earlier = pendingAmounts.computeIfAbsent(order.id(), _ -> new ArrayList<>());
             var effect = Effect.of(transfer, order, earlier, reversals, clock.instant());
-            boolean isSure =
+            boolean isExactMatch =
                     effect == Effect.PAYS
                             && earlier.isEmpty()
                             && match.by() != MatchedBy.NAME_AND_AMOUNT;
             previews.put(
-                    transfer.id(), new Preview(effect, Effect.missing(order, earlier), isSure));
+                    transfer.id(), new Preview(effect, Effect.missing(order, earlier), isExactMatch));
             if (!effect.isSuspect()) {
                 earlier.add(transfer.line().amount());
             }
@@ -103,7 +103,7 @@ class BankTransferViewAssembler {
                 match == null ? null : match.by(),
                 preview == null ? null : preview.effect(),
                 preview == null ? null : preview.missing(),
-                preview != null && preview.isSure() && !isOwn,
+                preview != null && preview.isExactMatch() && !isOwn,
                 isOwn,
                 transfer.upload().by(),
                 transfer.upload().at(),
@@ -111,7 +111,7 @@ class BankTransferViewAssembler {
                 decision == null ? null : decision.at());
     }
 
-    private record Preview(Effect effect, long missing, boolean isSure) {}
+    private record Preview(Effect effect, long missing, boolean isExactMatch) {}
 
     /// A transfer imported from a bank statement.
     ///
@@ -138,7 +138,7 @@ class BankTransferViewAssembler {
     ///   exactly
     /// @param missing the order's outstanding balance before this transfer, in minor units of the
     ///   shop's currency
-    /// @param sure whether the transfer references its order and equals the outstanding balance
+    /// @param exactMatch whether the transfer references its order and equals the outstanding balance
     /// @param ownOrder whether separation of duties requires another staff member to handle the
     ///   transfer
     /// @param uploadedBy the staff member who uploaded the statement
@@ -163,7 +163,7 @@ class BankTransferViewAssembler {
             @Nullable MatchedBy matchedBy,
             @Nullable Effect effect,
             @Nullable Long missing,
-            boolean sure,
+            boolean exactMatch,
             boolean ownOrder,
             String uploadedBy,
             Instant uploadedAt,

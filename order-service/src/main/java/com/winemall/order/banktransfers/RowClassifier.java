@@ -70,7 +70,7 @@ final class RowClassifier {
                         .toList();
         this.amountTitle = file.title(StatementSheet.AMOUNT);
         // A column that the merchant has never seen may be a status.
-        boolean isUnderstood = file.isConfirmed() || file.columnsLeftOut().isEmpty();
+        boolean isUnderstood = file.isConfirmed() || file.columnsSkipped().isEmpty();
         this.provenSign = showsDebits && isUnderstood ? CREDIT : null;
     }
 

@@ -137,7 +137,7 @@ class ShipmentImportController {
                 .addKeyValue("rows", rows.size())
                 .addKeyValue("shipped", shipped)
                 .log("tracking numbers imported");
-        return new ImportedShipments(shipped, results, mapped.columnsLeftOut());
+        return new ImportedShipments(shipped, results, mapped.columnsSkipped());
     }
 
     private static @Nullable Result validationErrorOf(
@@ -258,9 +258,9 @@ class ShipmentImportController {
     ///
     /// @param shipped the number of orders shipped; each customer is notified by email
     /// @param rows the result for each row
-    /// @param columnsLeftOut the headings of the ignored columns
+    /// @param columnsSkipped the headings of the ignored columns
     record ImportedShipments(
-            long shipped, List<ImportedParcel> rows, List<String> columnsLeftOut) {}
+            long shipped, List<ImportedParcel> rows, List<String> columnsSkipped) {}
 
     /// The result for one row of a tracking number import.
     ///

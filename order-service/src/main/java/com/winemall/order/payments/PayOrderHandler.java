@@ -93,7 +93,7 @@ public class PayOrderHandler {
 
     /// An API client can pay an order that has had no checkout, and therefore has no terms yet.
     private static Attempt start(LockedOrder locked, PayOrder command, @Nullable String terms) {
-        var payment = locked.payment().start(command.token(), command.shownTotal());
+        var payment = locked.payment().start(command.token(), command.expectedTotal());
         if (payment.isPresent() && terms != null) {
             locked.acceptTerms(terms);
         }
@@ -106,7 +106,7 @@ public class PayOrderHandler {
             return rejection(attempt.order())
                     .or(() ->
                             PaymentRules.totalIncreaseRejection(
-                                    attempt.order(), command.shownTotal()))
+                                    attempt.order(), command.expectedTotal()))
                     .map(Outcome.class::cast)
                     .orElseGet(Outcome.Busy::new);
         }

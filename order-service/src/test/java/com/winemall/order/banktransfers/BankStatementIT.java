@@ -115,7 +115,7 @@ class BankStatementIT {
         assertThat(counts(upload(clerk, file)))
                 .isEqualTo("matched 3, unmatched 1, debits 1, pending 1");
         assertThat(listed("MATCHED"))
-                .extracting(it -> fields(it, "payer", "orderId", "matchedBy", "effect", "sure"))
+                .extracting(it -> fields(it, "payer", "orderId", "matchedBy", "effect", "exactMatch"))
                 .containsExactlyInAnyOrder(
                         "Kim " + first + " REFERENCE PAYS true",
                         "Lee " + second + " REFERENCE PAYS true",
@@ -166,7 +166,7 @@ class BankStatementIT {
 
         assertThat(counts(upload(clerk, file.inVersion("08")))).isEqualTo("matched 1, unmatched 1");
         assertThat(listed("MATCHED"))
-                .extracting(it -> fields(it, "amount", "wholeAmount", "sure"))
+                .extracting(it -> fields(it, "amount", "wholeAmount", "exactMatch"))
                 .containsOnly(TOTAL + " " + 2 * TOTAL + " true");
         assertThat(confirm(clerk, listed("MATCHED"), false)).containsExactly("DONE", "DONE");
         orders.forEach(this::awaitPaid);
@@ -251,7 +251,7 @@ class BankStatementIT {
 
         var shown = listed("OPEN");
         assertThat(shown)
-                .extracting(it -> fields(it, "remittance", "secondText", "effect", "sure"))
+                .extracting(it -> fields(it, "remittance", "secondText", "effect", "exactMatch"))
                 .containsExactly("Rent Eva Lang " + reference(order) + " TEXTS_DIFFER false");
         assertThat(confirm(clerk, shown, false)).containsExactly("NOT_ACCEPTED");
         assertThat(confirm(clerk, shown, true)).containsExactly("DONE");
@@ -275,7 +275,7 @@ class BankStatementIT {
         assertThat(counts(upload(clerk, sheet(row, row)))).isEqualTo("duplicates 2");
         var both = listed("MATCHED");
         assertThat(both)
-                .extracting(it -> fields(it, "effect", "sure"))
+                .extracting(it -> fields(it, "effect", "exactMatch"))
                 .containsExactly("PAYS true", "POSSIBLE_DUPLICATE false");
         assertThat(confirm(clerk, both, true)).containsExactly("DONE", "DONE");
         assertThat(received(order)).containsExactly(TOTAL, TOTAL);
@@ -350,7 +350,7 @@ class BankStatementIT {
         upload(clerk, sheet("VIR M GROSS JUERGEN;" + TOTAL, "VIR MME ZOE PETIT;" + TOTAL));
 
         assertThat(listed("MATCHED"))
-                .extracting(it -> fields(it, "orderId", "matchedBy", "sure"))
+                .extracting(it -> fields(it, "orderId", "matchedBy", "exactMatch"))
                 .containsExactly(orders.getFirst() + " NAME_AND_AMOUNT false");
         assertThat(listed("UNMATCHED")).hasSize(1);
     }
@@ -408,7 +408,7 @@ class BankStatementIT {
                 .assertProblem(409, "TRANSFER_NOT_COUNTED");
 
         assertThat(dismiss(clerk, shown)).containsOnly("DONE");
-        assertThat(fields(listed("MATCHED").getFirst(), "effect", "sure"))
+        assertThat(fields(listed("MATCHED").getFirst(), "effect", "exactMatch"))
                 .isEqualTo("REVERSED false");
         assertThat(confirm(clerk, listed("MATCHED"), false)).containsExactly("NOT_ACCEPTED");
         assertThat(received(order)).isEmpty();

@@ -154,7 +154,7 @@ class ShipmentImportIT {
         var preview = staff.send("POST", "/api/shipments/imports/columns", next).expect(200);
         upload(next, "CJ");
 
-        assertThat(chosen.text("/columnsLeftOut/0")).isEqualTo("Nr. " + first);
+        assertThat(chosen.text("/columnsSkipped/0")).isEqualTo("Nr. " + first);
         assertThat(preview.at("remembered").asBoolean()).isTrue();
         assertThat(preview.number("/fields/0/column")).isEqualTo(3);
         assertThat(numbersOf(first)).containsExactly("7301");

@@ -179,7 +179,7 @@ class PaymentIT {
 
         customer.post(
                         path + "/payment",
-                        "{\"method\":\"CARD\",\"token\":\"tok_ok\",\"shownTotal\":%d}"
+                        "{\"method\":\"CARD\",\"token\":\"tok_ok\",\"expectedTotal\":%d}"
                                 .formatted(TOTAL - 1))
                 .assertProblem(409, "TOTAL_INCREASED");
 

@@ -44,7 +44,7 @@ class BackgroundImportJob implements PollingJob {
     private static final int RETAINED_MAX = 10;
     private static final String COLUMNS =
             """
-            id, status, waiting, created, changed, unchanged, left_out, undone, kept, started_at, ended_at,
+            id, status, waiting, created, changed, unchanged, skipped, undone, kept, started_at, ended_at,
             (select count(*)::integer from product_import_wine w
              where w.import_id = product_import.id and w.held_back
                and (select p.status from product p where p.id = w.product_id) = 'DRAFT') as drafts,
@@ -132,9 +132,9 @@ class BackgroundImportJob implements PollingJob {
         var id = ids.next();
         jdbc.sql(
                         """
-                        insert into product_import (id, status, waiting, unchanged, left_out, remarks,
+                        insert into product_import (id, status, waiting, unchanged, skipped, remarks,
                                                     as_drafts, started_at, ended_at)
-                        values (:id, :status, :waiting, :unchanged, :leftOut, :remarks::jsonb,
+                        values (:id, :status, :waiting, :unchanged, :skipped, :remarks::jsonb,
                                 :asDrafts, :now, :endedAt)
                         """)
                 .param("id", id)
@@ -142,7 +142,7 @@ class BackgroundImportJob implements PollingJob {
                 .param("asDrafts", asDrafts)
                 .param("waiting", steps.size())
                 .param("unchanged", PlannedRow.count(planned, Outcome.UNCHANGED))
-                .param("leftOut", PlannedRow.count(planned, Outcome.LEFT_OUT))
+                .param("skipped", PlannedRow.count(planned, Outcome.SKIPPED))
                 .param("remarks", json.writeValueAsString(PlannedRow.remarked(planned)))
                 .param("now", now)
                 .param("endedAt", steps.isEmpty() ? now : null)
@@ -321,16 +321,16 @@ class BackgroundImportJob implements PollingJob {
                         """
                         update product_import
                         set waiting = waiting - :steps, created = created + :created,
-                            changed = changed + :changed, left_out = left_out + :leftOut,
-                            remarks = case when :leftOut = 0 then remarks else remarks || :remarks::jsonb end
+                            changed = changed + :changed, skipped = skipped + :skipped,
+                            remarks = case when :skipped = 0 then remarks else remarks || :remarks::jsonb end
                         where id = :id
                         """)
                 .param("id", job.id())
                 .param("steps", batch.size())
                 .param("created", stored.created().size())
                 .param("changed", stored.changed().size())
-                .param("leftOut", stored.leftOut().size())
-                .param("remarks", json.writeValueAsString(stored.leftOut().values()))
+                .param("skipped", stored.skipped().size())
+                .param("remarks", json.writeValueAsString(stored.skipped().values()))
                 .update();
         if (job.waiting() == batch.size()) {
             end(job, Status.DONE);

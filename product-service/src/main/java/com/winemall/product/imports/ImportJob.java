@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// A background product import. Each row is counted in one of `waiting`, `created`, `changed`,
-/// `unchanged`, `leftOut` and `incomplete`.
+/// `unchanged`, `skipped` and `incomplete`.
 ///
 /// @param id the import job ID
 /// @param status the job status
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param created the number of products created
 /// @param changed the number of products updated
 /// @param unchanged the number of rows that changed nothing
-/// @param leftOut the number of rows skipped
+/// @param skipped the number of rows skipped
 /// @param incomplete the number of rows with missing fields, not yet completed or discarded
 /// @param drafts the number of new products still held as drafts
 /// @param undone the number of products deleted or restored by an undo
@@ -28,7 +28,7 @@ record ImportJob(
         int created,
         int changed,
         int unchanged,
-        int leftOut,
+        int skipped,
         int incomplete,
         int drafts,
         int undone,

@@ -59,7 +59,7 @@ class ImportProductsHandler {
     public ImportResult.Imported dryRun(WineList list) {
         var planned = plan(list);
         requireNoErrors(PlannedRow.remarked(planned));
-        return ImportResult.of(planned, list.file().columnsLeftOut(), true);
+        return ImportResult.of(planned, list.file().columnsSkipped(), true);
     }
 
     /// @throws ProblemException `IMPORT_RUNNING`, or `INVALID_REQUEST` with the errors of all rows
@@ -70,9 +70,9 @@ class ImportProductsHandler {
         requireNoErrors(PlannedRow.remarked(planned));
         var steps = PlannedRow.steps(planned);
         for (var batch : ImportWriter.batches(steps)) {
-            requireNoErrors(List.copyOf(writer.store(batch, steps.size()).leftOut().values()));
+            requireNoErrors(List.copyOf(writer.store(batch, steps.size()).skipped().values()));
         }
-        return ImportResult.of(planned, list.file().columnsLeftOut(), false);
+        return ImportResult.of(planned, list.file().columnsSkipped(), false);
     }
 
     private void requireIdle() {

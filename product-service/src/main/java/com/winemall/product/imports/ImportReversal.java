@@ -76,7 +76,7 @@ class ImportReversal {
         if (changes.isEmpty()) {
             return;
         }
-        var rejected = writer.store(changes, winesOfImport).leftOut();
+        var rejected = writer.store(changes, winesOfImport).skipped();
         List<ImportStep> retries = new ArrayList<>();
         for (var step : changes) {
             var row = rejected.get(step.id());

@@ -91,14 +91,14 @@ class ImportWriter {
         Map<ProductId, NewProduct> changed = new LinkedHashMap<>();
         Map<ProductId, Boolean> forSale = new HashMap<>();
         Map<ProductId, Map<String, String>> former = new HashMap<>();
-        Map<ProductId, RemarkedRow> leftOut = new LinkedHashMap<>();
+        Map<ProductId, RemarkedRow> skipped = new LinkedHashMap<>();
         for (var step : batch) {
             var existing = stored.get(step.id());
             var before = existing == null ? null : ProductSheet.cells(step.id(), existing);
             List<ImportRemark> errors = new ArrayList<>();
             var product = checked(step, before, takenSkus, errors);
             if (product == null) {
-                leftOut.put(
+                skipped.put(
                         step.id(),
                         new RemarkedRow(
                                 step.row(),
@@ -123,7 +123,7 @@ class ImportWriter {
         products.changeAll(changed, now, indexing);
         // This comes last, because orders of these wines wait from here until the commit.
         reviewing.handleAll(forSale);
-        return new Stored(added.keySet(), former, leftOut, now);
+        return new Stored(added.keySet(), former, skipped, now);
     }
 
     private @Nullable NewProduct checked(
@@ -152,6 +152,6 @@ class ImportWriter {
     record Stored(
             Set<ProductId> created,
             Map<ProductId, Map<String, String>> changed,
-            Map<ProductId, RemarkedRow> leftOut,
+            Map<ProductId, RemarkedRow> skipped,
             Instant at) {}
 }

@@ -34,7 +34,7 @@ class IncompleteWineRepository {
     void replace(UUID importId, List<PlannedRow> planned, Map<ProductId, List<String>> photos) {
         var byName =
                 planned.stream()
-                        .filter(it -> it.outcome() != Outcome.LEFT_OUT)
+                        .filter(it -> it.outcome() != Outcome.SKIPPED)
                         .collect(Collectors.groupingBy(it -> it.after("name")));
         delete(
                 first(Integer.MAX_VALUE).stream()

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param status the price change status
 /// @param rule the pricing rule
 /// @param changed the number of prices changed, or that a preview would change
-/// @param leftOut the number of products skipped
+/// @param skipped the number of products skipped
 /// @param undone the number of prices restored by an undo
 /// @param kept the number of prices that an undo could not restore
 /// @param createdAt the creation time
@@ -24,7 +24,7 @@ record PriceChange(
         Status status,
         PriceRule rule,
         int changed,
-        int leftOut,
+        int skipped,
         int undone,
         int kept,
         Instant createdAt,

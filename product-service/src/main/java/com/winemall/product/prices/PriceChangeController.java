@@ -69,7 +69,7 @@ class PriceChangeController {
                       100 and 90 give prices such as 24.90. By default they are 1 and 0. Rounding
                       never moves a price against the rule's direction.
 
-                    `changed` counts the prices that would change, and `leftOut` the skipped
+                    `changed` counts the prices that would change, and `skipped` the skipped
                     products.
                     """)
     @RolesAllowed("ADMIN")

@@ -16,7 +16,7 @@ class PriceChangeQueryRepository {
             """
             select c.id, c.rule, c.created_at, c.created_by, c.applied_at, c.applied_by,
                    c.undone_at, c.undone_by, lines.changed, lines.undone, lines.kept,
-                   lines.total - lines.changed as left_out,
+                   lines.total - lines.changed as skipped,
                    case when c.applied_at is null then 'PREVIEW'
                         when c.undone_at is null then 'APPLIED'
                         else 'UNDONE' end as status
@@ -90,6 +90,6 @@ class PriceChangeQueryRepository {
                         .param("size", paging.size())
                         .query(RecordMapper.of(PriceChangeLine.class))
                         .list();
-        return PageOf.of(page, paging, change.changed() + change.leftOut());
+        return PageOf.of(page, paging, change.changed() + change.skipped());
     }
 }

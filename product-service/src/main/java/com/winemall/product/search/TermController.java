@@ -122,8 +122,8 @@ class TermController {
                     """)
     @PermitAll
     @GetMapping("/suggestions")
-    Suggestions suggestions(@Valid Typed typed) {
-        var words = SearchText.words(typed.q());
+    Suggestions suggestions(@Valid SuggestionQuery query) {
+        var words = SearchText.words(query.q());
         if (words.isEmpty()) {
             return new Suggestions(List.of(), List.of());
         }
@@ -133,7 +133,7 @@ class TermController {
                         .map(currentTerms.get()::of)
                         .flatMap(list -> list.beginningWith(prefix).stream())
                         .toList();
-        var search = ProductSearch.of(typed.q(), false);
+        var search = ProductSearch.of(query.q(), false);
         var inShop =
                 index.existingTerms(
                         terms.stream().map(TermController::indexed).toList(),
@@ -161,7 +161,7 @@ class TermController {
             @Nullable @Min(1) @Max(Paging.SIZE_MAX) Integer size) {}
 
     /// @param q the search text typed so far
-    record Typed(@NotNull @Size(max = 200) String q) {}
+    record SuggestionQuery(@NotNull @Size(max = 200) String q) {}
 
     /// The translated wine vocabulary.
     ///

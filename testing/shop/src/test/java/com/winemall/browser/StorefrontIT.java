@@ -234,7 +234,7 @@ class StorefrontIT extends ShoppingTest {
     @Test
     void a_price_that_has_risen_since_the_order_is_shown() {
         var wine = addWine(2);
-        var line = with(wine.line(2), Map.of("shownPrice", 240_000));
+        var line = with(wine.line(2), Map.of("expectedPrice", 240_000));
         var order = logIn().order(wine, 2, Map.of("lines", List.of(line)));
 
         open(order);

@@ -242,7 +242,7 @@ final class UnfinishedWork {
                         .expect(202)
                         .body();
         assertThat(job.get("waiting").asInt()).isPositive();
-        assertThat(job.get("leftOut").asInt()).isZero();
+        assertThat(job.get("skipped").asInt()).isZero();
         var path = jobs + "/" + job.get("id").asString();
         return () -> {
             shop.awaitStatus(path, "DONE");

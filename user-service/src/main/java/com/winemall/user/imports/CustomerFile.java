@@ -252,7 +252,7 @@ final class CustomerFile {
                         .toList();
         var usable = names.stream().filter(CustomerGroupService::isValidName).toList();
         if (usable.size() < names.size()) {
-            remark(Remark.GROUP_LEFT_OUT, cells);
+            remark(Remark.GROUP_SKIPPED, cells);
         }
         return usable;
     }

@@ -101,7 +101,7 @@ class CustomerImportController {
                       `SAME_MAILBOX`.
                     - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`,
                       `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`,
-                      `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
+                      `GROUP_SKIPPED` or `NOTE_SKIPPED`.
                     - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and
                       `OLD_CONSENT` are informational. An unrecognised consent value is treated as
                       an opt-out, so look for that remark in a dry run.

@@ -43,7 +43,7 @@ final class ImportReport {
                                         it.getKey().skipsRow,
                                         it.getValue().size(),
                                         it.getValue().stream().limit(ROWS_NAMED_MAX).toList()))
-                        .sorted(Comparator.comparing(it -> !it.leftOut()))
+                        .sorted(Comparator.comparing(it -> !it.skipped()))
                         .toList();
         return new ImportedCustomers(added, updated, unchanged, consents, all);
     }
@@ -62,10 +62,10 @@ final class ImportReport {
     /// The customer import rows that share an error or warning.
     ///
     /// @param remark the error or warning code
-    /// @param leftOut whether the rows were skipped, apart from any marketing opt-out
+    /// @param skipped whether the rows were skipped, apart from any marketing opt-out
     /// @param count the number of affected rows
     /// @param rows the first 100 affected rows
-    record CustomerRemark(Remark remark, boolean leftOut, int count, List<NamedRow> rows) {}
+    record CustomerRemark(Remark remark, boolean skipped, int count, List<NamedRow> rows) {}
 
     /// A row of a customer import.
     ///

@@ -33,9 +33,9 @@ enum Remark {
     /// sent at its next second anniversary.
     OLD_CONSENT(false),
     /// The name of a group is too long, or the customer would be in too many groups.
-    GROUP_LEFT_OUT(false),
+    GROUP_SKIPPED(false),
     /// The note would be too long.
-    NOTE_LEFT_OUT(false);
+    NOTE_SKIPPED(false);
 
     final boolean skipsRow;
 

@@ -39,7 +39,7 @@ record RowRules(Instant now, ImportReport report) {
             changed |= user.canJoin(group) && user.join(group);
         }
         if (!user.groups().containsAll(groups)) {
-            report.remark(Remark.GROUP_LEFT_OUT, row);
+            report.remark(Remark.GROUP_SKIPPED, row);
         }
         return changed;
     }
@@ -51,7 +51,7 @@ record RowRules(Instant now, ImportReport report) {
         }
         var note = (before + "\n" + row.note()).strip();
         if (note.length() > User.NOTE_LENGTH_MAX) {
-            report.remark(Remark.NOTE_LEFT_OUT, row);
+            report.remark(Remark.NOTE_SKIPPED, row);
             return false;
         }
         user.changeNote(note);

@@ -511,7 +511,7 @@ class TimelineIT {
     @ParameterizedTest
     @CsvSource({
         "UNKNOWN, This promo code does not exist.",
-        "NOT_YOURS, This promo code belongs to another customer.",
+        "NOT_OWNER, This promo code belongs to another customer.",
         "USED, This promo code has already been used.",
         "EXPIRED, This promo code has expired.",
         "NOT_YET_VALID, This promo code is not valid yet.",

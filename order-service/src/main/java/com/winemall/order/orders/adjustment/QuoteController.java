@@ -68,7 +68,7 @@ class QuoteController {
                                                 .quoteForStaff(
                                                         lines,
                                                         Boolean.TRUE.equals(
-                                                                body.besideWithdrawals()),
+                                                                body.separateFromWithdrawals()),
                                                         body.withdrawalReason()))
                 .orElseThrow(() -> OrderProblem.notFound(id))
                 .map(QuoteView::of)
@@ -80,13 +80,13 @@ class QuoteController {
     /// A request to preview a cancellation, return or refund.
     ///
     /// @param lines the items to remove
-    /// @param besideWithdrawals true if the items are separate from those in open returns; staff
+    /// @param separateFromWithdrawals true if the items are separate from those in open returns; staff
     ///   only
     /// @param withdrawalReason the return reason to assume
     record NewQuote(
             @NotNull @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
-            @Nullable Boolean besideWithdrawals,
+            @Nullable Boolean separateFromWithdrawals,
             @Nullable WithdrawalReason withdrawalReason)
             implements StrictBody {}
 

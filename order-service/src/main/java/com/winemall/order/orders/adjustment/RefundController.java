@@ -91,7 +91,7 @@ class RefundController {
                     only if they cost less than the reduction.
 
                     Items in open returns are refunded first, which settles those returns, unless
-                    `besideWithdrawals` is true. `withdrawalReason` applies to all lines. By default,
+                    `separateFromWithdrawals` is true. `withdrawalReason` applies to all lines. By default,
                     returned items keep the customer's reason and others count as the shop's fault.
                     An `amount` that covers the lines in full also counts as the shop's fault.
 
@@ -138,7 +138,7 @@ class RefundController {
                         body.message() == null || body.message().isBlank() ? null : body.message(),
                         body.restock(),
                         body.amountFor(),
-                        Boolean.TRUE.equals(body.besideWithdrawals()),
+                        Boolean.TRUE.equals(body.separateFromWithdrawals()),
                         body.withdrawalReason());
         var outcome = orderChanges.change(new OrderId(id), it -> it.adjustments().refund(request));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
@@ -208,7 +208,7 @@ class RefundController {
     /// @param forProductId the ID of the product that the amount applies to. Without this field or
     ///   `forDelivery`, the amount is spread across all wines
     /// @param forDelivery true to apply the amount to the delivery cost
-    /// @param besideWithdrawals true if the items are separate from those in open returns
+    /// @param separateFromWithdrawals true if the items are separate from those in open returns
     /// @param withdrawalReason the return reason for all items. By default, items in an open return
     ///   keep the customer's reason, and others count as the shop's fault
     record NewRefund(
@@ -220,7 +220,7 @@ class RefundController {
             @NotNull Boolean restock,
             @Nullable UUID forProductId,
             @Nullable Boolean forDelivery,
-            @Nullable Boolean besideWithdrawals,
+            @Nullable Boolean separateFromWithdrawals,
             @Nullable WithdrawalReason withdrawalReason)
             implements StrictBody {
 

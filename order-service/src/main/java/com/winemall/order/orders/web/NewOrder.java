@@ -38,15 +38,15 @@ record NewOrder(
     ///
     /// @param productId the product ID
     /// @param quantity the number of units (bottles or cases)
-    /// @param shownPrice the unit price shown to the customer, in minor units of the shop's
+    /// @param expectedPrice the unit price shown to the customer, in minor units of the shop's
     ///   currency
     record Line(
             @NotNull UUID productId,
             @Min(1) @Max(NewOrder.QUANTITY_MAX) int quantity,
-            @Nullable @Min(0) Long shownPrice) {
+            @Nullable @Min(0) Long expectedPrice) {
 
         LineItem item() {
-            return LineItem.ordered(new ProductId(productId), quantity, shownPrice);
+            return LineItem.ordered(new ProductId(productId), quantity, expectedPrice);
         }
     }
 

@@ -159,7 +159,7 @@ class OfflinePaymentController {
                                         "fulfilment."),
                 terms,
                 body.confirmedAge(),
-                body.shownTotal());
+                body.expectedTotal());
     }
 
     private Order apply(LockedOrder locked, Choice choice, Caller caller) {
@@ -209,13 +209,13 @@ class OfflinePaymentController {
     /// @param termsVersion the version of the terms of sale shown to the customer, for an order
     ///   created without a checkout
     /// @param confirmedAge the minimum age that the customer confirmed, in years
-    /// @param shownTotal the total that the customer agreed to, in minor units of the shop's
+    /// @param expectedTotal the total that the customer agreed to, in minor units of the shop's
     ///   currency
     record PaymentMethodChoice(
             @NotNull PaymentMethod method,
             @Nullable @Valid NewFulfilment fulfilment,
             @Nullable @Size(min = 1, max = 40) String termsVersion,
             @Nullable @Min(18) @Max(25) Integer confirmedAge,
-            @Nullable Long shownTotal)
+            @Nullable Long expectedTotal)
             implements StrictBody {}
 }

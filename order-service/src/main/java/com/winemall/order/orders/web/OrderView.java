@@ -269,7 +269,7 @@ public record OrderView(
     /// @param amount the line total before discount, in minor units of the shop's currency
     /// @param discount the line's share of the order discount, in minor units of the shop's
     ///   currency
-    /// @param shownPrice the unit price shown to the customer, in minor units of the shop's
+    /// @param expectedPrice the unit price shown to the customer, in minor units of the shop's
     ///   currency; present only if it was lower than the actual price
     /// @param packSize the number of bottles per unit; absent for single bottles
     public record LineView(
@@ -279,7 +279,7 @@ public record OrderView(
             int quantity,
             long amount,
             long discount,
-            @Nullable Long shownPrice,
+            @Nullable Long expectedPrice,
             @Nullable Integer packSize)
             implements Titled {
 
@@ -291,7 +291,7 @@ public record OrderView(
                     line.quantity(),
                     line.amount(),
                     line.discount(),
-                    line.hasRisen() ? line.shownPrice() : null,
+                    line.hasRisen() ? line.expectedPrice() : null,
                     line.packSize());
         }
     }

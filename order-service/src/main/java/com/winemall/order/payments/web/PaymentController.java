@@ -189,7 +189,7 @@ class PaymentController {
                       that nothing was charged.
                     - `PAYMENT_ACTION_REQUIRED`: the customer must first confirm the payment at
                       `url`.
-                    - `TOTAL_INCREASED`: the total exceeds `shownTotal`. Nothing is changed.
+                    - `TOTAL_INCREASED`: the total exceeds `expectedTotal`. Nothing is changed.
                     - `FULFILMENT_MISSING`: the shop offers only delivery, and the order has no
                       address.
                     - `PAYMENTS_NOT_SET_UP`: no payment provider is configured.
@@ -225,7 +225,7 @@ class PaymentController {
                         new OrderId(id),
                         caller.id(),
                         new PaymentToken(body.token()),
-                        body.shownTotal());
+                        body.expectedTotal());
         return switch (payHandler.handle(command)) {
             case Outcome.Accepted(var order) -> {
                 payers.paying(order, caller.mailbox());
@@ -322,12 +322,12 @@ class PaymentController {
     ///
     /// @param method the payment type
     /// @param token the payment token issued by the provider
-    /// @param shownTotal the total that the customer agreed to, in minor units of the shop's
+    /// @param expectedTotal the total that the customer agreed to, in minor units of the shop's
     ///   currency
     record NewPayment(
             @NotNull Method method,
             @NotBlank @Size(max = 2000) String token,
-            @Nullable Long shownTotal)
+            @Nullable Long expectedTotal)
             implements StrictBody {}
 
     enum Method {

@@ -65,9 +65,9 @@ final class HeadingReader {
 
     /// Returns false if the row is to be read as a wine.
     ///
-    /// @param leftOut a callback for rows that could be a wine or a heading, and rows below a
+    /// @param skipped a callback for rows that could be a wine or a heading, and rows below a
     ///   skipped heading
-    boolean take(MappedFile.Row row, Consumer<SheetRow> leftOut) {
+    boolean take(MappedFile.Row row, Consumer<SheetRow> skipped) {
         var cells = row.cells();
         // A heading may repeat the titles of the other columns.
         var texts =
@@ -82,14 +82,14 @@ final class HeadingReader {
         var answer = text.isEmpty() ? WINE : answer(text, shelf);
         if (WINE.equals(answer)) {
             followsWine = true;
-            var skipped = valueOf(Question.SKIP);
-            if (!skipped.isEmpty()) {
-                leftOut.accept(leftOut(row, row.get("name"), Code.SKIPPED, skipped));
+            var skipValue = valueOf(Question.SKIP);
+            if (!skipValue.isEmpty()) {
+                skipped.accept(skipped(row, row.get("name"), Code.SKIPPED, skipValue));
             }
-            return !skipped.isEmpty();
+            return !skipValue.isEmpty();
         }
         if (answer == null) {
-            leftOut.accept(leftOut(row, text, Code.OPEN_QUESTION, text));
+            skipped.accept(skipped(row, text, Code.OPEN_QUESTION, text));
         }
         var values = values(text, shelf.remainder(), answer);
         if (shelf.hasSize()) {
@@ -196,7 +196,7 @@ final class HeadingReader {
         return "";
     }
 
-    private static SheetRow leftOut(MappedFile.Row row, String name, Code code, String heading) {
+    private static SheetRow skipped(MappedFile.Row row, String name, Code code, String heading) {
         var remark = code.on(KIND_FIELD, heading, "has no answer that gives a wine");
         return new SheetRow(
                 row.number(), Map.of("name", name), Map.of(), List.of(remark), row::get);

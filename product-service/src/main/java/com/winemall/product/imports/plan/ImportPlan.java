@@ -73,7 +73,7 @@ public final class ImportPlan {
 
     private void plan(SheetRow row, boolean mayPostpone) {
         if (row.isSkipped()) {
-            rows.add(PlannedRow.leftOut(row.number(), row.cells(), row.remarks()));
+            rows.add(PlannedRow.skipped(row.number(), row.cells(), row.remarks()));
         } else if (row.hasId()) {
             rows.add(withId(row));
         } else {
@@ -88,7 +88,7 @@ public final class ImportPlan {
             remarks.add(
                     Code.UNKNOWN_ID.on(
                             ProductSheet.ID, row.text(ProductSheet.ID), "is not that of a wine"));
-            return PlannedRow.leftOut(row.number(), row.cells(), remarks);
+            return PlannedRow.skipped(row.number(), row.cells(), remarks);
         }
         var stock = row.text(ProductSheet.INITIAL_STOCK);
         if (!stock.isEmpty() && mode == ImportMode.ALL_OR_NOTHING) {
@@ -216,11 +216,11 @@ public final class ImportPlan {
                             ProductSheet.ID,
                             "",
                             "is needed: the shop has this wine as " + candidates));
-            return PlannedRow.leftOut(row.number(), cells, remarks);
+            return PlannedRow.skipped(row.number(), cells, remarks);
         }
         if (mode != ImportMode.ALL_OR_NOTHING && KnownWines.isOtherWine(found.getFirst(), cells)) {
             remarks.add(ImportRules.otherWine("name", found.getFirst()));
-            return PlannedRow.leftOut(row.number(), cells, remarks);
+            return PlannedRow.skipped(row.number(), cells, remarks);
         }
         return change(row, cells, found.getFirst(), remarks);
     }
@@ -264,7 +264,7 @@ public final class ImportPlan {
                 cells.computeIfAbsent("name", _ -> cells.get("producer"));
             }
             if (mode != ImportMode.GUIDED || !cells.containsKey("name")) {
-                return PlannedRow.leftOut(row.number(), cells, remarks);
+                return PlannedRow.skipped(row.number(), cells, remarks);
             }
             step = IncompleteWine.withoutInvalidCells(step.with(cells), remarks);
         }
@@ -313,7 +313,7 @@ public final class ImportPlan {
                             "is the same wine as in row " + first.number()));
             return mayBeOther
                     ? add(row, cells, remarks)
-                    : PlannedRow.leftOut(row.number(), wine, remarks);
+                    : PlannedRow.skipped(row.number(), wine, remarks);
         }
         remarks.removeIf(remark -> row.matchesStored(wine, remark.field()));
         keepOnlyChanges(row, cells, wine);
@@ -339,7 +339,7 @@ public final class ImportPlan {
                         Map.copyOf(cells));
         var product = cells.isEmpty() ? null : rules.apply(step, wine, remarks);
         if (ImportRemark.hasError(remarks)) {
-            return PlannedRow.leftOut(row.number(), wine, remarks);
+            return PlannedRow.skipped(row.number(), wine, remarks);
         }
         firstRows.put(idOf(wine), new FirstRow(row));
         if (!KnownWines.sku(cells).isEmpty()) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// @param created the number of products that would be created
 /// @param changed the number of products that would be updated
 /// @param unchanged the number of rows that would change nothing
-/// @param leftOut the number of rows that would be skipped
+/// @param skipped the number of rows that would be skipped
 /// @param incomplete the number of rows with missing fields that would be kept as drafts
 /// @param withoutSize the number of new products that default to 750 ml
 /// @param withoutFoodInformation the number of new or updated products that would be published
@@ -29,7 +29,7 @@ public record ImportPreview(
         int created,
         int changed,
         int unchanged,
-        int leftOut,
+        int skipped,
         int incomplete,
         int withoutSize,
         int withoutFoodInformation,
@@ -51,7 +51,7 @@ public record ImportPreview(
                 PlannedRow.count(planned, Outcome.CREATED),
                 PlannedRow.count(planned, Outcome.CHANGED),
                 PlannedRow.count(planned, Outcome.UNCHANGED),
-                PlannedRow.count(planned, Outcome.LEFT_OUT),
+                PlannedRow.count(planned, Outcome.SKIPPED),
                 PlannedRow.count(planned, Outcome.INCOMPLETE),
                 (int) planned.stream().filter(PlannedRow::assumesSize).count(),
                 (int) planned.stream().filter(PlannedRow::lacksFoodInformation).count(),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface ImportResult {
 
     /// @param planned rows without errors
-    static Imported of(List<PlannedRow> planned, List<String> columnsLeftOut, boolean isDryRun) {
+    static Imported of(List<PlannedRow> planned, List<String> columnsSkipped, boolean isDryRun) {
         return new Imported(
                 PlannedRow.count(planned, Outcome.CREATED),
                 PlannedRow.count(planned, Outcome.CHANGED),
@@ -22,7 +22,7 @@ public interface ImportResult {
                         .map(row -> row(row, isDryRun))
                         .toList(),
                 cells(PlannedRow.remarked(planned), false),
-                columnsLeftOut);
+                columnsSkipped);
     }
 
     /// Returns the errors of the rows, or else their warnings.
@@ -54,14 +54,14 @@ public interface ImportResult {
     /// @param unchanged the number of rows that changed nothing
     /// @param rows the rows that create or update a product
     /// @param warnings the imported or ignored cells that need review
-    /// @param columnsLeftOut the headers of the ignored columns
+    /// @param columnsSkipped the headers of the ignored columns
     record Imported(
             int created,
             int changed,
             int unchanged,
             List<ImportedRow> rows,
             List<InvalidCell> warnings,
-            List<String> columnsLeftOut) {}
+            List<String> columnsSkipped) {}
 
     /// A row that creates or updates a product.
     ///

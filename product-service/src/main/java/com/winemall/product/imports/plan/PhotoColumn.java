@@ -38,7 +38,7 @@ public final class PhotoColumn {
         Map<ProductId, List<String>> addresses = new LinkedHashMap<>();
         for (var wine : planned) {
             var row = rows.get(wine.number());
-            if (row == null || wine.outcome() == PlannedRow.Outcome.LEFT_OUT) {
+            if (row == null || wine.outcome() == PlannedRow.Outcome.SKIPPED) {
                 continue;
             }
             // Shopify names the picture that shows a variant, such as the magnum.

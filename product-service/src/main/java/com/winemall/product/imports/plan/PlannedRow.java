@@ -29,10 +29,10 @@ public record PlannedRow(
 
     /// Only the errors and the name are kept, because warnings about a wine that is not imported
     /// would hide them.
-    static PlannedRow leftOut(int number, Map<String, String> wine, List<ImportRemark> remarks) {
+    static PlannedRow skipped(int number, Map<String, String> wine, List<ImportRemark> remarks) {
         return new PlannedRow(
                 number,
-                Outcome.LEFT_OUT,
+                Outcome.SKIPPED,
                 Map.of("name", KnownWines.label(wine)),
                 null,
                 List.of(),
@@ -106,6 +106,6 @@ public record PlannedRow(
         UNCHANGED,
         /// The row is kept as an [IncompleteWine].
         INCOMPLETE,
-        LEFT_OUT
+        SKIPPED
     }
 }

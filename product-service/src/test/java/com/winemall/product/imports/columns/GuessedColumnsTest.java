@@ -30,7 +30,7 @@ class GuessedColumnsTest {
                         "Les Cailles|france||2000|PUBLISHED",
                         "Les Cailles|france|6|11000|PUBLISHED",
                         "Les Cailles|france|3|5800|PUBLISHED",
-                        "LEFT_OUT bottleMl:OPEN_QUESTION",
+                        "SKIPPED bottleMl:OPEN_QUESTION",
                         "Les Perdrix|france||2000|ARCHIVED");
     }
 
@@ -94,6 +94,6 @@ class GuessedColumnsTest {
 
         assertThat(rows("EUR", file, "type country"))
                 .containsExactly(
-                        "RED|Italy country:INFERRED", "LEFT_OUT type:MISSING country:MISSING");
+                        "RED|Italy country:INFERRED", "SKIPPED type:MISSING country:MISSING");
     }
 }

@@ -64,7 +64,7 @@ class AppellationsTest {
 
         assertThat(rows(rows, "type"))
                 .startsWith(
-                        "ROSE type:INFERRED", "INCOMPLETE type:MISSING", "LEFT_OUT type:SKIPPED");
+                        "ROSE type:INFERRED", "INCOMPLETE type:MISSING", "SKIPPED type:SKIPPED");
     }
 
     @Test
@@ -135,7 +135,7 @@ class AppellationsTest {
                 .containsExactly("Gevrey-Chambertin|7000", "Pommard|5500", "Volnay|7000");
         assertThat(rows(next, "region"))
                 .containsExactly(
-                        "UNCHANGED", "Meursault", "CHANGED", "CHANGED", "LEFT_OUT name:DUPLICATE");
+                        "UNCHANGED", "Meursault", "CHANGED", "CHANGED", "SKIPPED name:DUPLICATE");
         assertThat(next.get(3).after("id")).isEqualTo(first.getFirst().after("id"));
     }
 
@@ -184,7 +184,7 @@ class AppellationsTest {
         shop.store(plan(oldVines("Burgundy;55")));
 
         assertThat(rows(plan(oldVines("Pommard;55", "Pommard;55")), ""))
-                .containsExactly("CHANGED", "LEFT_OUT name:DUPLICATE");
+                .containsExactly("CHANGED", "SKIPPED name:DUPLICATE");
     }
 
     @Test

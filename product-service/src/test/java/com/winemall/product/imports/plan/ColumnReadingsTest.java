@@ -35,8 +35,8 @@ class ColumnReadingsTest {
                 """;
 
         assertThat(rows("KRW", file, "price"))
-                .containsExactly("39000", "650000", "LEFT_OUT price:INVALID");
-        assertThat(rows("EUR", file, "price")).containsOnly("LEFT_OUT price:OPEN_QUESTION");
+                .containsExactly("39000", "650000", "SKIPPED price:INVALID");
+        assertThat(rows("EUR", file, "price")).containsOnly("SKIPPED price:OPEN_QUESTION");
     }
 
     @Test
@@ -82,10 +82,10 @@ class ColumnReadingsTest {
 
         assertThat(rows("EUR", file, "type"))
                 .containsExactly(
-                        "LEFT_OUT type:OPEN_QUESTION",
-                        "LEFT_OUT type:OPEN_QUESTION",
-                        "LEFT_OUT type:OPEN_QUESTION",
-                        "LEFT_OUT type:OPEN_QUESTION");
+                        "SKIPPED type:OPEN_QUESTION",
+                        "SKIPPED type:OPEN_QUESTION",
+                        "SKIPPED type:OPEN_QUESTION",
+                        "SKIPPED type:OPEN_QUESTION");
     }
 
     @Test
@@ -103,7 +103,7 @@ class ColumnReadingsTest {
 
         assertThat(rows("EUR", file, "type"))
                 .containsExactly(
-                        "LEFT_OUT type:OPEN_QUESTION",
+                        "SKIPPED type:OPEN_QUESTION",
                         "DESSERT",
                         "DESSERT",
                         "FORTIFIED",
@@ -158,7 +158,7 @@ class ColumnReadingsTest {
 
         assertThat(preview(file, Map.of(id, "WHITE"), Map.of()).examples().getFirst().wine())
                 .containsEntry("type", "WHITE");
-        assertThat(preview(file, Map.of(id, "SKIP"), Map.of()).leftOut()).isEqualTo(1);
+        assertThat(preview(file, Map.of(id, "SKIP"), Map.of()).skipped()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -183,10 +183,10 @@ class ColumnReadingsTest {
                     Merle 2019-2020              = Merle 2019-2020||| vintage:IGNORED
                     Merle 1975                   = Merle|1975|| vintage:INFERRED
                     Champagne du Merle           = Champagne du Merle||| type:CONTRADICTED
-                    Merle Jeroboam               = LEFT_OUT bottleMl:OPEN_QUESTION
-                    Merle 1/2 l                  = LEFT_OUT bottleMl:OPEN_QUESTION
-                    Merle 0,75cl                 = LEFT_OUT bottleMl:INVALID
-                    Merle Mixed Case             = LEFT_OUT packSize:OPEN_QUESTION
+                    Merle Jeroboam               = SKIPPED bottleMl:OPEN_QUESTION
+                    Merle 1/2 l                  = SKIPPED bottleMl:OPEN_QUESTION
+                    Merle 0,75cl                 = SKIPPED bottleMl:INVALID
+                    Merle Mixed Case             = SKIPPED packSize:OPEN_QUESTION
                     """)
     void a_name_is_read_or_questioned(String name, String result) {
         var file = "Name\tProducer\tCountry\tType\tPrice\n" + name + "\tP\tFrance\tWhite\t20";
@@ -199,22 +199,22 @@ class ColumnReadingsTest {
             delimiter = '=',
             textBlock =
                     """
-                    Price;Pack         = 20;12         = LEFT_OUT packSize:OPEN_QUESTION
+                    Price;Pack         = 20;12         = SKIPPED packSize:OPEN_QUESTION
                     Bottle price;Pack  = 20;12         = 2000||1
                     Price (case);Pack  = 240;12        = 24000||12
-                    Price              = 1995          = LEFT_OUT price:OPEN_QUESTION
+                    Price              = 1995          = SKIPPED price:OPEN_QUESTION
                     Price (cents)      = 1995          = 1995||
-                    Price              = 12 50         = LEFT_OUT price:INVALID
-                    Price (USD)        = 20            = LEFT_OUT price:OTHER_CURRENCY
-                    Price;Currency     = 20;GBP        = LEFT_OUT price:OTHER_CURRENCY
-                    Price;Size (ml)    = 20;150        = LEFT_OUT bottleMl:OPEN_QUESTION
-                    Price;Size         = 20;300        = LEFT_OUT bottleMl:OPEN_QUESTION
+                    Price              = 12 50         = SKIPPED price:INVALID
+                    Price (USD)        = 20            = SKIPPED price:OTHER_CURRENCY
+                    Price;Currency     = 20;GBP        = SKIPPED price:OTHER_CURRENCY
+                    Price;Size (ml)    = 20;150        = SKIPPED bottleMl:OPEN_QUESTION
+                    Price;Size         = 20;300        = SKIPPED bottleMl:OPEN_QUESTION
                     Price;Size;Unit    = 20;300;cl     = 2000|3000|
                     Price;Size         = 20;Box (3 L)  = 2000|3000|
                     Price;Size;Variant = 20;75cl;1.5L  = 2000|1500| bottleMl:CONTRADICTED
                     Price;Vintage      = 20;2020       = 2000|| vintage:CONTRADICTED
-                    Price;Vintage      = 20;2019/2020  = LEFT_OUT vintage:OPEN_QUESTION
-                    Price;Stock        = 20;12.000     = LEFT_OUT initialStock:OPEN_QUESTION
+                    Price;Vintage      = 20;2019/2020  = SKIPPED vintage:OPEN_QUESTION
+                    Price;Stock        = 20;12.000     = SKIPPED initialStock:OPEN_QUESTION
                     """)
     void titles_and_cells_are_read_together(String titles, String cells, String result) {
         var file = "Name;Producer;Country;Type;" + titles + "\nMerle 2019;P;France;Red;" + cells;

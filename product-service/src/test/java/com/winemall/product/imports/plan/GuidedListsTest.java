@@ -223,7 +223,7 @@ class GuidedListsTest {
                         "INCOMPLETE bottleMl:OPEN_QUESTION",
                         "INCOMPLETE price:INVALID",
                         "1|DRAFT status:IGNORED",
-                        "LEFT_OUT type:SKIPPED");
+                        "SKIPPED type:SKIPPED");
     }
 
     @ParameterizedTest
@@ -286,7 +286,7 @@ class GuidedListsTest {
                         "Merlo|RED|Italy|",
                         "Caillou|RED|France|Burgundy",
                         "INCOMPLETE type:MISSING country:MISSING",
-                        "LEFT_OUT heading:SKIPPED");
+                        "SKIPPED heading:SKIPPED");
     }
 
     @Test
@@ -295,7 +295,7 @@ class GuidedListsTest {
 
         assertThat(rows(plan(file, null), "type").subList(0, 2))
                 .containsExactly(
-                        "LEFT_OUT heading:OPEN_QUESTION",
+                        "SKIPPED heading:OPEN_QUESTION",
                         "INCOMPLETE producer:NO_PRODUCER type:MISSING");
         assertThat(rows(plan(file, null, "HEADINGS", "PRODUCER"), "producer name type"))
                 .containsExactly("Maison Oiseau|Caillou|RED", "Maison Plume|Galet|RED");
@@ -307,7 +307,7 @@ class GuidedListsTest {
 
         assertThat(rows(plan(file, null), "type"))
                 .containsExactly(
-                        "LEFT_OUT heading:OPEN_QUESTION",
+                        "SKIPPED heading:OPEN_QUESTION",
                         "INCOMPLETE producer:NO_PRODUCER type:MISSING country:MISSING");
         assertThat(plan(file, null, "Vino tinto Mirlo", "WINE"))
                 .extracting(PlannedRow::outcome)
@@ -324,7 +324,7 @@ class GuidedListsTest {
                 .containsExactly(
                         "INCOMPLETE name:MISSING",
                         "INCOMPLETE name:MISSING",
-                        "LEFT_OUT name:MISSING producer:MISSING");
+                        "SKIPPED name:MISSING producer:MISSING");
         assertThat(PlannedLists.cells(rows.getFirst(), "name price")).isEqualTo("Vogel|1200");
     }
 
@@ -356,7 +356,7 @@ class GuidedListsTest {
                         "1900 bottleMl:INFERRED",
                         "INCOMPLETE bottleMl:DUPLICATE",
                         "INCOMPLETE bottleMl:DUPLICATE",
-                        "LEFT_OUT name:DUPLICATE");
+                        "SKIPPED name:DUPLICATE");
     }
 
     @Test

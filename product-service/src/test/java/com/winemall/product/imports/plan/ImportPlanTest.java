@@ -72,7 +72,7 @@ class ImportPlanTest {
     void a_number_does_not_give_a_wine_another_name_producer_or_type(String cells) {
         assertThat(shop.plan("sku,name,producer,type\nEX-1," + cells))
                 .extracting(PlannedLists::verdict)
-                .containsExactly("LEFT_OUT name:OTHER_WINE");
+                .containsExactly("SKIPPED name:OTHER_WINE");
     }
 
     @Test
@@ -86,7 +86,7 @@ class ImportPlanTest {
                         shop.plan(
                                 "sku,name,producer\nC-1,Chablis Grand Cru,\nC-2,Chablis,\nC-1,Chablis,Prova"))
                 .extracting(PlannedLists::verdict)
-                .containsExactly("LEFT_OUT name:OTHER_WINE", "LEFT_OUT name:OTHER_WINE", "CHANGED");
+                .containsExactly("SKIPPED name:OTHER_WINE", "SKIPPED name:OTHER_WINE", "CHANGED");
     }
 
     @Test
@@ -114,7 +114,7 @@ class ImportPlanTest {
         assertThat(next).extracting(PlannedLists::verdict).containsExactly("CREATED");
         assertThat(shop.plan("EAN,Year,Price\n036000291452,,21\n036000291452,2020,23"))
                 .extracting(PlannedLists::verdict)
-                .containsExactly("LEFT_OUT id:AMBIGUOUS", "CHANGED");
+                .containsExactly("SKIPPED id:AMBIGUOUS", "CHANGED");
     }
 
     @Test
@@ -131,9 +131,9 @@ class ImportPlanTest {
         assertThat(rows)
                 .extracting(PlannedLists::verdict)
                 .containsExactly(
-                        "LEFT_OUT type:OPEN_QUESTION vintage:OPEN_QUESTION bottleMl:OPEN_QUESTION price:INVALID country:MISSING abv:INVALID",
+                        "SKIPPED type:OPEN_QUESTION vintage:OPEN_QUESTION bottleMl:OPEN_QUESTION price:INVALID country:MISSING abv:INVALID",
                         "CREATED",
-                        "LEFT_OUT name:DUPLICATE");
+                        "SKIPPED name:DUPLICATE");
     }
 
     @Test
@@ -175,7 +175,7 @@ class ImportPlanTest {
         assertThat(shop.plan("id,price\n" + id + ",2100").getFirst().after("price"))
                 .isEqualTo("2100");
         assertThat(verdict(shop.plan("id,price\n" + id + ",21.50").getFirst()))
-                .isEqualTo("LEFT_OUT price:INVALID");
+                .isEqualTo("SKIPPED price:INVALID");
         assertThat(shop.plan("sku,price\nEX-1,21").getFirst().after("price")).isEqualTo("2100");
     }
 }

@@ -153,7 +153,7 @@ public final class PlannedLists {
         return rows;
     }
 
-    /// Returns the outcome of a row and its remarks, such as `LEFT_OUT type:INVALID`.
+    /// Returns the outcome of a row and its remarks, such as `SKIPPED type:INVALID`.
     static String verdict(PlannedRow row) {
         return Stream.concat(
                         Stream.of(row.outcome().name()),

@@ -53,8 +53,8 @@ class ShopListsTest {
                 .containsExactly(
                         "1|950",
                         "6|5400",
-                        "LEFT_OUT packSize:OPEN_QUESTION",
-                        "LEFT_OUT price:INVALID");
+                        "SKIPPED packSize:OPEN_QUESTION",
+                        "SKIPPED price:INVALID");
     }
 
     @Test
@@ -80,14 +80,14 @@ class ShopListsTest {
     @ParameterizedTest
     @ValueSource(strings = {"Sommerpaket Amsel", "Les Merles 5+1", "Les Merles Twinpack"})
     void an_offer_of_several_bottles_is_not_taken_for_one(String name) {
-        assertThat(named(name, "packSize")).isEqualTo("LEFT_OUT packSize:OPEN_QUESTION");
+        assertThat(named(name, "packSize")).isEqualTo("SKIPPED packSize:OPEN_QUESTION");
     }
 
     @Test
     void sizes_in_Spanish_and_Italian_names_are_read_or_asked() {
         assertThat(named("Los Mirlos x 250 mililitros", "name bottleMl"))
                 .isEqualTo("Los Mirlos|250");
-        assertThat(named("I Merli MG", "bottleMl")).isEqualTo("LEFT_OUT bottleMl:OPEN_QUESTION");
+        assertThat(named("I Merli MG", "bottleMl")).isEqualTo("SKIPPED bottleMl:OPEN_QUESTION");
     }
 
     @Test

@@ -150,7 +150,7 @@ class TradeListsTest {
                 .containsExactly(
                         "Exemple|Domaine|RED|France|Jura|Merlot; Sangiovese|2021|750|14.50|3400|0|000101",
                         "Tawny|Quinta|FORTIFIED|Portugal||||500|20.00|1990|0|000102",
-                        "LEFT_OUT type:SKIPPED");
+                        "SKIPPED type:SKIPPED");
     }
 
     @Test

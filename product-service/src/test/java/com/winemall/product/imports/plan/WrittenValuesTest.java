@@ -123,16 +123,16 @@ class WrittenValuesTest {
                     barcode      = 8.80123E+12 = CREATED barcode:IGNORED
                     initialStock = -2          = CREATED initialStock:IGNORED
                     country      = Atlantis    = CREATED country:UNKNOWN_COUNTRY
-                    abv          = 135         = LEFT_OUT abv:INVALID
-                    vintage      = 750ml       = LEFT_OUT vintage:INVALID
-                    initialStock = 1등급       = LEFT_OUT initialStock:INVALID
-                    initialStock = 1.5         = LEFT_OUT initialStock:INVALID
-                    type         = Vodka       = LEFT_OUT type:SKIPPED
-                    type         = Wine        = LEFT_OUT type:MISSING
-                    price        = 0           = LEFT_OUT price:MISSING
-                    price        = 22.99       = LEFT_OUT price:OTHER_CURRENCY
-                    price        = BRL 5600    = LEFT_OUT price:OTHER_CURRENCY
-                    price        = 3,90,00     = LEFT_OUT price:INVALID
+                    abv          = 135         = SKIPPED abv:INVALID
+                    vintage      = 750ml       = SKIPPED vintage:INVALID
+                    initialStock = 1등급       = SKIPPED initialStock:INVALID
+                    initialStock = 1.5         = SKIPPED initialStock:INVALID
+                    type         = Vodka       = SKIPPED type:SKIPPED
+                    type         = Wine        = SKIPPED type:MISSING
+                    price        = 0           = SKIPPED price:MISSING
+                    price        = 22.99       = SKIPPED price:OTHER_CURRENCY
+                    price        = BRL 5600    = SKIPPED price:OTHER_CURRENCY
+                    price        = 3,90,00     = SKIPPED price:INVALID
                     """)
     void an_unlikely_value_gets_a_warning_and_an_impossible_one_an_error(
             String column, String written, String verdict) {

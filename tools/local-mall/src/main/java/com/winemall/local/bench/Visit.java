@@ -315,7 +315,7 @@ final class Visit {
                         path + "/payment",
                         "{\"method\":\"CARD\",\"token\":\""
                                 + token
-                                + "\",\"shownTotal\":"
+                                + "\",\"expectedTotal\":"
                                 + JsonMapper.shared()
                                         .readTree(session.text())
                                         .get("amount")

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param message the message for the customer
 /// @param restock whether to restock the units
 /// @param amountFor the item whose price is reduced by any amount beyond the lines
-/// @param besideWithdrawals whether the lines are in addition to the units that the customer is
+/// @param separateFromWithdrawals whether the lines are in addition to the units that the customer is
 ///   returning
 /// @param withdrawalReason the reason for all lines. If null, returned units keep the customer's
 ///   reason, and the others are the shop's fault
@@ -26,7 +26,7 @@ public record AdjustOrder(
         @Nullable String message,
         boolean restock,
         AmountFor amountFor,
-        boolean besideWithdrawals,
+        boolean separateFromWithdrawals,
         @Nullable WithdrawalReason withdrawalReason) {
 
     public AdjustOrder {

@@ -7,9 +7,9 @@ import com.winemall.order.orders.core.provider.PaymentToken;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/// @param shownTotal the most that may be charged, in minor units; null accepts any total
+/// @param expectedTotal the most that may be charged, in minor units; null accepts any total
 public record PayOrder(
-        OrderId orderId, CustomerId customerId, PaymentToken token, @Nullable Long shownTotal) {
+        OrderId orderId, CustomerId customerId, PaymentToken token, @Nullable Long expectedTotal) {
 
     public sealed interface Outcome {
 

@@ -36,9 +36,9 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
 
     private LineItem priced(PricedLine line) {
         var ordered = lines.stream().filter(it -> it.productId().equals(line.productId())).toList();
-        var shownPrice =
+        var expectedPrice =
                 ordered.stream()
-                        .map(LineItem::shownPrice)
+                        .map(LineItem::expectedPrice)
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElse(null);
@@ -47,7 +47,7 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                 line.title(),
                 line.unitPrice(),
                 line.quantity(),
-                shownPrice,
+                expectedPrice,
                 0,
                 0,
                 line.packSize(),

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param title the wine's name; absent until stock is reserved
 /// @param unitPrice the unit price in minor units; 0 or the agreed price until stock is reserved
 /// @param quantity the number of units; 0 if the line was cancelled or refunded
-/// @param shownPrice the unit price shown before ordering, in minor units. The customer is notified
+/// @param expectedPrice the unit price shown before ordering, in minor units. The customer is notified
 ///   if the actual price is higher
 /// @param discount its share of the coupon's discount, plus its goodwill, in minor units
 /// @param writtenOff units that were removed from the order and do not go back into the stock
@@ -28,7 +28,7 @@ public record LineItem(
         @Nullable LocalizedText title,
         long unitPrice,
         int quantity,
-        @Nullable Long shownPrice,
+        @Nullable Long expectedPrice,
         long discount,
         int writtenOff,
         @Nullable Integer packSize,
@@ -36,8 +36,8 @@ public record LineItem(
         @Nullable SaleId itemId) {
 
     /// A line without name and price.
-    public static LineItem ordered(ProductId productId, int quantity, @Nullable Long shownPrice) {
-        return new LineItem(productId, null, 0, quantity, shownPrice, 0, 0, null, 0, null);
+    public static LineItem ordered(ProductId productId, int quantity, @Nullable Long expectedPrice) {
+        return new LineItem(productId, null, 0, quantity, expectedPrice, 0, 0, null, 0, null);
     }
 
     /// A line that draws from an item of an offer.
@@ -57,7 +57,7 @@ public record LineItem(
                 title,
                 unitPrice,
                 quantity,
-                shownPrice,
+                expectedPrice,
                 discount,
                 writtenOff,
                 packSize,
@@ -75,7 +75,7 @@ public record LineItem(
 
     /// Whether one unit costs more than the customer was shown.
     public boolean hasRisen() {
-        return shownPrice != null && unitPrice > shownPrice;
+        return expectedPrice != null && unitPrice > expectedPrice;
     }
 
     /// Returns the line total before the discount, in minor units.
@@ -135,7 +135,7 @@ public record LineItem(
                 title,
                 unitPrice,
                 units,
-                shownPrice,
+                expectedPrice,
                 share,
                 lost,
                 packSize,

@@ -104,7 +104,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         if (split == null) {
             return tooManyBottles();
         }
-        if (request.besideWithdrawals() && !split.keeps(withdrawals().requestedUnits())) {
+        if (request.separateFromWithdrawals() && !split.keeps(withdrawals().requestedUnits())) {
             return new Outcome.TooMuch(
                     "The order does not have that many bottles besides those that are being returned");
         }
@@ -112,7 +112,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         if (request.amount() != null && request.amount() > refundable) {
             return new Outcome.TooMuch("At most " + refundable + " can be refunded");
         }
-        var withdrawn = withdrawn(split, request.besideWithdrawals());
+        var withdrawn = withdrawn(split, request.separateFromWithdrawals());
         var difference = billChangeForRefund(split, withdrawn, request).orElse(null);
         if (difference == null) {
             return new Outcome.TooMuch("The amount is more than the price of what it is for");
@@ -196,7 +196,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     ///
     /// @return empty if the order does not have these units
     public Optional<Quote> quoteForStaff(
-            List<OrderLine> lines, boolean besideWithdrawals, @Nullable WithdrawalReason reason) {
+            List<OrderLine> lines, boolean separateFromWithdrawals, @Nullable WithdrawalReason reason) {
         var payment = captured();
         return LineSplit.of(order.lines(), lines)
                 .map(it ->
@@ -205,7 +205,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                                         it,
                                         payment.refundableAmount(),
                                         reason == WithdrawalReason.CHANGED_MIND)
-                                : without(it, withdrawn(it, besideWithdrawals), reason))
+                                : without(it, withdrawn(it, separateFromWithdrawals), reason))
                 .map(BillChange::quote);
     }
 
@@ -223,8 +223,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                 : Optional.empty();
     }
 
-    private List<Withdrawal> withdrawn(LineSplit split, boolean besideWithdrawals) {
-        return besideWithdrawals ? List.of() : withdrawals().requestedAmong(split.removedUnits());
+    private List<Withdrawal> withdrawn(LineSplit split, boolean separateFromWithdrawals) {
+        return separateFromWithdrawals ? List.of() : withdrawals().requestedAmong(split.removedUnits());
     }
 
     /// @param reason the return reason, as in [AdjustOrder#withdrawalReason]

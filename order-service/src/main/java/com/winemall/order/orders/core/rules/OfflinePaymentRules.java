@@ -110,7 +110,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                 requested == null
                         ? order.total()
                         : new FulfilmentRules(order, batch).totalWith(requested);
-        return choice.shownTotal() != null && total > choice.shownTotal()
+        return choice.expectedTotal() != null && total > choice.expectedTotal()
                 ? Optional.of(new PayOrder.Outcome.TotalIncreased(order))
                 : Optional.empty();
     }
@@ -345,7 +345,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// @param within the merchant's time to pay with this method
     /// @param code the pick-up code that the customer shows in the store
     /// @param fulfilment the chosen pick-up or delivery; null keeps the current one
-    /// @param shownTotal the most that the customer agrees to, in minor units; null accepts any
+    /// @param expectedTotal the most that the customer agrees to, in minor units; null accepts any
     ///   total
     public record Choice(
             PaymentMethod method,
@@ -354,7 +354,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             @Nullable Fulfilment fulfilment,
             @Nullable String termsVersion,
             @Nullable Integer confirmedAge,
-            @Nullable Long shownTotal) {}
+            @Nullable Long expectedTotal) {}
 
     /// @param id the client-generated entry ID, which makes retries idempotent
     /// @param by the name of the member of staff

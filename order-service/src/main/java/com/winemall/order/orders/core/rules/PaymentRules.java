@@ -135,8 +135,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Like [#start(PaymentToken)], but changes nothing if [#totalIncreaseRejection] rejects it.
-    public Optional<Payment> start(PaymentToken token, @Nullable Long shownTotal) {
-        return totalIncreaseRejection(order, shownTotal).isPresent()
+    public Optional<Payment> start(PaymentToken token, @Nullable Long expectedTotal) {
+        return totalIncreaseRejection(order, expectedTotal).isPresent()
                 ? Optional.empty()
                 : start(token);
     }
@@ -144,8 +144,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Rejects a charge above what the customer was shown. The total of an order in a combined
     /// shipment can rise without any action by the customer (ADR 60).
     public static Optional<Rejection> totalIncreaseRejection(
-            Order order, @Nullable Long shownTotal) {
-        return shownTotal != null && order.total() > shownTotal
+            Order order, @Nullable Long expectedTotal) {
+        return expectedTotal != null && order.total() > expectedTotal
                 ? Optional.of(new Outcome.TotalIncreased(order))
                 : Optional.empty();
     }
