@@ -13627,7 +13627,7 @@ paths:
       - 409 SETTINGS_CHANGED
       x-roles:
       - ADMIN
-  /api/settings/look:
+  /api/settings/branding:
     put:
       description: |-
         Sets the shop's name, logo, colour and home page. Upload `logo` and `picture` with `POST /api/settings/pictures` first. Send the complete section as `value`, and the `version` you last read as `basedOn`.
@@ -13635,12 +13635,12 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `SETTINGS_CHANGED`.
-      operationId: settingsSaveLook
+      operationId: settingsSaveBranding
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/EditLookForm"
+              $ref: "#/components/schemas/EditBrandingForm"
         required: true
       responses:
         "200":
@@ -13825,7 +13825,7 @@ paths:
   /api/settings/pictures:
     post:
       description: |-
-        Send a JPEG, PNG or WebP of up to 4 megapixels. To display it, save the returned `name` as `logo` or `picture` in the `look` settings, as `picture` in a sale's story, or as the `content` of a prescribed notice.
+        Send a JPEG, PNG or WebP of up to 4 megapixels. To display it, save the returned `name` as `logo` or `picture` in the `branding` settings, as `picture` in a sale's story, or as the `content` of a prescribed notice.
 
         **Roles:** `ADMIN`.
 
@@ -20077,7 +20077,7 @@ components:
       required:
       - basedOn
       - value
-    EditLookForm:
+    EditBrandingForm:
       type: object
       description: "An update to one settings section, with optimistic locking."
       properties:
@@ -20087,7 +20087,7 @@ components:
           description: The settings version that the client last read.
           minimum: 0
         value:
-          $ref: "#/components/schemas/LookForm"
+          $ref: "#/components/schemas/BrandingForm"
           description: The complete new contents of the section.
       required:
       - basedOn
@@ -22579,7 +22579,7 @@ components:
       - id
       - name
       - nameKo
-    Look:
+    Branding:
       type: object
       description: The branding settings.
       properties:
@@ -22602,7 +22602,7 @@ components:
           description: The file name of the uploaded home page image.
       required:
       - name
-    LookForm:
+    BrandingForm:
       type: object
       description: The branding settings to save.
       properties:
@@ -29205,7 +29205,7 @@ components:
           description: The section that changed.
           enum:
           - OPENING
-          - LOOK
+          - BRANDING
           - MERCHANT
           - REGION
           - TERMS
@@ -29442,8 +29442,8 @@ components:
         limits:
           $ref: "#/components/schemas/CustomerLimits"
           description: The per-customer limits.
-        look:
-          $ref: "#/components/schemas/Look"
+        branding:
+          $ref: "#/components/schemas/Branding"
           description: The branding.
         merchant:
           $ref: "#/components/schemas/Merchant"
@@ -29484,7 +29484,7 @@ components:
       - invoices
       - languages
       - limits
-      - look
+      - branding
       - merchant
       - notices
       - opening

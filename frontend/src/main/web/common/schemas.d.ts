@@ -815,8 +815,8 @@ export interface paths {
     "/api/settings/limits": {
         put: operations["settingsSaveLimits"];
     };
-    "/api/settings/look": {
-        put: operations["settingsSaveLook"];
+    "/api/settings/branding": {
+        put: operations["settingsSaveBranding"];
     };
     "/api/settings/merchant": {
         put: operations["settingsSaveMerchant"];
@@ -1867,9 +1867,9 @@ export interface components {
             basedOn: number;
             value: components["schemas"]["LimitsForm"];
         };
-        EditLookForm: {
+        EditBrandingForm: {
             basedOn: number;
-            value: components["schemas"]["LookForm"];
+            value: components["schemas"]["BrandingForm"];
         };
         EditMerchantForm: {
             basedOn: number;
@@ -2438,14 +2438,14 @@ export interface components {
             name: string;
             nameKo: string;
         };
-        Look: {
+        Branding: {
             accent?: string;
             intro?: components["schemas"]["Translations"];
             logo?: string;
             name: string;
             picture?: string;
         };
-        LookForm: {
+        BrandingForm: {
             accent?: string;
             intro?: components["schemas"]["ShortText"];
             logo?: string;
@@ -3898,7 +3898,7 @@ export interface components {
             };
             changedBy: string;
             changedByName: string;
-            section: "OPENING" | "LOOK" | "MERCHANT" | "REGION" | "TERMS" | "PRIVACY" | "NOTICES" | "CONTENT" | "DELIVERY" | "PICKUP" | "VAT" | "INVOICES" | "TIMES_TO_PAY" | "LIMITS" | "AGE" | "LANGUAGES" | "PAYMENT_METHODS";
+            section: "OPENING" | "BRANDING" | "MERCHANT" | "REGION" | "TERMS" | "PRIVACY" | "NOTICES" | "CONTENT" | "DELIVERY" | "PICKUP" | "VAT" | "INVOICES" | "TIMES_TO_PAY" | "LIMITS" | "AGE" | "LANGUAGES" | "PAYMENT_METHODS";
             version: number;
         };
         SettingsView: {
@@ -3952,7 +3952,7 @@ export interface components {
             invoices: components["schemas"]["Invoicing"];
             languages: components["schemas"]["ShopLanguages"];
             limits: components["schemas"]["CustomerLimits"];
-            look: components["schemas"]["Look"];
+            branding: components["schemas"]["Branding"];
             merchant: components["schemas"]["Merchant"];
             notices: components["schemas"]["LegalNotices"];
             opening: components["schemas"]["Opening"];
@@ -9605,10 +9605,10 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    settingsSaveLook: {
+    settingsSaveBranding: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["EditLookForm"];
+                "application/json": components["schemas"]["EditBrandingForm"];
             };
         };
         responses: {

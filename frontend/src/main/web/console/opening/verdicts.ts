@@ -22,7 +22,7 @@ export function seller({ gaps, missingParticulars, settings }: Checklist) {
   }
   return gaps.includes("SHOP_NAME")
     ? toDo(words.noShopName)
-    : done(words.sellerIs({ seller: settings.merchant.name ?? "", shop: settings.look.name }));
+    : done(words.sellerIs({ seller: settings.merchant.name ?? "", shop: settings.branding.name }));
 }
 
 export function region({ gaps, withdrawalDaysMin, settings: { region, vat } }: Checklist) {

@@ -42,7 +42,7 @@ const PATHS = {
   INVOICES: "/api/settings/invoices",
   LANGUAGES: "/api/settings/languages",
   LIMITS: "/api/settings/limits",
-  LOOK: "/api/settings/look",
+  BRANDING: "/api/settings/branding",
   MERCHANT: "/api/settings/merchant",
   NOTICES: "/api/settings/notices",
   OPENING: "/api/settings/opening",

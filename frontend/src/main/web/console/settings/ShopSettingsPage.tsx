@@ -21,13 +21,13 @@ const CURRENCIES = new Intl.DisplayNames(language, { type: "currency" });
 /** The initial colour of the colour picker. */
 const SUGGESTED_ACCENT = "#7b1e3a";
 
-/** The shop's name and look, its seller, and where it sells. */
+/** The shop's name and branding, its seller, and where it sells. */
 export const ShopSettingsPage = () => (
   <SettingsBoard title={text.areas.settings}>
     {(latest) => (
       <>
-        <SettingsForm latest={latest} section="LOOK" span={12} partsOf={lookOf}>
-          {({ look }) => <LookFields look={look} />}
+        <SettingsForm latest={latest} section="BRANDING" span={12} partsOf={brandingOf}>
+          {({ branding }) => <BrandingFields branding={branding} />}
         </SettingsForm>
         <SettingsForm
           latest={latest}
@@ -56,37 +56,37 @@ export const ShopSettingsPage = () => (
   </SettingsBoard>
 );
 
-const lookOf = (fields: Fields) => ({
+const brandingOf = (fields: Fields) => ({
   accent: fields["hasAccent"] && fields["accent"],
   intro: textOf(fields, "intro"),
 });
 
-function LookFields({ look }: { look: Settings["look"] }) {
-  const labels = words.fields.LOOK;
+function BrandingFields({ branding }: { branding: Settings["branding"] }) {
+  const labels = words.fields.BRANDING;
   return (
     <>
       <div class="side-by-side">
-        <SettingField {...settingsIn("LOOK", look)("name")} hint={words.nameHint} />
+        <SettingField {...settingsIn("BRANDING", branding)("name")} hint={words.nameHint} />
         <div class="stack">
           <Field
             type="color"
             name="accent"
             label={labels.accent}
             hint={words.accentHint}
-            defaultValue={look.accent ?? SUGGESTED_ACCENT}
+            defaultValue={branding.accent ?? SUGGESTED_ACCENT}
             onInput={({ currentTarget: { form } }) =>
               ((form!.elements.namedItem("hasAccent") as HTMLInputElement).checked = true)
             }
           />
-          <Check name="hasAccent" isChecked={look.accent !== undefined}>
+          <Check name="hasAccent" isChecked={branding.accent !== undefined}>
             {words.useAccent}
           </Check>
         </div>
       </div>
-      <AllLanguages name="intro" label={labels.intro} value={look.intro} rows={3} />
+      <AllLanguages name="intro" label={labels.intro} value={branding.intro} rows={3} />
       <div class="side-by-side">
-        <Picture name="logo" saved={look.logo} sideMax={512} />
-        <Picture name="picture" saved={look.picture} sideMax={1600} />
+        <Picture name="logo" saved={branding.logo} sideMax={512} />
+        <Picture name="picture" saved={branding.picture} sideMax={1600} />
       </div>
     </>
   );
@@ -98,7 +98,7 @@ const Picture = ({ name, ...picture }: PictureProps) => (
   <PictureField
     {...picture}
     name={name}
-    label={words.fields.LOOK[name]}
+    label={words.fields.BRANDING[name]}
     hint={words.pictureHints[name]}
     remove={words.removePicture[name]}
   />

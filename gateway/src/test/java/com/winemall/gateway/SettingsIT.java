@@ -11,7 +11,7 @@ import com.winemall.settings.AgeRule;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.MicroCacheRequest;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ class SettingsIT {
                 _ -> Mono.just(Map.of("type", "image/png", "content", "bG9nbw==")));
         ORDERS.script(
                 "/shop-texts/TERMS/2026-12-20.1", _ -> Mono.just(LocalizedText.of("One", "하나")));
-        assertThat(client.get(Look.PICTURES + LOGO).body()).isEqualTo("logo");
+        assertThat(client.get(Branding.PICTURES + LOGO).body()).isEqualTo("logo");
         var terms =
                 new LegalText(
                         "2026-12-20.2", List.of("2026-12-20.1"), LocalizedText.of("Two", "둘"));
@@ -61,7 +61,7 @@ class SettingsIT {
         try {
             publish(
                     PRODUCTS,
-                    new Look("Cave", LOGO, null, null, null),
+                    new Branding("Cave", LOGO, null, null, null),
                     new LegalTexts(terms, null),
                     null);
 
@@ -75,7 +75,7 @@ class SettingsIT {
             assertThat(inForce.at("/text/en").asString()).isEqualTo("Two");
             assertThat(inForce.get("versions").toString())
                     .isEqualTo("[\"2026-12-20.2\",\"2026-12-20.1\",\"template\"]");
-            assertThat(client.get(Look.PICTURES + LOGO.replace('0', '1')).status()).isEqualTo(503);
+            assertThat(client.get(Branding.PICTURES + LOGO.replace('0', '1')).status()).isEqualTo(503);
         } finally {
             ORDERS.start();
         }
@@ -128,13 +128,13 @@ class SettingsIT {
         }
     }
 
-    private void publish(FakeService by, Look look, LegalTexts texts, AgeRule age) {
+    private void publish(FakeService by, Branding branding, LegalTexts texts, AgeRule age) {
         long version = settings.get().version() + 1;
         by.storeSettings(
                 JsonMapper.shared()
                         .createObjectNode()
                         .put("version", version)
-                        .putPOJO("look", look)
+                        .putPOJO("branding", branding)
                         .putPOJO("texts", texts)
                         .putPOJO("age", age));
         await().until(() -> settings.get().version() == version);

@@ -62,7 +62,7 @@ class DocumentRoute implements DirectRoute {
             AvailabilityCache availability) {
         this.availability = availability;
         this.room = room;
-        this.waitingPage = settings.derive(shop -> new WaitingPage(shop.look()));
+        this.waitingPage = settings.derive(shop -> new WaitingPage(shop.branding()));
         this.settings = settings;
         this.documents = documents;
         this.authenticator = authenticator;

@@ -1,7 +1,7 @@
 package com.winemall.gateway.frontend;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 record HtmlHead(
         String title,
         String description,
-        Look look,
+        Branding branding,
         PageAddress address,
         String picture,
         @Nullable JsonNode product) {
@@ -31,23 +31,23 @@ record HtmlHead(
 
     /// The head of pages that search engines must not list: those for users and staff, and those
     /// that do not exist.
-    static String unlisted(Look look) {
-        return plain(look) + "\n    " + meta("name", "robots", "noindex");
+    static String unlisted(Branding branding) {
+        return plain(branding) + "\n    " + meta("name", "robots", "noindex");
     }
 
     /// The fallback head while a service is unavailable. It omits `noindex`, so the page stays
     /// indexed.
-    static String plain(Look look) {
-        return titleAndIcon(look.name(), look);
+    static String plain(Branding branding) {
+        return titleAndIcon(branding.name(), branding);
     }
 
     /// @param languages the shop's languages. If there are several, each gets an alternate link
     String html(List<Language> languages) {
         List<String> tags = new ArrayList<>();
-        tags.add(titleAndIcon(title + " – " + look.name(), look));
+        tags.add(titleAndIcon(title + " – " + branding.name(), branding));
         tags.add(meta("name", "description", description));
         tags.add(meta("property", "og:type", product == null ? "website" : "product"));
-        tags.add(meta("property", "og:site_name", look.name()));
+        tags.add(meta("property", "og:site_name", branding.name()));
         tags.add(meta("property", "og:title", title));
         tags.add(meta("property", "og:description", description));
         tags.add(meta("property", "og:url", address.url()));
@@ -65,16 +65,16 @@ record HtmlHead(
     }
 
     /// The icon is the logo. A shop without a logo gets tally marks in its colour.
-    private static String titleAndIcon(String title, Look look) {
-        var logo = look.logoPath();
+    private static String titleAndIcon(String title, Branding branding) {
+        var logo = branding.logoPath();
         var icon =
-                logo != null ? logo : TALLY_MARKS.replace("COLOUR", iconColour(look).substring(1));
+                logo != null ? logo : TALLY_MARKS.replace("COLOUR", iconColour(branding).substring(1));
         return "<title>%s</title>\n    <link rel=\"icon\" href=\"%s\" />"
                 .formatted(escaped(title), icon);
     }
 
-    private static String iconColour(Look look) {
-        return Objects.requireNonNullElse(look.accent(), ICON_GREEN);
+    private static String iconColour(Branding branding) {
+        return Objects.requireNonNullElse(branding.accent(), ICON_GREEN);
     }
 
     private static String alternate(String code, PageAddress address) {

@@ -4,7 +4,7 @@ import com.winemall.contracts.Language;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Gtin;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.Messages;
 import com.winemall.settings.WineTitles;
 import java.math.BigDecimal;
@@ -63,18 +63,18 @@ class HtmlHeadFactory {
         return Objects.requireNonNullElseGet(address.language(), settings.get()::language);
     }
 
-    private Look look() {
-        return settings.get().look();
+    private Branding branding() {
+        return settings.get().branding();
     }
 
     /// Returns the head tags for a page that must not be indexed.
     String unlisted() {
-        return HtmlHead.unlisted(look());
+        return HtmlHead.unlisted(branding());
     }
 
     /// Returns the fallback head tags for a page whose service is unavailable.
     String plain() {
-        return HtmlHead.plain(look());
+        return HtmlHead.plain(branding());
     }
 
     /// Returns false if only adults may see the wines, or if the shop has not opened yet.
@@ -104,7 +104,7 @@ class HtmlHeadFactory {
                     Mono.justOrEmpty(settings.get().content().find(address.id()))
                             .map(it -> it.title().in(language(address)))
                             .map(title ->
-                                    tags(branded(title, title + " – " + look().name(), address)));
+                                    tags(branded(title, title + " – " + branding().name(), address)));
             default -> Mono.just(tags(head(page, key, address)));
         };
     }
@@ -131,7 +131,7 @@ class HtmlHeadFactory {
         var texts = story.path("text");
         var picture =
                 story.hasNonNull("picture")
-                        ? Look.PICTURES + story.path("picture").asString()
+                        ? Branding.PICTURES + story.path("picture").asString()
                         : picture(wine);
         if (release.path("items").size() < 2) {
             var ofWine = head(key, address, wine, offer(wine, release));
@@ -139,7 +139,7 @@ class HtmlHeadFactory {
             return new HtmlHead(
                     ofWine.title(),
                     shortened(dateAndPrice(address, wine, release) + text),
-                    look(),
+                    branding(),
                     address,
                     address.resolve(picture),
                     ofWine.product());
@@ -148,7 +148,7 @@ class HtmlHeadFactory {
         return new HtmlHead(
                 TEXTS.get(language(address), key + ".title", name),
                 shortened(start(address, release) + " · " + storyOr(address, texts, name)),
-                look(),
+                branding(),
                 address,
                 address.resolve(picture),
                 null);
@@ -178,7 +178,7 @@ class HtmlHeadFactory {
 
     /// The merchant's introduction describes the home page.
     private HtmlHead head(String page, String key, PageAddress address) {
-        var intro = look().intro();
+        var intro = branding().intro();
         var description =
                 intro != null && page.equals("/")
                         ? shortened(intro.in(language(address)))
@@ -188,12 +188,12 @@ class HtmlHeadFactory {
 
     /// A link to a page that is not about a wine shows the merchant's picture, or else the logo.
     private HtmlHead branded(String title, String description, PageAddress address) {
-        var look = look();
+        var branding = branding();
         var picture =
-                Optional.ofNullable(look.picturePath())
-                        .or(() -> Optional.ofNullable(look.logoPath()))
+                Optional.ofNullable(branding.picturePath())
+                        .or(() -> Optional.ofNullable(branding.logoPath()))
                         .orElse(ANY_BOTTLE);
-        return new HtmlHead(title, description, look, address, address.resolve(picture), null);
+        return new HtmlHead(title, description, branding, address, address.resolve(picture), null);
     }
 
     private HtmlHead head(String key, PageAddress address, JsonNode wine, ObjectNode offer) {
@@ -221,7 +221,7 @@ class HtmlHeadFactory {
         return new HtmlHead(
                 TEXTS.get(language(address), key + ".title", name),
                 shortened(description),
-                look(),
+                branding(),
                 address,
                 picture,
                 product);

@@ -2,7 +2,7 @@ package com.winemall.gateway.frontend;
 
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
@@ -29,7 +29,7 @@ class PictureRoute implements DirectRoute {
 
     @Override
     public boolean matches(HttpMethod method, String path) {
-        return method.equals(HttpMethod.GET) && path.startsWith(Look.PICTURES);
+        return method.equals(HttpMethod.GET) && path.startsWith(Branding.PICTURES);
     }
 
     @Override
@@ -40,7 +40,7 @@ class PictureRoute implements DirectRoute {
     @Override
     public Mono<Void> handle(NettyExchange exchange) {
         return published
-                .picture(exchange.path().substring(Look.PICTURES.length()))
+                .picture(exchange.path().substring(Branding.PICTURES.length()))
                 .map(picture -> send(exchange, picture))
                 .onErrorReturn(ResponseStatusException.class, exchange.fallThrough())
                 .flatMap(response -> response);

@@ -5,7 +5,7 @@ import com.winemall.settings.ContentPages.ContentPage;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalFiles;
 import com.winemall.settings.LegalText;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.TrialMode;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
@@ -122,7 +122,7 @@ class ShopController {
                     """)
     @PermitAll
     @GetMapping(
-            path = Look.PICTURES + "{name}",
+            path = Branding.PICTURES + "{name}",
             produces = {MediaType.IMAGE_JPEG_VALUE, MediaType.IMAGE_PNG_VALUE})
     Mono<ResponseEntity<byte[]>> picture(@PathVariable String name) {
         return published

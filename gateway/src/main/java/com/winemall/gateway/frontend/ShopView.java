@@ -9,7 +9,7 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.LegalNotices.LegalNotice;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.settings.PrescribedNotice;
 import com.winemall.settings.ShopSettings;
@@ -113,7 +113,7 @@ record ShopView(
             var content =
                     kind.display() == PrescribedNotice.Display.TEXT
                             ? notice.content()
-                            : notice.content().map(name -> Look.PICTURES + name);
+                            : notice.content().map(name -> Branding.PICTURES + name);
             return new NoticeView(kind, kind.display(), kind.title(), content, kind.link());
         }
     }
@@ -121,7 +121,7 @@ record ShopView(
     static ShopView of(ShopSettings settings, TrialMode trial, String terms, String privacy) {
         var merchant = settings.merchant();
         var region = settings.region();
-        var look = settings.look();
+        var branding = settings.branding();
         var invoices = settings.invoices();
         return new ShopView(
                 merchant.name(),
@@ -144,12 +144,12 @@ record ShopView(
                 terms,
                 privacy,
                 settings.offeredLanguages(),
-                look.name(),
-                look.logoPath(),
-                look.accent(),
-                look.accent() == null ? null : look.palette().customProperties(),
-                look.intro(),
-                look.picturePath(),
+                branding.name(),
+                branding.logoPath(),
+                branding.accent(),
+                branding.accent() == null ? null : branding.palette().customProperties(),
+                branding.intro(),
+                branding.picturePath(),
                 settings.opening().open(),
                 region.zone().getId(),
                 settings.paymentMethods().offered().stream().map(OfferedMethod::method).toList(),

@@ -7,7 +7,7 @@ import com.winemall.contracts.Language;
 import com.winemall.gateway.frontend.AvailabilityCache.Availability;
 import com.winemall.gateway.overload.Admission;
 import com.winemall.gateway.server.NettyExchange;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.Messages;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -43,11 +43,11 @@ final class WaitingPage {
     private final String policy;
     private final Map<Language, Template> templates = new ConcurrentHashMap<>();
 
-    WaitingPage(Look look) {
-        this.shopName = htmlEscape(look.name(), UTF_8.name());
+    WaitingPage(Branding branding) {
+        this.shopName = htmlEscape(branding.name(), UTF_8.name());
         this.style =
                 STYLE.replace(
-                        "ACCENT", look.palette().customProperties().getOrDefault("--accent", ""));
+                        "ACCENT", branding.palette().customProperties().getOrDefault("--accent", ""));
         this.policy =
                 "default-src 'none'; img-src data:; base-uri 'none'; form-action 'none';"
                         + " frame-ancestors 'none'; style-src 'sha256-%s'".formatted(hash(style));

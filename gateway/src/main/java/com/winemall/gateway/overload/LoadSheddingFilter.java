@@ -3,7 +3,7 @@ package com.winemall.gateway.overload;
 import com.winemall.gateway.access.PublicPaths;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.gateway.server.RequestFilter;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
@@ -86,7 +86,7 @@ class LoadSheddingFilter implements RequestFilter {
             return Priority.WATCHING;
         }
         // The merchant's pictures are only decoration, and are the largest part of a sale's page.
-        if (path.startsWith(Look.PICTURES)) {
+        if (path.startsWith(Branding.PICTURES)) {
             return Priority.WATCHING;
         }
         if (CHECKOUT_PATHS.contains(path)) {

@@ -57,7 +57,7 @@ public final class InitialSettings {
                 new ShopSettings(
                         0,
                         SectionBuilder.initial(Opening.class, binder).set("open", isOpen).build(),
-                        SectionBuilder.initial(Look.class, binder)
+                        SectionBuilder.initial(Branding.class, binder)
                                 .set("name", shop.name().isBlank() ? sellerName : shop.name())
                                 .build(),
                         merchant,

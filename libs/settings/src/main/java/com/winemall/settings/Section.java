@@ -4,7 +4,7 @@ package com.winemall.settings;
 /// declares its single values with [Setting].
 public sealed interface Section
         permits Opening,
-                Look,
+                Branding,
                 Merchant,
                 ShopRegion,
                 LegalTexts,

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 ///
 /// @param version the version, which increases with each saved change; 0 for the initial settings
 /// @param opening the launch status
-/// @param look the branding
+/// @param branding the name, logo and colour
 /// @param merchant the business details
 /// @param region the regional settings
 /// @param texts the legal texts
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public record ShopSettings(
         long version,
         Opening opening,
-        Look look,
+        Branding branding,
         Merchant merchant,
         ShopRegion region,
         LegalTexts texts,
@@ -114,7 +114,7 @@ public record ShopSettings(
         return new ShopSettings(
                 version,
                 section instanceof Opening it ? it : opening,
-                section instanceof Look it ? it : look,
+                section instanceof Branding it ? it : branding,
                 section instanceof Merchant it ? it : merchant,
                 section instanceof ShopRegion it ? it : region,
                 section instanceof LegalTexts it ? it : texts,

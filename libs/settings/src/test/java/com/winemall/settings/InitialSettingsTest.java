@@ -25,7 +25,7 @@ class InitialSettingsTest {
     @Test
     void an_existing_shop_is_open_and_has_the_values_of_its_properties() {
         assertThat(FRENCH.opening().open()).isTrue();
-        assertThat(FRENCH.look().name()).isEqualTo("Cave SARL");
+        assertThat(FRENCH.branding().name()).isEqualTo("Cave SARL");
         assertThat(FRENCH.region().withdrawalDays()).isEqualTo(14);
         assertThat(FRENCH.delivery())
                 .isEqualTo(new DeliveryOffer(true, 900, null, null, List.of(), List.of()));
@@ -52,7 +52,7 @@ class InitialSettingsTest {
         var free = new DeliveryOffer(true, 0, null, null, List.of("FR"), List.of());
         var saved =
                 """
-                {"version":3,"look":null,
+                {"version":3,"branding":null,
                  "delivery":{"offered":true,"cost":0,"freeFrom":null,"countries":["FR"],"zones":[]}}
                 """;
 

@@ -117,8 +117,8 @@ class UnsubscribeController {
                         .languageOf(subscription.customer())
                         .map(settings.get()::languageFor)
                         .orElseGet(settings.get()::language);
-        var look = settings.get().look();
-        var colours = look.palette().customProperties();
+        var branding = settings.get().branding();
+        var colours = branding.palette().customProperties();
         var html =
                 PAGES.loadTemplate("restock-notice.html")
                         .execute(
@@ -136,7 +136,7 @@ class UnsubscribeController {
                                         "toShop",
                                         TEXTS.get(language, "to-shop"),
                                         "shopName",
-                                        look.name(),
+                                        branding.name(),
                                         "accent",
                                         Objects.requireNonNull(colours.get("--accent")),
                                         "onAccent",

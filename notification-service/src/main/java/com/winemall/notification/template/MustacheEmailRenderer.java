@@ -169,9 +169,9 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
                 nameWithoutLink(name),
                 sentTo,
                 shop,
-                now.look().name(),
-                now.look().logoPath(),
-                now.look().palette().light(),
+                now.branding().name(),
+                now.branding().logoPath(),
+                now.branding().palette().light(),
                 now.merchant(),
                 now.law(),
                 now.notices().applicableUnder(now.law()).stream()

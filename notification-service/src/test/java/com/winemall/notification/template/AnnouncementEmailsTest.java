@@ -23,7 +23,7 @@ import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.Recipient;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.AgeRule;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.clients.api.SaleStory;
@@ -201,7 +201,7 @@ class AnnouncementEmailsTest {
 
         assertThat(write(email, Language.KOREAN).text()).contains("서둘러 주세요.\n\n가파른 언덕.\n\n");
         assertThat(write(email, Language.ENGLISH).html())
-                .contains("A &lt;steep&gt; hill.", SHOP + Look.PICTURES + "a.jpg");
+                .contains("A &lt;steep&gt; hill.", SHOP + Branding.PICTURES + "a.jpg");
         settings = settings.with(new AgeRule(AdultsOnly.ACCESS));
         assertThat(write(email, Language.ENGLISH).html()).contains("hill.").doesNotContain("<img");
     }

@@ -183,7 +183,7 @@ public record InvoicedOrder(
                                             ? booking.taxingCountry(shop.region().country())
                                             : earlier.content().tax().country()),
                             closingText(language),
-                            new Invoice.Letterhead(shop.look().name(), shop.look().accent()));
+                            new Invoice.Letterhead(shop.branding().name(), shop.branding().accent()));
             all.add(
                     new IssuedDocument(
                             reason == Invoice.Reason.BUYER_CHANGE
@@ -235,7 +235,7 @@ public record InvoicedOrder(
         private Invoice.Seller seller() {
             var merchant = shop.merchant();
             return new Invoice.Seller(
-                    Objects.requireNonNullElse(merchant.name(), shop.look().name()),
+                    Objects.requireNonNullElse(merchant.name(), shop.branding().name()),
                     merchant.representative(),
                     merchant.address(),
                     shop.region().country(),

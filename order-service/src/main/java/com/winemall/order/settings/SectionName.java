@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// What is saved with one request, and has a history of its own.
 enum SectionName {
     OPENING("opening", ShopSettings::opening),
-    LOOK("look", ShopSettings::look),
+    BRANDING("branding", ShopSettings::branding),
     MERCHANT("merchant", ShopSettings::merchant),
     REGION("region", ShopSettings::region),
     TERMS("texts", settings -> settings.texts().terms()),

@@ -8,7 +8,7 @@ import com.winemall.order.settings.SettingsForms.InvoicingForm;
 import com.winemall.order.settings.SettingsForms.LanguagesForm;
 import com.winemall.order.settings.SettingsForms.LegalTextForm;
 import com.winemall.order.settings.SettingsForms.LimitsForm;
-import com.winemall.order.settings.SettingsForms.LookForm;
+import com.winemall.order.settings.SettingsForms.BrandingForm;
 import com.winemall.order.settings.SettingsForms.MerchantForm;
 import com.winemall.order.settings.SettingsForms.NoticesForm;
 import com.winemall.order.settings.SettingsForms.OpeningForm;
@@ -139,9 +139,9 @@ class SettingsController {
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
-    @PutMapping("/api/settings/look")
-    SettingsView saveLook(Caller caller, @Valid @RequestBody Edit<LookForm> edit) {
-        return save(caller, edit, SectionName.LOOK, ShopSettings::look);
+    @PutMapping("/api/settings/branding")
+    SettingsView saveBranding(Caller caller, @Valid @RequestBody Edit<BrandingForm> edit) {
+        return save(caller, edit, SectionName.BRANDING, ShopSettings::branding);
     }
 
     @Operation(

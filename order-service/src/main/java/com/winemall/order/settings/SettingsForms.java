@@ -15,7 +15,7 @@ import com.winemall.settings.Languages;
 import com.winemall.settings.LegalNotices;
 import com.winemall.settings.LegalNotices.LegalNotice;
 import com.winemall.settings.LegalText;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.Merchant;
 import com.winemall.settings.Opening;
 import com.winemall.settings.PaymentMethods;
@@ -141,7 +141,7 @@ final class SettingsForms {
     /// @param intro the introduction on the home page
     /// @param picture the home page's image name, from `POST /api/settings/pictures`
     /// @param settings the section's single-value settings, by name
-    record LookForm(
+    record BrandingForm(
             @NotBlank @Size(max = 60) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
                     String name,
             @Nullable @Size(max = 80) String logo,
@@ -150,10 +150,10 @@ final class SettingsForms {
             @Nullable @Valid ShortText intro,
             @Nullable @Size(max = 80) String picture,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
-            implements SectionForm<Look> {
+            implements SectionForm<Branding> {
 
         @Override
-        public void fill(SectionBuilder<Look> section, Look before) {
+        public void fill(SectionBuilder<Branding> section, Branding before) {
             section.set("name", name.strip())
                     .set("logo", logo)
                     .set("accent", accent == null ? null : accent.toLowerCase(Locale.ROOT))

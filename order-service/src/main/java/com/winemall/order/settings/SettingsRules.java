@@ -6,7 +6,7 @@ import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.LegalNotices;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.PrescribedNotice;
@@ -57,7 +57,7 @@ class SettingsRules {
     void check(SectionName changed, ShopSettings before, ShopSettings after) {
         switch (changed) {
             case OPENING -> checkOpening(before, after);
-            case LOOK -> checkLook(after.look());
+            case BRANDING -> checkBranding(after.branding());
             case NOTICES -> checkNotices(after.notices());
             case MERCHANT -> checkMerchant(after);
             case REGION -> checkRegion(before.region(), after);
@@ -128,9 +128,9 @@ class SettingsRules {
         }
     }
 
-    private void checkLook(Look look) {
-        new PictureField("value.logo", look.logo()).requireUploaded(pictures);
-        new PictureField("value.picture", look.picture()).requireUploaded(pictures);
+    private void checkBranding(Branding branding) {
+        new PictureField("value.logo", branding.logo()).requireUploaded(pictures);
+        new PictureField("value.picture", branding.picture()).requireUploaded(pictures);
     }
 
     private void checkNotices(LegalNotices notices) {

@@ -27,7 +27,7 @@ class ShopPictureController {
             description =
                     """
                     Send a JPEG, PNG or WebP of up to 4 megapixels. To display it, save the
-                    returned `name` as `logo` or `picture` in the `look` settings, as `picture`
+                    returned `name` as `logo` or `picture` in the `branding` settings, as `picture`
                     in a sale's story, or as the `content` of a prescribed notice.
                     """)
     @RolesAllowed("ADMIN")

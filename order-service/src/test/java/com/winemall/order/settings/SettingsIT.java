@@ -143,10 +143,10 @@ class SettingsIT {
         var intro = Languages.text(language -> "Welcome, in " + language);
         var latin = Language.of("la");
 
-        save("look", introducedBy(intro.with(latin, "Salve"))).expect(200);
+        save("branding", introducedBy(intro.with(latin, "Salve"))).expect(200);
 
-        assertThat(readModel.get().look().intro()).isEqualTo(intro);
-        save("look", introducedBy(intro.with(latin, "a".repeat(401)))).expect(400);
+        assertThat(readModel.get().branding().intro()).isEqualTo(intro);
+        save("branding", introducedBy(intro.with(latin, "a".repeat(401)))).expect(400);
     }
 
     @Test
@@ -548,11 +548,11 @@ class SettingsIT {
                         .expect(200)
                         .text("name");
 
-        save("look", "{\"name\":\"Cave\",\"logo\":\"%s\",\"accent\":\"#7B1E3A\"}".formatted(name))
+        save("branding", "{\"name\":\"Cave\",\"logo\":\"%s\",\"accent\":\"#7B1E3A\"}".formatted(name))
                 .expect(200);
-        assertThat(readModel.get().look().logoPath())
+        assertThat(readModel.get().branding().logoPath())
                 .matches("/api/shop/pictures/[0-9a-f]{32}\\.png");
-        assertThat(readModel.get().look().accent()).isEqualTo("#7b1e3a");
+        assertThat(readModel.get().branding().accent()).isEqualTo("#7b1e3a");
         assertThat(shop.visitor.asService().get("/shop-pictures/" + name).text("type"))
                 .isEqualTo("image/png");
     }
@@ -565,8 +565,8 @@ class SettingsIT {
                     delivery     | {"offered":true,"cost":99,"countries":[]}                             | cost
                     delivery     | {"offered":true,"cost":0,"countries":["XX"]}                          | countries
                     pickup       | {"offered":true,"collectWithin":"P14D","stores":[]}                   | stores
-                    look         | {"name":"Cave","logo":"unknown.png"}                                  | logo
-                    look         | {"name":"Cave","accent":"red"}                                        | accent
+                    branding         | {"name":"Cave","logo":"unknown.png"}                                  | logo
+                    branding         | {"name":"Cave","accent":"red"}                                        | accent
                     merchant     | {"name":"A","address":"B","phone":"1","email":"a@b.example","representative":"C","businessNumber":"2"} | mailOrderNumber
                     region       | {"country":"KR","zone":"Seoul","currency":"KRW","withdrawalDays":7}   | zone
                     region       | {"country":"KR","zone":"Asia/Seoul","currency":"KRW","withdrawalDays":6} | withdrawalDays

@@ -66,7 +66,7 @@ class CrawlersIT {
 
     @BeforeEach
     void give_the_shop_a_name_that_has_to_be_escaped() {
-        merchant.changeSettings("look", look -> look.put("name", "Test \"Cellar\""));
+        merchant.changeSettings("branding", branding -> branding.put("name", "Test \"Cellar\""));
         shop.caches().refreshGateway();
     }
 

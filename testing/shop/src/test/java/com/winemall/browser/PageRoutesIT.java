@@ -73,7 +73,7 @@ class PageRoutesIT {
 
     @Test
     void visitors_read_who_sells_and_under_which_terms() throws Exception {
-        merchant.changeSettings("look", look -> look.put("name", "Test \"Cellar\""));
+        merchant.changeSettings("branding", branding -> branding.put("name", "Test \"Cellar\""));
         merchant.changeSettings("merchant", seller -> seller.put("name", "Test \"Cellar\""));
         shop.caches().refreshGateway();
 

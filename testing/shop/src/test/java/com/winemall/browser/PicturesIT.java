@@ -128,7 +128,7 @@ class PicturesIT extends ConsoleTest {
     @Order(3)
     void checklist() {
         hideTheShop();
-        merchant.changeSettings("look", look -> look.put("name", "WineMall"));
+        merchant.changeSettings("branding", branding -> branding.put("name", "WineMall"));
 
         openConsole("/console/opening", 920);
 

@@ -94,7 +94,7 @@ class TwoFactorController {
     Enrolment enrol(Caller caller, @Valid @RequestBody Password body, HttpServletRequest request) {
         var user = passwords.verify(caller, body.password(), request).user();
         var secret = factors.enrol(user);
-        var uri = Totp.uri(settings.get().look().name(), user.email(), secret);
+        var uri = Totp.uri(settings.get().branding().name(), user.email(), secret);
         return new Enrolment(Totp.base32(secret), uri, QrCode.of(uri).dataUri());
     }
 

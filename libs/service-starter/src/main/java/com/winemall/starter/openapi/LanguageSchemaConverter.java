@@ -25,7 +25,7 @@ final class LanguageSchemaConverter implements ModelConverter {
 
     /// In these schemas the API calls a text `Translations`, and generated clients use that name.
     private static final Set<String> WITH_TRANSLATIONS =
-            Set.of("LegalText", "LegalTextView", "Look", "PickupStore", "ShopView");
+            Set.of("LegalText", "LegalTextView", "Branding", "PickupStore", "ShopView");
 
     @Override
     public @Nullable Schema<?> resolve(

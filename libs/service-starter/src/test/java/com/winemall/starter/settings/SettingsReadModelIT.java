@@ -28,7 +28,7 @@ record SettingsReadModelIT(SettingsReadModel readModel, JdbcClient jdbc, Environ
         restarted.start();
 
         assertThat(restarted.get()).isEqualTo(readModel.get());
-        assertThat(restarted.get().look().name()).isEqualTo("Cave");
+        assertThat(restarted.get().branding().name()).isEqualTo("Cave");
         assertThat(restarted.documentAfter(2)).get().asString().contains("addedLater");
         assertThat(restarted.documentAfter(3)).isEmpty();
     }
@@ -37,7 +37,7 @@ record SettingsReadModelIT(SettingsReadModel readModel, JdbcClient jdbc, Environ
         return SettingsChanged.of(
                 version,
                 """
-                {"version":%d,"look":{"name":"%s","addedLater":true}}
+                {"version":%d,"branding":{"name":"%s","addedLater":true}}
                 """
                         .formatted(version, name));
     }

@@ -13,7 +13,7 @@ import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.provider.smtp.SmtpRejection.Step;
 import com.winemall.notification.provider.smtp.SmtpSettings.Security;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.starter.secret.Secret;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
@@ -317,7 +317,7 @@ class SmtpEmailGatewayTest {
                                 "Old Name <no-reply@winemall.test>",
                                 "send-timeout",
                                 timeout)),
-                () -> TestSettings.KOREAN_SHOP.with(new Look("와인 가게", null, null, null, null)),
+                () -> TestSettings.KOREAN_SHOP.with(new Branding("와인 가게", null, null, null, null)),
                 new DefaultSslBundleRegistry(BUNDLE, certificate),
                 UuidCreator::getTimeOrderedEpoch);
     }

@@ -32,7 +32,7 @@ public class WorkbookService {
         return XlsxWriter.download(
                 name,
                 shop.zone(),
-                shop.look().name(),
+                shop.branding().name(),
                 file ->
                         contents.writeTo(
                                 new StaffWorkbook(

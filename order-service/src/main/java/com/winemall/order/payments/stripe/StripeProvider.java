@@ -152,7 +152,7 @@ class StripeProvider implements PaymentProvider {
                         .setAmount(amountOf(charge))
                         .setCurrency(currency())
                         .setDescription(
-                                currentSettings.get().look().name()
+                                currentSettings.get().branding().name()
                                         + " "
                                         + charge.orderId().number())
                         .setCaptureMethod(PaymentIntentCreateParams.CaptureMethod.MANUAL)

@@ -12,13 +12,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The shop of [LookIT] in a browser.
+/// The shop of [BrandingIT] in a browser.
 @Tag("slow")
-class LookPagesIT extends ShoppingTest {
+class BrandingPagesIT extends ShoppingTest {
 
     @Test
-    void the_pages_apply_the_look_and_stay_readable() throws Exception {
-        var look = LookIT.chooseLook(shop);
+    void the_pages_apply_the_branding_and_stay_readable() throws Exception {
+        var branding = BrandingIT.chooseBranding(shop);
         var release = planRelease(Duration.ofHours(54), Map.of());
         logInWithForm(shop.newShopper().login());
 
@@ -26,10 +26,10 @@ class LookPagesIT extends ShoppingTest {
                 .isEmpty();
         assertThat(page).hasTitle("Wines – Léon & Fils");
         assertThat(page.locator(".logo")).hasText("Léon & Fils");
-        assertThat(page.locator(".logo img")).hasAttribute("src", look.get("logo").asString());
+        assertThat(page.locator(".logo img")).hasAttribute("src", branding.get("logo").asString());
         assertThat(page.locator(".welcome")).containsText("Since 1921.");
         assertThat(page.locator(".welcome img"))
-                .hasAttribute("src", look.get("picture").asString());
+                .hasAttribute("src", branding.get("picture").asString());
         assertThat(page.locator(".release-banner .primary"))
                 .hasCSS("background-color", "rgb(255, 215, 0)");
 

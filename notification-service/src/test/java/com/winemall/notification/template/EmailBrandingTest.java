@@ -11,7 +11,7 @@ import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.Recipient;
 import com.winemall.settings.LegalNotices;
 import com.winemall.settings.LegalNotices.LegalNotice;
-import com.winemall.settings.Look;
+import com.winemall.settings.Branding;
 import com.winemall.settings.PrescribedNotice;
 import com.winemall.settings.ShopSettings;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Emails have the merchant's name, logo and colour.
-class EmailLookTest {
+class EmailBrandingTest {
 
     private ShopSettings settings = TestSettings.KOREAN_SHOP;
 
@@ -33,10 +33,10 @@ class EmailLookTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})
-    void the_next_email_has_the_new_look(Language language) {
+    void the_next_email_has_the_new_branding(Language language) {
         assertThat(write(language).html()).contains("#0f4a37").doesNotContain("<img");
 
-        settings = settings.with(new Look("Léon & Fils", "a.png", "#7b1e3a", null, null));
+        settings = settings.with(new Branding("Léon & Fils", "a.png", "#7b1e3a", null, null));
         var email = write(language);
 
         assertThat(email.subject()).startsWith("[Léon & Fils] ");

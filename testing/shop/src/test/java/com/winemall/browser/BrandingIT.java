@@ -27,40 +27,40 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A shop with its own name, logo, first page, and a colour that is too light to read on paper.
 @ShopTest
-class LookIT {
+class BrandingIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final Shop shop;
     private final Merchant merchant;
     private final String address;
-    private JsonNode look;
+    private JsonNode branding;
 
-    LookIT(Shop shop) {
+    BrandingIT(Shop shop) {
         this.shop = shop;
         this.merchant = shop.merchant();
         this.address = shop.url().toString();
     }
 
     @BeforeEach
-    void choose_the_look() throws Exception {
-        look = chooseLook(shop);
+    void choose_the_branding() throws Exception {
+        branding = chooseBranding(shop);
     }
 
     /// Returns the shop as the frontend knows it, with the paths of its `logo` and its `picture`.
-    static JsonNode chooseLook(Shop shop) throws Exception {
+    static JsonNode chooseBranding(Shop shop) throws Exception {
         shop.merchant().changeSettings("merchant", seller -> seller.put("name", "Léon SARL"));
         var logo = upload(shop, 64);
         var picture = upload(shop, 640);
         shop.merchant()
                 .changeSettings(
-                        "look",
-                        look -> {
-                            look.put("name", "Léon & Fils")
+                        "branding",
+                        branding -> {
+                            branding.put("name", "Léon & Fils")
                                     .put("accent", "#ffd700")
                                     .put("logo", logo)
                                     .put("picture", picture);
-                            look.putObject("intro")
+                            branding.putObject("intro")
                                     .put("en", "Small growers from Burgundy.\nSince 1921.")
                                     .put("ko", "부르고뉴의 작은 도멘을 소개합니다.");
                         });
@@ -97,7 +97,7 @@ class LookIT {
         assertThat(get(path.replace("{id}", anyWine())))
                 .contains(
                         "Léon &amp; Fils</title>",
-                        "<link rel=\"icon\" href=\"" + look.get("logo").asString() + "\" />")
+                        "<link rel=\"icon\" href=\"" + branding.get("logo").asString() + "\" />")
                 .doesNotContain("WineMall");
     }
 
@@ -109,7 +109,7 @@ class LookIT {
                         "\"og:description\" content=\"부르고뉴의 작은 도멘을 소개합니다.\"",
                         "\"og:image\" content=\""
                                 + address
-                                + look.get("picture").asString()
+                                + branding.get("picture").asString()
                                 + "\"");
     }
 

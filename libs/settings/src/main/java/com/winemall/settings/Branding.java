@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param accent the brand colour, as lowercase `#rrggbb`; absent for the default colour
 /// @param intro the home page introduction
 /// @param picture the file name of the uploaded home page image
-public record Look(
+public record Branding(
         String name,
         @Nullable String logo,
         @Nullable String accent,
