@@ -51,7 +51,7 @@ paths:
         Returns the JSON Web Key Set (JWKS) for access tokens, which are signed with ES256.
 
         **Roles:** none; no authentication is required.
-      operationId: keyPublished
+      operationId: keyListPublicKeys
       responses:
         "200":
           content:
@@ -275,7 +275,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
-      operationId: allocationMine
+      operationId: allocationListMine
       responses:
         "200":
           content:
@@ -302,7 +302,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: allocationOne
+      operationId: allocationFind
       parameters:
       - description: The allocation ID.
         in: path
@@ -384,7 +384,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: storyOfAllocation
+      operationId: storyFindForAllocation
       parameters:
       - description: The allocation ID.
         in: path
@@ -547,7 +547,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
-      operationId: announcementOne
+      operationId: announcementFind
       parameters:
       - description: The announcement ID.
         in: path
@@ -1782,7 +1782,7 @@ paths:
         Returns the carriers in the shop's country whose parcels get a `trackingUrl`.
 
         **Roles:** `CELLAR`, `ADMIN`.
-      operationId: fulfilmentCarriers
+      operationId: fulfilmentListCarriers
       responses:
         "200":
           content:
@@ -1964,7 +1964,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`.
-      operationId: campaignOne
+      operationId: campaignFind
       parameters:
       - description: The campaign ID.
         in: path
@@ -2156,7 +2156,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`, `CLAIM_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`.
-      operationId: claimMine
+      operationId: claimFindMine
       parameters:
       - description: The campaign ID.
         in: path
@@ -2379,7 +2379,7 @@ paths:
         To redeem a coupon, send its code as an order's `promoCode`.
 
         **Roles:** `CUSTOMER`.
-      operationId: ownCouponOwn
+      operationId: ownCouponList
       parameters:
       - description: "The zero-based page number, counted from `after` if given; defaults\
           \ to 0."
@@ -3016,7 +3016,7 @@ paths:
         Returns the customer's last 20 sales, including allocations, and the shop's last three sales. `result` is a rejection reason, `WAITLISTED`, `LEFT` or `NOT_SERVED`, or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are summed across a sale's wines. Each rejection is listed once, and retained for 30 days after the sale.
 
         **Roles:** `SUPPORT`, `ADMIN`.
-      operationId: customerParticipations
+      operationId: customerListParticipations
       parameters:
       - description: The customer ID.
         in: path
@@ -3568,7 +3568,7 @@ paths:
         Returns whether the shop offers pick-up and delivery, and the domestic delivery cost for one bottle.
 
         **Roles:** none; no authentication is required.
-      operationId: fulfilmentOffered
+      operationId: fulfilmentListOptions
       responses:
         "200":
           content:
@@ -3848,7 +3848,7 @@ paths:
         Returns API keys without their secrets, newest first.
 
         **Roles:** `ADMIN`.
-      operationId: apiKeyKeys
+      operationId: apiKeyList
       parameters:
       - description: "The zero-based page number, counted from `after` if given; defaults\
           \ to 0."
@@ -4998,7 +4998,7 @@ paths:
         Returns the last 200 changes made by staff and API keys, newest first.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: staffActionActions
+      operationId: staffActionList
       parameters:
       - description: The order ID.
         in: path
@@ -6187,7 +6187,7 @@ paths:
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
-      operationId: refundRefunds
+      operationId: refundList
       parameters:
       - description: The order ID.
         in: path
@@ -6348,7 +6348,7 @@ paths:
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
-      operationId: replacementReplacements
+      operationId: replacementList
       parameters:
       - description: The order ID.
         in: path
@@ -6573,7 +6573,7 @@ paths:
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
-      operationId: timelineTimeline
+      operationId: timelineFind
       parameters:
       - description: The order ID.
         in: path
@@ -6650,7 +6650,7 @@ paths:
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
-      operationId: withdrawalOfOrder
+      operationId: withdrawalListForOrder
       parameters:
       - description: The order ID.
         in: path
@@ -7138,7 +7138,7 @@ paths:
         Returns a workbook covering up to a year. It lists each payment, refund, manual refund and chargeback by transaction date, with net, VAT, gross, delivery country and payment method. It also includes totals, line items and offline payment entries. A change to a paid order's country or VAT rate appears as a reversal and a rebooking on the day of the change.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: statementStatement
+      operationId: statementFind
       parameters:
       - description: "The first day of the period, in the shop's time zone."
         in: query
@@ -7317,7 +7317,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`.
-      operationId: priceChangeOne
+      operationId: priceChangeFind
       parameters:
       - description: The price change ID.
         in: path
@@ -7391,7 +7391,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`.
-      operationId: priceChangeLines
+      operationId: priceChangeListLines
       parameters:
       - description: The price change ID.
         in: path
@@ -7747,7 +7747,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_OFFERED_OR_ORDERED`.
-      operationId: productChangeAll
+      operationId: productChangeInBulk
       requestBody:
         content:
           application/json:
@@ -8191,7 +8191,7 @@ paths:
         Returns up to 10,000 incomplete rows from imports with `guided=true`. These drafts are not products until completed, so other endpoints do not return them. Entries in `remarks` with `error` identify the missing fields.
 
         **Roles:** `ADMIN`.
-      operationId: importDraftAll
+      operationId: importDraftList
       responses:
         "200":
           content:
@@ -8266,7 +8266,7 @@ paths:
         Returns the ten most recent imports, newest first.
 
         **Roles:** `ADMIN`.
-      operationId: importAll
+      operationId: importList
       responses:
         "200":
           content:
@@ -8459,7 +8459,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
-      operationId: importOne
+      operationId: importFind
       parameters:
       - description: The import job ID.
         in: path
@@ -8525,7 +8525,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
-      operationId: importKept
+      operationId: importListRetained
       parameters:
       - description: The import job ID.
         in: path
@@ -8654,7 +8654,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
-      operationId: importRemarks
+      operationId: importListRemarks
       parameters:
       - description: The import job ID.
         in: path
@@ -8889,7 +8889,7 @@ paths:
         Returns products for which the point of sale (POS) sold stock that belonged to paid orders, each with its newest 1,000 paid orders still in the shop. An affected order's `hold` is `SHORT`, so packing, shipping and pick-up return `ORDER_ON_HOLD`. The shortage decreases when stock arrives or one of these orders releases units.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
-      operationId: shortageShortages
+      operationId: shortageList
       responses:
         "200":
           content:
@@ -9189,7 +9189,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
-      operationId: termTerms
+      operationId: termList
       responses:
         "200":
           content:
@@ -9422,7 +9422,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `PRODUCT_NOT_FOUND`.
-      operationId: productOne
+      operationId: productFind
       parameters:
       - description: The product ID.
         in: path
@@ -9687,7 +9687,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`.
-      operationId: photoRemoveOne
+      operationId: photoRemoveByHash
       parameters:
       - description: The product ID.
         in: path
@@ -9721,7 +9721,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_FOUND`.
-      operationId: photoOne
+      operationId: photoFind
       parameters:
       - description: The product ID.
         in: path
@@ -10016,7 +10016,7 @@ paths:
         Returns reminders, soonest release first.
 
         **Roles:** `CUSTOMER`.
-      operationId: releaseReminderAll
+      operationId: releaseReminderList
       responses:
         "200":
           content:
@@ -10222,7 +10222,7 @@ paths:
         Returns subscriptions, newest first.
 
         **Roles:** `CUSTOMER`.
-      operationId: restockSubscriptionAll
+      operationId: restockSubscriptionList
       responses:
         "200":
           content:
@@ -10900,7 +10900,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
-      operationId: saleOne
+      operationId: saleFind
       parameters:
       - description: The sale ID.
         in: path
@@ -11031,7 +11031,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: allocationRequestAll
+      operationId: allocationRequestList
       parameters:
       - description: The sale ID.
         in: path
@@ -11153,7 +11153,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
-      operationId: allocationRequestMine
+      operationId: allocationRequestFindMine
       parameters:
       - description: The sale ID.
         in: path
@@ -12181,7 +12181,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
-      operationId: entryMine
+      operationId: entryFindMine
       parameters:
       - description: The sale ID.
         in: path
@@ -12802,7 +12802,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
-      operationId: storyOfRelease
+      operationId: storyFindForRelease
       parameters:
       - description: The sale ID.
         in: path
@@ -14260,7 +14260,7 @@ paths:
         Returns both `INVITED` and `ACTIVE` staff members.
 
         **Roles:** `ADMIN`.
-      operationId: staffStaff
+      operationId: staffList
       parameters:
       - description: "The zero-based page number, counted from `after` if given; defaults\
           \ to 0."
@@ -14500,7 +14500,7 @@ paths:
         Returns the stores that accept orders, or an empty list if pick-up is disabled. Use `all=true` to resolve the stores of existing orders.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: fulfilmentStores
+      operationId: fulfilmentListStores
       parameters:
       - description: "Whether to list all stores, including closed and removed ones."
         in: query
@@ -14568,7 +14568,7 @@ paths:
         Returns sales totals and counts of orders awaiting fulfilment. `sales` and `yesterday` match the payment statement for those days in the shop's time zone.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
-      operationId: todayToday
+      operationId: todayFind
       responses:
         "200":
           content:
@@ -15062,7 +15062,7 @@ paths:
         Returns 429 after five requests in a day, or after ten links were sent to unconfirmed addresses of the same mailbox.
 
         **Roles:** `CUSTOMER`.
-      operationId: userSendLinkAgain
+      operationId: userResendConfirmation
       responses:
         "202":
           description: Accepted
@@ -15448,7 +15448,7 @@ paths:
         Includes group names and the marketing consent history, newest first.
 
         **Roles:** `CUSTOMER`.
-      operationId: customerRecordMyRecord
+      operationId: customerRecordFindMine
       responses:
         "200":
           content:
@@ -15649,7 +15649,7 @@ paths:
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
-      operationId: userOne
+      operationId: userFindById
       parameters:
       - description: The user ID.
         in: path
@@ -15883,7 +15883,7 @@ paths:
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
-      operationId: customerRecordCustomerRecord
+      operationId: customerRecordFind
       parameters:
       - description: The customer ID.
         in: path

@@ -1,7 +1,7 @@
 // Generated from docs/reference/openapi.yaml: npm run --prefix frontend schemas
 export interface paths {
     "/.well-known/jwks.json": {
-        get: operations["keyPublished"];
+        get: operations["keyListPublicKeys"];
     };
     "/api/addresses": {
         get: operations["addressRecent"];
@@ -22,23 +22,23 @@ export interface paths {
         get: operations["allocationList"];
     };
     "/api/allocations/me": {
-        get: operations["allocationMine"];
+        get: operations["allocationListMine"];
     };
     "/api/allocations/{id}": {
-        get: operations["allocationOne"];
+        get: operations["allocationFind"];
     };
     "/api/allocations/{id}/leftover": {
         put: operations["allocationChoose"];
     };
     "/api/allocations/{id}/story": {
-        get: operations["storyOfAllocation"];
+        get: operations["storyFindForAllocation"];
     };
     "/api/announcements": {
         get: operations["announcementList"];
         post: operations["announcementCreate"];
     };
     "/api/announcements/{id}": {
-        get: operations["announcementOne"];
+        get: operations["announcementFind"];
         put: operations["announcementReplace"];
         delete: operations["announcementDelete"];
     };
@@ -128,7 +128,7 @@ export interface paths {
         get: operations["orderInvoiceLatestBillingAddress"];
     };
     "/api/carriers": {
-        get: operations["fulfilmentCarriers"];
+        get: operations["fulfilmentListCarriers"];
     };
     "/api/checkout": {
         get: operations["orderPaymentMethodsCheckoutOptions"];
@@ -141,7 +141,7 @@ export interface paths {
         get: operations["campaignReportReceiptKeys"];
     };
     "/api/coupon-campaigns/{campaignId}": {
-        get: operations["campaignOne"];
+        get: operations["campaignFind"];
     };
     "/api/coupon-campaigns/{campaignId}/admissions": {
         get: operations["campaignReportAdmissions"];
@@ -153,7 +153,7 @@ export interface paths {
         post: operations["claimClaim"];
     };
     "/api/coupon-campaigns/{campaignId}/claims/me": {
-        get: operations["claimMine"];
+        get: operations["claimFindMine"];
         delete: operations["claimLeave"];
     };
     "/api/coupon-campaigns/{campaignId}/claims/me/receipt": {
@@ -172,7 +172,7 @@ export interface paths {
         get: operations["campaignReportStatistics"];
     };
     "/api/coupons": {
-        get: operations["ownCouponOwn"];
+        get: operations["ownCouponList"];
     };
     "/api/coupons/{code}": {
         delete: operations["couponReturnCreate"];
@@ -209,7 +209,7 @@ export interface paths {
         post: operations["customerOrderPlace"];
     };
     "/api/customers/{id}/participations": {
-        get: operations["customerParticipations"];
+        get: operations["customerListParticipations"];
     };
     "/api/customers/{id}/spending": {
         get: operations["customerDirectoryCustomerSpending"];
@@ -245,7 +245,7 @@ export interface paths {
         post: operations["discountCodeClose"];
     };
     "/api/fulfilment": {
-        get: operations["fulfilmentOffered"];
+        get: operations["fulfilmentListOptions"];
     };
     "/api/holiday": {
         get: operations["holidayFind"];
@@ -268,7 +268,7 @@ export interface paths {
         get: operations["invoiceDownload"];
     };
     "/api/keys": {
-        get: operations["apiKeyKeys"];
+        get: operations["apiKeyList"];
         post: operations["apiKeyCreate"];
     };
     "/api/keys/{id}": {
@@ -333,7 +333,7 @@ export interface paths {
         get: operations["orderFind"];
     };
     "/api/orders/{id}/actions": {
-        get: operations["staffActionActions"];
+        get: operations["staffActionList"];
     };
     "/api/orders/{id}/address": {
         put: operations["fulfilmentChangeAddress"];
@@ -403,14 +403,14 @@ export interface paths {
         delete: operations["fulfilmentWithdrawReadiness"];
     };
     "/api/orders/{id}/refunds": {
-        get: operations["refundRefunds"];
+        get: operations["refundList"];
         post: operations["refundRefund"];
     };
     "/api/orders/{id}/reinstatement": {
         post: operations["reinstatementReinstate"];
     };
     "/api/orders/{id}/replacements": {
-        get: operations["replacementReplacements"];
+        get: operations["replacementList"];
         post: operations["replacementPlace"];
     };
     "/api/orders/{id}/reversal-hold": {
@@ -421,13 +421,13 @@ export interface paths {
         delete: operations["fulfilmentWithdraw"];
     };
     "/api/orders/{id}/timeline": {
-        get: operations["timelineTimeline"];
+        get: operations["timelineFind"];
     };
     "/api/orders/{id}/trace": {
         get: operations["orderDiagnosticsTrace"];
     };
     "/api/orders/{id}/withdrawals": {
-        get: operations["withdrawalOfOrder"];
+        get: operations["withdrawalListForOrder"];
         post: operations["withdrawalRequest"];
     };
     "/api/payments/differences": {
@@ -455,7 +455,7 @@ export interface paths {
         post: operations["openRefundSettle"];
     };
     "/api/payments/statement": {
-        get: operations["statementStatement"];
+        get: operations["statementFind"];
     };
     "/api/pickups": {
         get: operations["fulfilmentFindByPickupCode"];
@@ -465,13 +465,13 @@ export interface paths {
         post: operations["priceChangePreview"];
     };
     "/api/price-changes/{id}": {
-        get: operations["priceChangeOne"];
+        get: operations["priceChangeFind"];
     };
     "/api/price-changes/{id}/application": {
         post: operations["priceChangeApply"];
     };
     "/api/price-changes/{id}/lines": {
-        get: operations["priceChangeLines"];
+        get: operations["priceChangeListLines"];
     };
     "/api/price-changes/{id}/reversal": {
         post: operations["priceChangeUndo"];
@@ -479,7 +479,7 @@ export interface paths {
     "/api/products": {
         get: operations["productSearch"];
         post: operations["productAdd"];
-        patch: operations["productChangeAll"];
+        patch: operations["productChangeInBulk"];
     };
     "/api/products/countries": {
         get: operations["termCountries"];
@@ -494,7 +494,7 @@ export interface paths {
         post: operations["importColumns"];
     };
     "/api/products/imports/drafts": {
-        get: operations["importDraftAll"];
+        get: operations["importDraftList"];
     };
     "/api/products/imports/drafts/completion": {
         post: operations["importDraftComplete"];
@@ -503,17 +503,17 @@ export interface paths {
         post: operations["importDraftDiscard"];
     };
     "/api/products/imports/jobs": {
-        get: operations["importAll"];
+        get: operations["importList"];
         post: operations["importStart"];
     };
     "/api/products/imports/jobs/{id}": {
-        get: operations["importOne"];
+        get: operations["importFind"];
     };
     "/api/products/imports/jobs/{id}/cancellation": {
         post: operations["importCancel"];
     };
     "/api/products/imports/jobs/{id}/kept-wines": {
-        get: operations["importKept"];
+        get: operations["importListRetained"];
     };
     "/api/products/imports/jobs/{id}/photos": {
         get: operations["importPhotoProgress"];
@@ -522,7 +522,7 @@ export interface paths {
         post: operations["importPublish"];
     };
     "/api/products/imports/jobs/{id}/remarks": {
-        get: operations["importRemarks"];
+        get: operations["importListRemarks"];
     };
     "/api/products/imports/jobs/{id}/reversal": {
         post: operations["importUndo"];
@@ -531,7 +531,7 @@ export interface paths {
         post: operations["importPreview"];
     };
     "/api/products/shortages": {
-        get: operations["shortageShortages"];
+        get: operations["shortageList"];
     };
     "/api/products/sku-lookups": {
         post: operations["skuLookupSkus"];
@@ -552,7 +552,7 @@ export interface paths {
         get: operations["termSuggestions"];
     };
     "/api/products/terms": {
-        get: operations["termTerms"];
+        get: operations["termList"];
     };
     "/api/products/terms/missing": {
         get: operations["ownTermMissing"];
@@ -565,7 +565,7 @@ export interface paths {
         delete: operations["ownTermDelete"];
     };
     "/api/products/{id}": {
-        get: operations["productOne"];
+        get: operations["productFind"];
         delete: operations["productDelete"];
         patch: operations["productChange"];
     };
@@ -580,8 +580,8 @@ export interface paths {
         delete: operations["photoRemove"];
     };
     "/api/products/{id}/photo/{hash}": {
-        get: operations["photoOne"];
-        delete: operations["photoRemoveOne"];
+        get: operations["photoFind"];
+        delete: operations["photoRemoveByHash"];
     };
     "/api/products/{id}/photo/{hash}/first": {
         post: operations["photoPutFirst"];
@@ -601,7 +601,7 @@ export interface paths {
         get: operations["stockStock"];
     };
     "/api/release-reminders": {
-        get: operations["releaseReminderAll"];
+        get: operations["releaseReminderList"];
     };
     "/api/replenishments": {
         get: operations["replenishmentList"];
@@ -613,7 +613,7 @@ export interface paths {
         get: operations["vatReportVat"];
     };
     "/api/restock-subscriptions": {
-        get: operations["restockSubscriptionAll"];
+        get: operations["restockSubscriptionList"];
     };
     "/api/restock-subscriptions/unsubscribe": {
         get: operations["unsubscribeShowConfirmation"];
@@ -651,7 +651,7 @@ export interface paths {
         get: operations["releaseReportReceiptKeys"];
     };
     "/api/sales/{id}": {
-        get: operations["saleOne"];
+        get: operations["saleFind"];
         delete: operations["saleDelete"];
         patch: operations["saleChange"];
     };
@@ -659,10 +659,10 @@ export interface paths {
         get: operations["releaseReportAdmissions"];
     };
     "/api/sales/{id}/allocation-requests": {
-        get: operations["allocationRequestAll"];
+        get: operations["allocationRequestList"];
     };
     "/api/sales/{id}/allocation-requests/me": {
-        get: operations["allocationRequestMine"];
+        get: operations["allocationRequestFindMine"];
         put: operations["allocationRequestSave"];
         delete: operations["allocationRequestWithdraw"];
     };
@@ -703,7 +703,7 @@ export interface paths {
         post: operations["entryEnter"];
     };
     "/api/sales/{id}/entries/me": {
-        get: operations["entryMine"];
+        get: operations["entryFindMine"];
         delete: operations["entryLeave"];
     };
     "/api/sales/{id}/exclusions/{customerId}": {
@@ -745,7 +745,7 @@ export interface paths {
         get: operations["releaseReportStatistics"];
     };
     "/api/sales/{id}/story": {
-        get: operations["storyOfRelease"];
+        get: operations["storyFindForRelease"];
         put: operations["storyReplace"];
     };
     "/api/sales/{id}/winners": {
@@ -873,7 +873,7 @@ export interface paths {
         get: operations["shopTerms"];
     };
     "/api/staff": {
-        get: operations["staffStaff"];
+        get: operations["staffList"];
         post: operations["staffInvite"];
     };
     "/api/staff/acceptances": {
@@ -889,13 +889,13 @@ export interface paths {
         delete: operations["twoFactorReset"];
     };
     "/api/stores": {
-        get: operations["fulfilmentStores"];
+        get: operations["fulfilmentListStores"];
     };
     "/api/supplier/deliveries": {
         post: operations["deliveryDeliver"];
     };
     "/api/today": {
-        get: operations["todayToday"];
+        get: operations["todayFind"];
     };
     "/api/users": {
         get: operations["userFind"];
@@ -925,7 +925,7 @@ export interface paths {
         patch: operations["userUpdate"];
     };
     "/api/users/me/confirmations": {
-        post: operations["userSendLinkAgain"];
+        post: operations["userResendConfirmation"];
     };
     "/api/users/me/email": {
         post: operations["userChangeEmail"];
@@ -960,7 +960,7 @@ export interface paths {
         delete: operations["providerUnlinkProvider"];
     };
     "/api/users/me/record": {
-        get: operations["customerRecordMyRecord"];
+        get: operations["customerRecordFindMine"];
     };
     "/api/users/me/two-factor": {
         get: operations["twoFactorState"];
@@ -974,7 +974,7 @@ export interface paths {
         get: operations["userSearch"];
     };
     "/api/users/{id}": {
-        get: operations["userOne"];
+        get: operations["userFindById"];
         delete: operations["customerRecordDeleteUnclaimed"];
     };
     "/api/users/{id}/block": {
@@ -994,7 +994,7 @@ export interface paths {
         put: operations["customerRecordChangeNote"];
     };
     "/api/users/{id}/record": {
-        get: operations["customerRecordCustomerRecord"];
+        get: operations["customerRecordFind"];
     };
     "/api/webhooks": {
         get: operations["webhookEndpointList"];
@@ -4497,7 +4497,7 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
-    keyPublished: {
+    keyListPublicKeys: {
         responses: {
             200: {
                 content: {
@@ -4589,7 +4589,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    allocationMine: {
+    allocationListMine: {
         responses: {
             200: {
                 content: {
@@ -4599,7 +4599,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    allocationOne: {
+    allocationFind: {
         parameters: {
             path: {
                 id: string;
@@ -4637,7 +4637,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    storyOfAllocation: {
+    storyFindForAllocation: {
         parameters: {
             path: {
                 id: string;
@@ -4690,7 +4690,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    announcementOne: {
+    announcementFind: {
         parameters: {
             path: {
                 id: string;
@@ -5233,7 +5233,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    fulfilmentCarriers: {
+    fulfilmentListCarriers: {
         responses: {
             200: {
                 content: {
@@ -5303,7 +5303,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    campaignOne: {
+    campaignFind: {
         parameters: {
             path: {
                 campaignId: string;
@@ -5376,7 +5376,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    claimMine: {
+    claimFindMine: {
         parameters: {
             path: {
                 campaignId: string;
@@ -5491,7 +5491,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    ownCouponOwn: {
+    ownCouponList: {
         parameters: {
             query?: {
                 page?: number;
@@ -5735,7 +5735,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    customerParticipations: {
+    customerListParticipations: {
         parameters: {
             path: {
                 id: string;
@@ -5967,7 +5967,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    fulfilmentOffered: {
+    fulfilmentListOptions: {
         responses: {
             200: {
                 content: {
@@ -6083,7 +6083,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    apiKeyKeys: {
+    apiKeyList: {
         parameters: {
             query?: {
                 page?: number;
@@ -6458,7 +6458,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    staffActionActions: {
+    staffActionList: {
         parameters: {
             path: {
                 id: string;
@@ -6924,7 +6924,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    refundRefunds: {
+    refundList: {
         parameters: {
             query?: {
                 all?: boolean;
@@ -6985,7 +6985,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    replacementReplacements: {
+    replacementList: {
         parameters: {
             path: {
                 id: string;
@@ -7073,7 +7073,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    timelineTimeline: {
+    timelineFind: {
         parameters: {
             query?: {
                 language?: string | null;
@@ -7106,7 +7106,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    withdrawalOfOrder: {
+    withdrawalListForOrder: {
         parameters: {
             path: {
                 id: string;
@@ -7279,7 +7279,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    statementStatement: {
+    statementFind: {
         parameters: {
             query: {
                 from: string;
@@ -7348,7 +7348,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    priceChangeOne: {
+    priceChangeFind: {
         parameters: {
             path: {
                 id: string;
@@ -7378,7 +7378,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    priceChangeLines: {
+    priceChangeListLines: {
         parameters: {
             query?: {
                 page?: number;
@@ -7469,7 +7469,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    productChangeAll: {
+    productChangeInBulk: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["ProductsChange"];
@@ -7569,7 +7569,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    importDraftAll: {
+    importDraftList: {
         responses: {
             200: {
                 content: {
@@ -7606,7 +7606,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    importAll: {
+    importList: {
         responses: {
             200: {
                 content: {
@@ -7651,7 +7651,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    importOne: {
+    importFind: {
         parameters: {
             path: {
                 id: string;
@@ -7681,7 +7681,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    importKept: {
+    importListRetained: {
         parameters: {
             path: {
                 id: string;
@@ -7726,7 +7726,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    importRemarks: {
+    importListRemarks: {
         parameters: {
             path: {
                 id: string;
@@ -7787,7 +7787,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    shortageShortages: {
+    shortageList: {
         responses: {
             200: {
                 content: {
@@ -7908,7 +7908,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    termTerms: {
+    termList: {
         responses: {
             200: {
                 content: {
@@ -7981,7 +7981,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    productOne: {
+    productFind: {
         parameters: {
             path: {
                 id: string;
@@ -8101,7 +8101,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    photoOne: {
+    photoFind: {
         parameters: {
             query?: {
                 size?: "SMALL" | "MEDIUM" | "LARGE" | null;
@@ -8121,7 +8121,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    photoRemoveOne: {
+    photoRemoveByHash: {
         parameters: {
             path: {
                 id: string;
@@ -8238,7 +8238,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    releaseReminderAll: {
+    releaseReminderList: {
         responses: {
             200: {
                 content: {
@@ -8302,7 +8302,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    restockSubscriptionAll: {
+    restockSubscriptionList: {
         responses: {
             200: {
                 content: {
@@ -8540,7 +8540,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    saleOne: {
+    saleFind: {
         parameters: {
             path: {
                 id: string;
@@ -8605,7 +8605,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    allocationRequestAll: {
+    allocationRequestList: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -8627,7 +8627,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    allocationRequestMine: {
+    allocationRequestFindMine: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -8994,7 +8994,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    entryMine: {
+    entryFindMine: {
         parameters: {
             query?: {
                 optional?: boolean;
@@ -9247,7 +9247,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    storyOfRelease: {
+    storyFindForRelease: {
         parameters: {
             path: {
                 id: string;
@@ -9899,7 +9899,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    staffStaff: {
+    staffList: {
         parameters: {
             query?: {
                 page?: number;
@@ -9986,7 +9986,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    fulfilmentStores: {
+    fulfilmentListStores: {
         parameters: {
             query?: {
                 all?: boolean;
@@ -10016,7 +10016,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    todayToday: {
+    todayFind: {
         responses: {
             200: {
                 content: {
@@ -10206,7 +10206,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    userSendLinkAgain: {
+    userResendConfirmation: {
         responses: {
             202: {
             };
@@ -10376,7 +10376,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    customerRecordMyRecord: {
+    customerRecordFindMine: {
         responses: {
             200: {
                 content: {
@@ -10453,7 +10453,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    userOne: {
+    userFindById: {
         parameters: {
             path: {
                 id: string;
@@ -10562,7 +10562,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    customerRecordCustomerRecord: {
+    customerRecordFind: {
         parameters: {
             path: {
                 id: string;

@@ -60,7 +60,7 @@ class ChangeWithoutLists {
 
         wines.productChange(id, new ProductChange().price(41_000L));
         print("one price", wines, id);
-        wines.productChangeAll(
+        wines.productChangeInBulk(
                 new ProductsChange().addIdsItem(id).change(new ProductChange().price(42_000L)));
         print("several prices", wines, id);
         wines.productChange(id, new ProductChange().pairings(List.of()));
@@ -69,7 +69,7 @@ class ChangeWithoutLists {
     }
 
     private static void print(String step, ProductApi wines, UUID id) throws ApiException {
-        var wine = wines.productOne(id);
+        var wine = wines.productFind(id);
         System.out.printf(
                 "%s: %d %s %s %s%n",
                 step,

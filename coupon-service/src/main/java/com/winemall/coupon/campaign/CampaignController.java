@@ -108,7 +108,7 @@ class CampaignController {
     @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @PostMapping("/{campaignId}/resume")
     Campaign resume(@PathVariable UUID campaignId, Caller caller) {
-        var campaign = one(campaignId);
+        var campaign = find(campaignId);
         pools.resume(campaignId);
         log.atInfo()
                 .addKeyValue("campaignId", campaignId)
@@ -139,7 +139,7 @@ class CampaignController {
         // The pool is closed a second time, because outside of a transaction the method waits until
         // Redis rejects claims.
         pools.close(campaignId);
-        var campaign = one(campaignId);
+        var campaign = find(campaignId);
         log.atInfo()
                 .addKeyValue("campaignId", campaignId)
                 .addKeyValue("revoked", revoke)
@@ -175,7 +175,7 @@ class CampaignController {
 
     private ResponseEntity<Campaign> issued(UUID campaignId, int quantity) {
         boolean isIssued = campaigns.issue(new CampaignId(campaignId), quantity);
-        var campaign = one(campaignId);
+        var campaign = find(campaignId);
         if (isIssued) {
             log.atInfo()
                     .addKeyValue("campaignId", campaignId)
@@ -214,7 +214,7 @@ class CampaignController {
     @PermitAll
     @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @GetMapping("/{campaignId}")
-    Campaign one(@PathVariable UUID campaignId) {
+    Campaign find(@PathVariable UUID campaignId) {
         return campaigns
                 .find(new CampaignId(campaignId))
                 .orElseThrow(() -> CouponApiProblem.unknownCampaign(campaignId));

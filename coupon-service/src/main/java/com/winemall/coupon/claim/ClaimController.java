@@ -88,7 +88,7 @@ class ClaimController {
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 CAMPAIGN_NOT_FOUND", "404 CLAIM_NOT_FOUND", "409 CAMPAIGN_NOT_OPEN"})
     @GetMapping("/me")
-    ResponseEntity<ClaimResponse> mine(@PathVariable UUID campaignId, Caller caller) {
+    ResponseEntity<ClaimResponse> findMine(@PathVariable UUID campaignId, Caller caller) {
         var campaign = new CampaignId(campaignId);
         return claims.find(campaign, caller.id())
                 .map(outcome -> ClaimEntryHandler.response(campaign, outcome))

@@ -25,7 +25,7 @@ class OwnCouponController {
             description = "To redeem a coupon, send its code as an order's `promoCode`.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/coupons")
-    PageOf<OwnCoupon> own(Caller caller, @Valid Paging paging) {
+    PageOf<OwnCoupon> list(Caller caller, @Valid Paging paging) {
         return coupons.page(caller.id(), paging);
     }
 }

@@ -105,7 +105,7 @@ class DraftController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}")
-    AnnouncementView one(@PathVariable UUID id) {
+    AnnouncementView find(@PathVariable UUID id) {
         return require(id).view();
     }
 

@@ -43,7 +43,7 @@ class ReminderController {
             description = "Returns reminders, soonest release first.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/release-reminders")
-    List<RemindedRelease> all(Caller caller) {
+    List<RemindedRelease> list(Caller caller) {
         return reminders.requestedBy(caller.id(), clock.instant()).stream()
                 .map(RemindedRelease::new)
                 .toList();

@@ -37,7 +37,7 @@ class RestockSubscriptionController {
             description = "Returns subscriptions, newest first.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/restock-subscriptions")
-    List<SubscribedProduct> all(Caller caller) {
+    List<SubscribedProduct> list(Caller caller) {
         return subscriptions.of(caller.id()).stream().map(SubscribedProduct::new).toList();
     }
 

@@ -69,7 +69,7 @@ class FulfilmentController {
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @GetMapping("/api/stores")
-    List<Store> stores(@RequestParam(defaultValue = "false") boolean all) {
+    List<Store> listStores(@RequestParam(defaultValue = "false") boolean all) {
         var fulfilment = settings.get().fulfilment();
         return all ? fulfilment.stores() : fulfilment.openStores();
     }
@@ -83,7 +83,7 @@ class FulfilmentController {
                     """)
     @PermitAll
     @GetMapping("/api/fulfilment")
-    Offered offered() {
+    Offered listOptions() {
         var current = settings.get();
         var fulfilment = current.fulfilment();
         var rate = current.domesticRate();

@@ -104,7 +104,7 @@ class ShippingController {
                     """)
     @RolesAllowed("CELLAR")
     @GetMapping("/api/carriers")
-    List<String> carriers() {
+    List<String> listCarriers() {
         return carriers.namesIn(settings.get().law().country());
     }
 

@@ -166,7 +166,7 @@ class PhotoController {
     @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @DeleteMapping("/photo/{hash}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void removeOne(@PathVariable UUID id, @PathVariable String hash) {
+    void removeByHash(@PathVariable UUID id, @PathVariable String hash) {
         change(
                 id,
                 stored -> {
@@ -191,7 +191,7 @@ class PhotoController {
     @GetMapping(
             path = "/photo/{hash}",
             produces = {MediaType.IMAGE_JPEG_VALUE, MediaType.IMAGE_PNG_VALUE})
-    ResponseEntity<byte[]> one(
+    ResponseEntity<byte[]> find(
             @PathVariable UUID id,
             @PathVariable String hash,
             @RequestParam(required = false) @Nullable PhotoSize size) {

@@ -137,7 +137,7 @@ class ProductController {
     @PermitAll
     @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @GetMapping("/{id}")
-    Product one(@PathVariable UUID id, @Nullable Caller caller, HttpServletRequest request) {
+    Product find(@PathVariable UUID id, @Nullable Caller caller, HttpServletRequest request) {
         var product = found(new ProductId(id));
         boolean isForStaff =
                 caller != null
@@ -257,7 +257,7 @@ class ProductController {
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 PRODUCT_OFFERED_OR_ORDERED"})
     @PatchMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void changeAll(@Valid @RequestBody ProductsChange body) {
+    void changeInBulk(@Valid @RequestBody ProductsChange body) {
         var productIds = body.ids().stream().map(ProductId::new).toList();
         var change = new ProductChange(JsonMapper.shared().valueToTree(body.change()));
         rejectIfAny(change.violations());

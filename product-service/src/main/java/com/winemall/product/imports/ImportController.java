@@ -204,7 +204,7 @@ class ImportController {
             description = "Returns the ten most recent imports, newest first.")
     @RolesAllowed("ADMIN")
     @GetMapping("/jobs")
-    List<ImportJob> all() {
+    List<ImportJob> list() {
         return jobs.all();
     }
 
@@ -220,7 +220,7 @@ class ImportController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/jobs/{id}")
-    ImportJob one(@PathVariable UUID id) {
+    ImportJob find(@PathVariable UUID id) {
         return jobs.find(id).orElseThrow(() -> notFound(id));
     }
 
@@ -264,7 +264,7 @@ class ImportController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/jobs/{id}/remarks")
-    List<RemarkedRow> remarks(@PathVariable UUID id) {
+    List<RemarkedRow> listRemarks(@PathVariable UUID id) {
         return jobs.remarks(id).orElseThrow(() -> notFound(id));
     }
 
@@ -281,7 +281,7 @@ class ImportController {
     @PostMapping("/jobs/{id}/cancellation")
     ImportJob cancel(@PathVariable UUID id) {
         jobs.cancel(id);
-        return one(id);
+        return find(id);
     }
 
     /// @param id the import job ID
@@ -301,7 +301,7 @@ class ImportController {
         if (!jobs.publish(id)) {
             throw ProductProblem.importRunning();
         }
-        return one(id);
+        return find(id);
     }
 
     /// @param id the import job ID
@@ -323,7 +323,7 @@ class ImportController {
         if (!jobs.undo(id)) {
             throw ProductProblem.importRunning();
         }
-        return one(id);
+        return find(id);
     }
 
     /// @param id the import job ID
@@ -337,8 +337,8 @@ class ImportController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/jobs/{id}/kept-wines")
-    List<KeptWine> kept(@PathVariable UUID id) {
-        return imported.keptWines(one(id).id());
+    List<KeptWine> listRetained(@PathVariable UUID id) {
+        return imported.keptWines(find(id).id());
     }
 
     /// A misspelt `priceFactor` or `forSale` would put wines on sale at the wrong price.

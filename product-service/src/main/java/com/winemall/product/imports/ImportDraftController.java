@@ -56,7 +56,7 @@ class ImportDraftController {
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
-    ImportDrafts all() {
+    ImportDrafts list() {
         return new ImportDrafts(
                 incompleteWineRepository.count(),
                 incompleteWineRepository.first(LISTED_MAX).stream().map(ImportDraft::of).toList());

@@ -94,7 +94,7 @@ class PriceChangeController {
         if (!unknown.isEmpty()) {
             throw ProductProblem.notFound(unknown.getFirst());
         }
-        return ResponseEntity.created(URI.create("/api/price-changes/" + id)).body(one(id));
+        return ResponseEntity.created(URI.create("/api/price-changes/" + id)).body(find(id));
     }
 
     @Operation(
@@ -122,7 +122,7 @@ class PriceChangeController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 PRICE_CHANGE_NOT_FOUND")
     @GetMapping("/{id}")
-    PriceChange one(@PathVariable UUID id) {
+    PriceChange find(@PathVariable UUID id) {
         return queries.find(id)
                 .orElseThrow(() ->
                         new ProblemException(
@@ -152,9 +152,9 @@ class PriceChangeController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 PRICE_CHANGE_NOT_FOUND")
     @GetMapping("/{id}/lines")
-    PageOf<PriceChangeLine> lines(@PathVariable UUID id, @Valid Paging paging) {
+    PageOf<PriceChangeLine> listLines(@PathVariable UUID id, @Valid Paging paging) {
         paging.rejectAfter();
-        return queries.lines(one(id), paging);
+        return queries.lines(find(id), paging);
     }
 
     /// @param id the price change ID
@@ -173,7 +173,7 @@ class PriceChangeController {
     @PostMapping("/{id}/application")
     PriceChange apply(Caller caller, @PathVariable UUID id) {
         changes.apply(id, caller);
-        return one(id);
+        return find(id);
     }
 
     /// @param id the price change ID
@@ -190,7 +190,7 @@ class PriceChangeController {
     @PostMapping("/{id}/reversal")
     PriceChange undo(Caller caller, @PathVariable UUID id) {
         boolean wasApplied = changes.undo(id, caller);
-        var change = one(id);
+        var change = find(id);
         if (!wasApplied) {
             throw new ProblemException(
                     ProductProblem.PRICE_CHANGE_NOT_APPLIED,

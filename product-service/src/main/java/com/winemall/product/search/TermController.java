@@ -88,7 +88,7 @@ class TermController {
                     """)
     @PermitAll
     @GetMapping("/terms")
-    Terms terms() {
+    Terms list() {
         var lists = currentTerms.get();
         return new Terms(
                 lists.of(TermKind.COUNTRY).all(),

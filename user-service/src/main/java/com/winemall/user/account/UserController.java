@@ -254,7 +254,7 @@ class UserController {
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}")
-    Profile one(Caller caller, @PathVariable UUID id) {
+    Profile findById(Caller caller, @PathVariable UUID id) {
         return users.findOneById(id)
                 .filter(_ -> caller.isStaff() || caller.id().value().equals(id))
                 .map(User::profile)

@@ -58,7 +58,7 @@ class ApiKeyController {
             description = "Returns API keys without their secrets, newest first.")
     @RolesAllowed("ADMIN")
     @GetMapping
-    PageOf<ApiKey> keys(@Valid Paging paging) {
+    PageOf<ApiKey> list(@Valid Paging paging) {
         return keys.newestFirst(paging);
     }
 

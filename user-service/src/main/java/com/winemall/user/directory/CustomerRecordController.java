@@ -91,7 +91,7 @@ class CustomerRecordController {
             description = "Includes group names and the marketing consent history, newest first.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/record")
-    CustomerRecord myRecord(Caller caller) {
+    CustomerRecord findMine(Caller caller) {
         return recordOf(
                 users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new));
     }
@@ -103,7 +103,7 @@ class CustomerRecordController {
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/record")
-    CustomerRecord customerRecord(@PathVariable UUID id) {
+    CustomerRecord find(@PathVariable UUID id) {
         return recordOf(users.findOneById(id).orElseThrow(() -> new UserNotFoundException(id)));
     }
 

@@ -91,7 +91,7 @@ class ConfirmEmailController {
     @RolesAllowed("CUSTOMER")
     @PostMapping("/me/confirmations")
     @ResponseStatus(HttpStatus.ACCEPTED)
-    void sendLinkAgain(Caller caller) {
+    void resendConfirmation(Caller caller) {
         if (!confirmEmail.resendLink(caller.id())) {
             throw new RetryLaterException(
                     CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());

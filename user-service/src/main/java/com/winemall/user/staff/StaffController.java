@@ -57,7 +57,7 @@ class StaffController {
             description = "Returns both `INVITED` and `ACTIVE` staff members.")
     @RolesAllowed("ADMIN")
     @GetMapping
-    PageOf<StaffMember> staff(@Valid Paging paging) {
+    PageOf<StaffMember> list(@Valid Paging paging) {
         return repository.list(paging);
     }
 

@@ -31,7 +31,7 @@ class KeyController {
                     """)
     @PermitAll
     @GetMapping("/.well-known/jwks.json")
-    ResponseEntity<Map<String, Object>> published() {
+    ResponseEntity<Map<String, Object>> listPublicKeys() {
         return ResponseEntity.ok().cacheControl(CACHING).body(keys.published().toJSONObject());
     }
 }

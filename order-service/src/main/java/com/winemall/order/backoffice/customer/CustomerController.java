@@ -77,7 +77,7 @@ class CustomerController {
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/{id}/participations")
-    List<Participation> participations(@PathVariable UUID id) {
+    List<Participation> listParticipations(@PathVariable UUID id) {
         return participations.of(new CustomerId(id));
     }
 

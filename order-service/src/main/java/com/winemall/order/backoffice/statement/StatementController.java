@@ -47,7 +47,7 @@ class StatementController {
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = "/api/payments/statement", produces = XlsxWriter.TYPE)
-    ResponseEntity<StreamingResponseBody> statement(
+    ResponseEntity<StreamingResponseBody> find(
             Caller caller,
             HttpServletRequest request,
             @RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,

@@ -40,7 +40,7 @@ class TodayController {
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @GetMapping("/api/today")
-    Today today() {
+    Today find() {
         var day = LocalDate.ofInstant(clock.instant(), settings.get().zone());
         return new Today(day, salesOn(day), salesOn(day.minusDays(1)), workload.inShop());
     }

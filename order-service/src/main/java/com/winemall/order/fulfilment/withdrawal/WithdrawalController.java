@@ -91,7 +91,7 @@ class WithdrawalController {
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/api/orders/{id}/withdrawals")
-    Withdrawals ofOrder(Caller caller, @PathVariable UUID id) {
+    Withdrawals listForOrder(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
         var period =
                 WithdrawalPeriod.of(

@@ -180,7 +180,7 @@ class RefundController {
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping
-    List<RefundView> refunds(
+    List<RefundView> list(
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(defaultValue = "false") boolean all) {

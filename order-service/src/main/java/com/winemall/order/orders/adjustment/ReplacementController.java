@@ -132,7 +132,7 @@ class ReplacementController {
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping
-    List<OrderView> replacements(@PathVariable UUID id) {
+    List<OrderView> list(@PathVariable UUID id) {
         var order = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
         return orders.replacementsOf(Set.of(order.id())).stream().map(OrderView::forStaff).toList();
     }

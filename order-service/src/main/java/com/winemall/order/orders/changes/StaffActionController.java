@@ -24,7 +24,7 @@ class StaffActionController {
             description = "Returns the last 200 changes made by staff and API keys, newest first.")
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/orders/{id}/actions")
-    List<StaffAction> actions(@PathVariable UUID id) {
+    List<StaffAction> list(@PathVariable UUID id) {
         return actions.newestFirst(new OrderId(id));
     }
 }

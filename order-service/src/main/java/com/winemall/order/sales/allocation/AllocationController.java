@@ -78,7 +78,7 @@ class AllocationController {
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me")
-    List<OwnAllocation> mine(Caller caller) {
+    List<OwnAllocation> listMine(Caller caller) {
         return allocations.offeredTo(caller.id()).stream()
                 .flatMap(id -> toOwnAllocation(sales.findOffer(id).orElseThrow(), caller.id()))
                 .toList();
@@ -164,7 +164,7 @@ class AllocationController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}")
-    AllocationView one(@PathVariable UUID id) {
+    AllocationView find(@PathVariable UUID id) {
         return view(saleFinder.allocation(id));
     }
 
@@ -187,7 +187,7 @@ class AllocationController {
         var allocation = SaleFinder.itemOf(saleFinder.allocation(id), productId);
         var leftover = saleFinder.requireValid(body, allocation.plan(), "");
         views.saleOrThrow(id, runHandler.choose(allocation.id(), leftover));
-        return one(id);
+        return find(id);
     }
 
     private AllocationView view(Offer allocation) {

@@ -95,7 +95,7 @@ class AllocationRequestController {
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/me")
-    OwnAllocationRequest mine(
+    OwnAllocationRequest findMine(
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
@@ -182,7 +182,7 @@ class AllocationRequestController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping
-    PageOf<AllocationRequestView> all(
+    PageOf<AllocationRequestView> list(
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {

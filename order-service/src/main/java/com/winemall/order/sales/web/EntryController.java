@@ -223,7 +223,7 @@ class EntryController {
             responseCode = "204",
             description = "No entry, if it is optional",
             content = @Content)
-    ResponseEntity<EntryView> mine(
+    ResponseEntity<EntryView> findMine(
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(defaultValue = "false") boolean optional) {

@@ -235,7 +235,7 @@ class SaleController {
     @PermitAll
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}")
-    SaleView one(@PathVariable UUID id) {
+    SaleView find(@PathVariable UUID id) {
         return views.of(saleFinder.offer(id));
     }
 

@@ -48,7 +48,7 @@ class StoryController {
     @PermitAll
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/api/sales/{id}/story")
-    SaleStory ofRelease(@PathVariable UUID id) {
+    SaleStory findForRelease(@PathVariable UUID id) {
         return stories.find(saleFinder.release(id).id()).orElse(SaleStory.NONE);
     }
 
@@ -59,7 +59,7 @@ class StoryController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/api/allocations/{id}/story")
-    SaleStory ofAllocation(@PathVariable UUID id) {
+    SaleStory findForAllocation(@PathVariable UUID id) {
         return stories.find(saleFinder.allocation(id).id()).orElse(SaleStory.NONE);
     }
 

@@ -28,7 +28,7 @@ class ShortageController {
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @GetMapping("/api/products/shortages")
-    List<StockQueryRepository.StockShortage> shortages() {
+    List<StockQueryRepository.StockShortage> list() {
         return queries.shortages();
     }
 }
