@@ -267,7 +267,7 @@ create table product_import (
     created    integer     not null default 0,
     changed    integer     not null default 0,
     unchanged  integer     not null,
-    skipped   integer     not null,
+    skipped    integer     not null,
     as_drafts  boolean     not null, -- whether new wines are held back until the merchant publishes them
     undone     integer     not null default 0,
     kept       integer     not null default 0, -- wines that could not be undone

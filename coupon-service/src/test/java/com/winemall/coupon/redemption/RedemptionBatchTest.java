@@ -181,7 +181,7 @@ class RedemptionBatchTest {
     }
 
     @Test
-    void another_customers_coupon_is_rejected_as_not_yours_even_if_used_or_expired() {
+    void another_customers_coupon_is_rejected_as_not_owner_even_if_used_or_expired() {
         var batch =
                 new RedemptionBatch(
                         NOW,

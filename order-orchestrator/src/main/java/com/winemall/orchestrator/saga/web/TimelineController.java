@@ -70,14 +70,14 @@ class TimelineController {
         return sagas.find(orderId)
                 .filter(entry ->
                         caller.isStaff() || entry.saga().order().customerId().equals(caller.id()))
-                .map(_ -> find(orderId, texts))
+                .map(_ -> timeline(orderId, texts))
                 .orElseThrow(() ->
                         new ProblemException(
                                 SagaProblem.ORDER_NOT_FOUND, "You have no order " + id + "."));
     }
 
     /// Reads the log before the saga, so that the saga is at least as new as the last log entry.
-    private List<TimelineEntry> find(OrderId orderId, TimelineTexts texts) {
+    private List<TimelineEntry> timeline(OrderId orderId, TimelineTexts texts) {
         var log = queries.log(orderId);
         return Timeline.of(queries.find(orderId).orElseThrow().saga(), log, texts);
     }

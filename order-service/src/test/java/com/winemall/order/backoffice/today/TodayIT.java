@@ -58,7 +58,7 @@ class TodayIT {
                     .param(yesterdays)
                     .update();
 
-            var today = controller.today();
+            var today = controller.find();
 
             assertThat(today.day()).isEqualTo(LocalDate.of(2001, 3, 2));
             assertThat(today.sales()).isEqualTo(new Sales(2, 60_000, 3_000));
@@ -70,14 +70,14 @@ class TodayIT {
     void an_order_that_is_packed_or_on_hold_is_not_to_be_packed() {
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
-            var before = controller.today().inShop();
+            var before = controller.find().inShop();
             change(paid(10_000, "2001-02-01T00:00:00Z"), "hold = 'DISPUTE'");
             change(paid(10_000, "2001-02-02T00:00:00Z"), "packed_at = now()");
             change(paid(10_000, "2001-02-03T00:00:00Z"), "status = 'READY', pickup = '{}'");
             paid(10_000, "2001-02-04T00:00:00Z");
             paid(10_000, "2001-02-05T00:00:00Z");
 
-            assertThat(controller.today().inShop())
+            assertThat(controller.find().inShop())
                     .isEqualTo(
                             new WorkloadRepository.PaidOrders(
                                     before.toPack() + 2,
