@@ -2698,7 +2698,7 @@ paths:
         Returns up to 20 customers that match part of a recipient's name, or the last 4 to 8 digits of a phone number. Returns 503 if user-service is unavailable.
 
         **Roles:** `SUPPORT`, `ADMIN`.
-      operationId: customerFind_1
+      operationId: customerSearch
       parameters:
       - description: "A phone number, or part of a recipient's name."
         in: query

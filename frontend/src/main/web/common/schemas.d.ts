@@ -193,7 +193,7 @@ export interface paths {
         post: operations["customerGroupChangeGroupMembers"];
     };
     "/api/customers": {
-        get: operations["customerFind_1"];
+        get: operations["customerSearch"];
     };
     "/api/customers/directory": {
         get: operations["customerDirectoryCustomerDirectory"];
@@ -5625,7 +5625,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    customerFind_1: {
+    customerSearch: {
         parameters: {
             query: {
                 q: string;

@@ -45,7 +45,7 @@ class CustomerController {
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping
-    List<FoundCustomer> find(@Valid CustomerSearch words, HttpServletRequest request) {
+    List<FoundCustomer> search(@Valid CustomerSearch words, HttpServletRequest request) {
         var found = recipients.matching(words.q());
         var accounts =
                 users.byId(
