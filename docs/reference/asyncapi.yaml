@@ -1644,7 +1644,7 @@ components:
           - version
           - customerId
           - removed
-          - left
+          - remaining
           - total
           - adjustedAt
           - promoCodeLapsed
@@ -4960,7 +4960,7 @@ components:
           - commandId
           - orderId
           - orderVersion
-          - left
+          - remaining
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"

@@ -13379,6 +13379,37 @@ paths:
       - 409 SETTINGS_CHANGED
       x-roles:
       - ADMIN
+  /api/settings/branding:
+    put:
+      description: |-
+        Sets the shop's name, logo, colour and home page. Upload `logo` and `picture` with `POST /api/settings/pictures` first. Send the complete section as `value`, and the `version` you last read as `basedOn`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
+      operationId: settingsSaveBranding
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditBrandingForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Update branding
+      tags:
+      - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/changes:
     get:
       description: |-
@@ -13621,37 +13652,6 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       summary: Update order limits
-      tags:
-      - Settings
-      x-problem-codes:
-      - 409 SETTINGS_CHANGED
-      x-roles:
-      - ADMIN
-  /api/settings/branding:
-    put:
-      description: |-
-        Sets the shop's name, logo, colour and home page. Upload `logo` and `picture` with `POST /api/settings/pictures` first. Send the complete section as `value`, and the `version` you last read as `basedOn`.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 409 `SETTINGS_CHANGED`.
-      operationId: settingsSaveBranding
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/EditBrandingForm"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SettingsView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Update branding
       tags:
       - Settings
       x-problem-codes:
@@ -17042,14 +17042,14 @@ components:
           format: int32
           description: "The units that staff can still grant; after the allocation\
             \ ends, the units not in any order."
-        grantedManually:
-          type: integer
-          format: int32
-          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
           description: The requested units that were granted.
+        grantedManually:
+          type: integer
+          format: int32
+          description: The units granted manually by staff.
         listed:
           type: integer
           format: int32
@@ -17069,8 +17069,8 @@ components:
       required:
       - customers
       - free
-      - grantedManually
       - granted
+      - grantedManually
       - listed
       - paid
       - requested
@@ -17201,11 +17201,6 @@ components:
         late:
           type: boolean
           description: Whether the last email would be sent after the release opens.
-        skipped:
-          type: integer
-          format: int32
-          description: The number of customers excluded for lack of marketing consent
-            or a suppressed address.
         opensAt:
           type: string
           format: date-time
@@ -17222,13 +17217,18 @@ components:
           type: integer
           format: int64
           description: "The sending duration at that rate, in seconds."
+        skipped:
+          type: integer
+          format: int32
+          description: The number of customers excluded for lack of marketing consent
+            or a suppressed address.
       required:
       - lastAt
       - late
-      - skipped
       - perSecond
       - recipients
       - seconds
+      - skipped
     AnnouncementMessage:
       type: object
       description: An announcement's message in each language.
@@ -17655,6 +17655,10 @@ components:
           - REVERSED
           - TEXTS_DIFFER
           - OWN_UPLOAD
+        exactMatch:
+          type: boolean
+          description: Whether the transfer references its order and equals the outstanding
+            balance.
         id:
           type: string
           format: uuid
@@ -17711,10 +17715,6 @@ components:
           - NOT_COUNTED
           - RECORDED
           - DISMISSED
-        exactMatch:
-          type: boolean
-          description: Whether the transfer references its order and equals the outstanding
-            balance.
         uploadedAt:
           type: string
           format: date-time
@@ -17732,12 +17732,12 @@ components:
       - bookedOn
       - currency
       - decimalAmount
+      - exactMatch
       - id
       - ownOrder
       - payer
       - remittance
       - state
-      - exactMatch
       - uploadedAt
       - uploadedBy
     BillingAddress:
@@ -17904,6 +17904,58 @@ components:
           description: The paid order's ID.
       required:
       - orderId
+    Branding:
+      type: object
+      description: The branding settings.
+      properties:
+        accent:
+          type: string
+          description: "The brand colour, as lowercase `#rrggbb`; absent for the default\
+            \ colour."
+        intro:
+          $ref: "#/components/schemas/Translations"
+          description: The home page introduction.
+        logo:
+          type: string
+          description: The file name of the uploaded logo.
+        name:
+          type: string
+          description: "The shop's display name, which may differ from the seller's\
+            \ legal name."
+        picture:
+          type: string
+          description: The file name of the uploaded home page image.
+      required:
+      - name
+    BrandingForm:
+      type: object
+      description: The branding settings to save.
+      properties:
+        accent:
+          type: string
+          description: "The accent colour in hexadecimal, such as `#7b1e3a`."
+          pattern: "^(?:#[0-9a-fA-F]{6})$"
+        intro:
+          $ref: "#/components/schemas/ShortText"
+          description: The introduction on the home page.
+        logo:
+          type: string
+          description: "The logo's image name, from `POST /api/settings/pictures`."
+          maxLength: 80
+          minLength: 0
+        name:
+          type: string
+          description: The shop name.
+          maxLength: 60
+          minLength: 1
+          pattern: "^(?:[^\\x00-\\x1f]*)$"
+        picture:
+          type: string
+          description: "The home page's image name, from `POST /api/settings/pictures`."
+          maxLength: 80
+          minLength: 0
+      required:
+      - name
     Campaign:
       type: object
       description: A coupon campaign.
@@ -19222,9 +19274,6 @@ components:
           type: integer
           format: int32
           description: The number of affected rows.
-        skipped:
-          type: boolean
-          description: "Whether the rows were skipped, apart from any marketing opt-out."
         remark:
           type: string
           description: The error or warning code.
@@ -19250,11 +19299,14 @@ components:
           description: The first 100 affected rows.
           items:
             $ref: "#/components/schemas/NamedRow"
+        skipped:
+          type: boolean
+          description: "Whether the rows were skipped, apart from any marketing opt-out."
       required:
       - count
-      - skipped
       - remark
       - rows
+      - skipped
     CustomerSales:
       type: object
       description: The sales to one customer.
@@ -19987,6 +20039,21 @@ components:
       required:
       - basedOn
       - value
+    EditBrandingForm:
+      type: object
+      description: "An update to one settings section, with optimistic locking."
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          description: The settings version that the client last read.
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/BrandingForm"
+          description: The complete new contents of the section.
+      required:
+      - basedOn
+      - value
     EditContentForm:
       type: object
       description: "An update to one settings section, with optimistic locking."
@@ -20073,21 +20140,6 @@ components:
           minimum: 0
         value:
           $ref: "#/components/schemas/LimitsForm"
-          description: The complete new contents of the section.
-      required:
-      - basedOn
-      - value
-    EditBrandingForm:
-      type: object
-      description: "An update to one settings section, with optimistic locking."
-      properties:
-        basedOn:
-          type: integer
-          format: int64
-          description: The settings version that the client last read.
-          minimum: 0
-        value:
-          $ref: "#/components/schemas/BrandingForm"
           description: The complete new contents of the section.
       required:
       - basedOn
@@ -21144,14 +21196,14 @@ components:
           type: integer
           format: int32
           description: The number of products that could not be reverted.
-        skipped:
-          type: integer
-          format: int32
-          description: The number of rows skipped.
         photos:
           type: integer
           format: int32
           description: The number of photo URLs queued; downloads continue after `endedAt`.
+        skipped:
+          type: integer
+          format: int32
+          description: The number of rows skipped.
         startedAt:
           type: string
           format: date-time
@@ -21186,8 +21238,8 @@ components:
       - id
       - incomplete
       - kept
-      - skipped
       - photos
+      - skipped
       - startedAt
       - status
       - unchanged
@@ -21216,10 +21268,6 @@ components:
           format: int32
           description: The number of rows with missing fields that would be kept as
             drafts.
-        skipped:
-          type: integer
-          format: int32
-          description: The number of rows that would be skipped.
         readings:
           type: array
           description: How each column is parsed.
@@ -21230,6 +21278,10 @@ components:
           description: All rows with errors or warnings.
           items:
             $ref: "#/components/schemas/RemarkedRow"
+        skipped:
+          type: integer
+          format: int32
+          description: The number of rows that would be skipped.
         unchanged:
           type: integer
           format: int32
@@ -21252,9 +21304,9 @@ components:
       - created
       - examples
       - incomplete
-      - skipped
       - readings
       - remarked
+      - skipped
       - unchanged
       - withPhotos
       - withoutFoodInformation
@@ -22114,6 +22166,12 @@ components:
       type: object
       description: A line item in a new order.
       properties:
+        expectedPrice:
+          type: integer
+          format: int64
+          description: "The unit price shown to the customer, in minor units of the\
+            \ shop's currency."
+          minimum: 0
         productId:
           type: string
           format: uuid
@@ -22124,12 +22182,6 @@ components:
           description: The number of units (bottles or cases).
           maximum: 999
           minimum: 1
-        expectedPrice:
-          type: integer
-          format: int64
-          description: "The unit price shown to the customer, in minor units of the\
-            \ shop's currency."
-          minimum: 0
       required:
       - productId
       - quantity
@@ -22147,6 +22199,11 @@ components:
           format: int64
           description: "The line's share of the order discount, in minor units of\
             \ the shop's currency."
+        expectedPrice:
+          type: integer
+          format: int64
+          description: "The unit price shown to the customer, in minor units of the\
+            \ shop's currency; present only if it was lower than the actual price."
         name:
           type: string
           description: The product title in English.
@@ -22168,11 +22225,6 @@ components:
           type: integer
           format: int32
           description: The number of units (bottles or cases).
-        expectedPrice:
-          type: integer
-          format: int64
-          description: "The unit price shown to the customer, in minor units of the\
-            \ shop's currency; present only if it was lower than the actual price."
         unitPrice:
           type: integer
           format: int64
@@ -22278,14 +22330,14 @@ components:
         email:
           type: string
           description: The customer's email address; absent if the account was deleted.
-        grantedManually:
-          type: integer
-          format: int32
-          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
           description: The requested units that were granted.
+        grantedManually:
+          type: integer
+          format: int32
+          description: The units granted manually by staff.
         items:
           type: array
           description: "The share of each wine, in sale item order."
@@ -22314,8 +22366,8 @@ components:
       required:
       - customerId
       - declined
-      - grantedManually
       - granted
+      - grantedManually
       - orders
       - quantity
       - requested
@@ -22579,58 +22631,6 @@ components:
       - id
       - name
       - nameKo
-    Branding:
-      type: object
-      description: The branding settings.
-      properties:
-        accent:
-          type: string
-          description: "The brand colour, as lowercase `#rrggbb`; absent for the default\
-            \ colour."
-        intro:
-          $ref: "#/components/schemas/Translations"
-          description: The home page introduction.
-        logo:
-          type: string
-          description: The file name of the uploaded logo.
-        name:
-          type: string
-          description: "The shop's display name, which may differ from the seller's\
-            \ legal name."
-        picture:
-          type: string
-          description: The file name of the uploaded home page image.
-      required:
-      - name
-    BrandingForm:
-      type: object
-      description: The branding settings to save.
-      properties:
-        accent:
-          type: string
-          description: "The accent colour in hexadecimal, such as `#7b1e3a`."
-          pattern: "^(?:#[0-9a-fA-F]{6})$"
-        intro:
-          $ref: "#/components/schemas/ShortText"
-          description: The introduction on the home page.
-        logo:
-          type: string
-          description: "The logo's image name, from `POST /api/settings/pictures`."
-          maxLength: 80
-          minLength: 0
-        name:
-          type: string
-          description: The shop name.
-          maxLength: 60
-          minLength: 1
-          pattern: "^(?:[^\\x00-\\x1f]*)$"
-        picture:
-          type: string
-          description: "The home page's image name, from `POST /api/settings/pictures`."
-          maxLength: 80
-          minLength: 0
-      required:
-      - name
     Lookup:
       type: object
       description: A bulk user lookup.
@@ -23424,16 +23424,16 @@ components:
       type: object
       description: A request to pay an order online.
       properties:
-        method:
-          type: string
-          description: The payment type.
-          enum:
-          - CARD
         expectedTotal:
           type: integer
           format: int64
           description: "The total that the customer agreed to, in minor units of the\
             \ shop's currency."
+        method:
+          type: string
+          description: The payment type.
+          enum:
+          - CARD
         token:
           type: string
           description: The payment token issued by the provider.
@@ -23746,10 +23746,6 @@ components:
       type: object
       description: "A request to preview a cancellation, return or refund."
       properties:
-        separateFromWithdrawals:
-          type: boolean
-          description: True if the items are separate from those in open returns;
-            staff only.
         lines:
           type: array
           description: The items to remove.
@@ -23757,6 +23753,10 @@ components:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
           minItems: 1
+        separateFromWithdrawals:
+          type: boolean
+          description: True if the items are separate from those in open returns;
+            staff only.
         withdrawalReason:
           type: string
           description: The return reason to assume.
@@ -23777,9 +23777,6 @@ components:
           description: "The refund amount, in minor units of the shop's currency;\
             \ defaults to the cost of the items."
           minimum: 1
-        separateFromWithdrawals:
-          type: boolean
-          description: True if the items are separate from those in open returns.
         forDelivery:
           type: boolean
           description: True to apply the amount to the delivery cost.
@@ -23811,6 +23808,9 @@ components:
         restock:
           type: boolean
           description: Whether to return the items to stock.
+        separateFromWithdrawals:
+          type: boolean
+          description: True if the items are separate from those in open returns.
         withdrawalReason:
           type: string
           description: "The return reason for all items. By default, items in an open\
@@ -24822,14 +24822,14 @@ components:
           type: string
           format: date-time
           description: When the sale ends.
-        grantedManually:
-          type: integer
-          format: int32
-          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
           description: The requested units that were granted.
+        grantedManually:
+          type: integer
+          format: int32
+          description: The units granted manually by staff.
         items:
           type: array
           description: The wines offered to the customer.
@@ -24888,8 +24888,8 @@ components:
       required:
       - declined
       - endsAt
-      - grantedManually
       - granted
+      - grantedManually
       - name
       - orders
       - price
@@ -24968,14 +24968,14 @@ components:
         declined:
           type: boolean
           description: Whether the customer declined the offer.
-        grantedManually:
-          type: integer
-          format: int32
-          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
           description: The requested units that were granted.
+        grantedManually:
+          type: integer
+          format: int32
+          description: The units granted manually by staff.
         orders:
           type: array
           description: The customer's orders from the allocation.
@@ -25011,8 +25011,8 @@ components:
           description: The units ordered from the share.
       required:
       - declined
-      - grantedManually
       - granted
+      - grantedManually
       - orders
       - price
       - productId
@@ -25953,6 +25953,11 @@ components:
           description: "The minimum age that the customer confirmed, in years."
           maximum: 25
           minimum: 18
+        expectedTotal:
+          type: integer
+          format: int64
+          description: "The total that the customer agreed to, in minor units of the\
+            \ shop's currency."
         fulfilment:
           $ref: "#/components/schemas/NewFulfilment"
           description: A pick-up or delivery choice to save in the same request.
@@ -25963,11 +25968,6 @@ components:
           - PROVIDER
           - AT_PICKUP
           - TRANSFER
-        expectedTotal:
-          type: integer
-          format: int64
-          description: "The total that the customer agreed to, in minor units of the\
-            \ shop's currency."
         termsVersion:
           type: string
           description: "The version of the terms of sale shown to the customer, for\
@@ -26563,13 +26563,13 @@ components:
           type: integer
           format: int32
           description: The number of prices that an undo could not restore.
+        rule:
+          $ref: "#/components/schemas/PriceRule"
+          description: The pricing rule.
         skipped:
           type: integer
           format: int32
           description: The number of products skipped.
-        rule:
-          $ref: "#/components/schemas/PriceRule"
-          description: The pricing rule.
         status:
           type: string
           description: The price change status.
@@ -26594,8 +26594,8 @@ components:
       - createdBy
       - id
       - kept
-      - skipped
       - rule
+      - skipped
       - status
       - undone
     PriceChangeLine:
@@ -29309,14 +29309,14 @@ components:
         declined:
           type: boolean
           description: Whether the customer declined the offer.
-        grantedManually:
-          type: integer
-          format: int32
-          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
           description: The requested units that were granted.
+        grantedManually:
+          type: integer
+          format: int32
+          description: The units granted manually by staff.
         orders:
           type: array
           description: The customer's orders from the allocation.
@@ -29336,8 +29336,8 @@ components:
           description: The units ordered from the share.
       required:
       - declined
-      - grantedManually
       - granted
+      - grantedManually
       - orders
       - quantity
       - requested
@@ -29427,6 +29427,9 @@ components:
         age:
           $ref: "#/components/schemas/AgeRule"
           description: The age verification settings.
+        branding:
+          $ref: "#/components/schemas/Branding"
+          description: "The name, logo and colour."
         content:
           $ref: "#/components/schemas/ContentPages"
           description: The content pages.
@@ -29442,9 +29445,6 @@ components:
         limits:
           $ref: "#/components/schemas/CustomerLimits"
           description: The per-customer limits.
-        branding:
-          $ref: "#/components/schemas/Branding"
-          description: The branding.
         merchant:
           $ref: "#/components/schemas/Merchant"
           description: The business details.
@@ -29479,12 +29479,12 @@ components:
             \ the initial settings."
       required:
       - age
+      - branding
       - content
       - delivery
       - invoices
       - languages
       - limits
-      - branding
       - merchant
       - notices
       - opening

@@ -794,6 +794,9 @@ export interface paths {
     "/api/settings/age": {
         put: operations["settingsSaveAge"];
     };
+    "/api/settings/branding": {
+        put: operations["settingsSaveBranding"];
+    };
     "/api/settings/changes": {
         get: operations["settingsChanges"];
     };
@@ -814,9 +817,6 @@ export interface paths {
     };
     "/api/settings/limits": {
         put: operations["settingsSaveLimits"];
-    };
-    "/api/settings/branding": {
-        put: operations["settingsSaveBranding"];
     };
     "/api/settings/merchant": {
         put: operations["settingsSaveMerchant"];
@@ -1191,8 +1191,8 @@ export interface components {
         AllocationTotals: {
             customers: number;
             free: number;
-            grantedManually: number;
             granted: number;
+            grantedManually: number;
             listed: number;
             paid: number;
             requested: number;
@@ -1225,11 +1225,11 @@ export interface components {
         AnnouncementEstimate: {
             lastAt: string;
             late: boolean;
-            skipped: number;
             opensAt?: string;
             perSecond: number;
             recipients: number;
             seconds: number;
+            skipped: number;
         };
         AnnouncementMessage: {
             en?: string;
@@ -1323,6 +1323,7 @@ export interface components {
             decidedBy?: string;
             decimalAmount: string;
             effect?: "PAYS" | "TOO_LITTLE" | "TOO_MUCH" | "ALREADY_PAID" | "TOO_LATE" | "POSSIBLE_DUPLICATE" | "REVERSED" | "TEXTS_DIFFER" | "OWN_UPLOAD";
+            exactMatch: boolean;
             id: string;
             matchedBy?: "REFERENCE" | "ORDER_NUMBER" | "NAME_AND_AMOUNT" | "STAFF";
             missing?: number;
@@ -1334,7 +1335,6 @@ export interface components {
             secondText?: string;
             secondUploadedBy?: string;
             state: "MATCHED" | "UNMATCHED" | "NOT_COUNTED" | "RECORDED" | "DISMISSED";
-            exactMatch: boolean;
             uploadedAt: string;
             uploadedBy: string;
             wholeAmount?: number;
@@ -1375,6 +1375,20 @@ export interface components {
         };
         BoxChoice: {
             orderId: string;
+        };
+        Branding: {
+            accent?: string;
+            intro?: components["schemas"]["Translations"];
+            logo?: string;
+            name: string;
+            picture?: string;
+        };
+        BrandingForm: {
+            accent?: string;
+            intro?: components["schemas"]["ShortText"];
+            logo?: string;
+            name: string;
+            picture?: string;
         };
         Campaign: {
             closedAt?: string;
@@ -1673,9 +1687,9 @@ export interface components {
         };
         CustomerRemark: {
             count: number;
-            skipped: boolean;
             remark: "NO_ADDRESS" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_SKIPPED" | "NOTE_SKIPPED";
             rows: components["schemas"]["NamedRow"][];
+            skipped: boolean;
         };
         CustomerSales: {
             customerId: string;
@@ -1843,6 +1857,10 @@ export interface components {
             basedOn: number;
             value: components["schemas"]["AgeForm"];
         };
+        EditBrandingForm: {
+            basedOn: number;
+            value: components["schemas"]["BrandingForm"];
+        };
         EditContentForm: {
             basedOn: number;
             value: components["schemas"]["ContentForm"];
@@ -1866,10 +1884,6 @@ export interface components {
         EditLimitsForm: {
             basedOn: number;
             value: components["schemas"]["LimitsForm"];
-        };
-        EditBrandingForm: {
-            basedOn: number;
-            value: components["schemas"]["BrandingForm"];
         };
         EditMerchantForm: {
             basedOn: number;
@@ -2134,8 +2148,8 @@ export interface components {
             id: string;
             incomplete: number;
             kept: number;
-            skipped: number;
             photos: number;
+            skipped: number;
             startedAt: string;
             status: "RUNNING" | "DONE" | "CANCELLED" | "PUBLISHING" | "UNDOING" | "UNDONE";
             unchanged: number;
@@ -2147,9 +2161,9 @@ export interface components {
             created: number;
             examples: components["schemas"]["ExampleRow"][];
             incomplete: number;
-            skipped: number;
             readings: components["schemas"]["ColumnReading"][];
             remarked: components["schemas"]["RemarkedRow"][];
+            skipped: number;
             unchanged: number;
             withPhotos: number;
             withoutFoodInformation: number;
@@ -2338,20 +2352,20 @@ export interface components {
             pause: string;
         };
         Line: {
+            expectedPrice?: number;
             productId: string;
             quantity: number;
-            expectedPrice?: number;
         };
         LineView: {
             amount: number;
             discount: number;
+            expectedPrice?: number;
             name?: string;
             nameFr?: string;
             nameKo?: string;
             packSize?: number;
             productId: string;
             quantity: number;
-            expectedPrice?: number;
             unitPrice: number;
         };
         Listed: {
@@ -2373,8 +2387,8 @@ export interface components {
             customerId: string;
             declined: boolean;
             email?: string;
-            grantedManually: number;
             granted: number;
+            grantedManually: number;
             items?: components["schemas"]["ShareView"][];
             name?: string;
             orders: components["schemas"]["ShareOrder"][];
@@ -2437,20 +2451,6 @@ export interface components {
             id: string;
             name: string;
             nameKo: string;
-        };
-        Branding: {
-            accent?: string;
-            intro?: components["schemas"]["Translations"];
-            logo?: string;
-            name: string;
-            picture?: string;
-        };
-        BrandingForm: {
-            accent?: string;
-            intro?: components["schemas"]["ShortText"];
-            logo?: string;
-            name: string;
-            picture?: string;
         };
         Lookup: {
             emails?: string[];
@@ -2631,8 +2631,8 @@ export interface components {
             name: string;
         };
         NewPayment: {
-            method: "CARD";
             expectedTotal?: number;
+            method: "CARD";
             token: string;
         };
         NewPriceChange: {
@@ -2688,19 +2688,19 @@ export interface components {
             vintage?: number;
         };
         NewQuote: {
-            separateFromWithdrawals?: boolean;
             lines: components["schemas"]["RequestedLine"][];
+            separateFromWithdrawals?: boolean;
             withdrawalReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         NewRefund: {
             amount?: number;
-            separateFromWithdrawals?: boolean;
             forDelivery?: boolean;
             forProductId?: string;
             lines?: components["schemas"]["RequestedLine"][];
             message?: string;
             reason: string;
             restock: boolean;
+            separateFromWithdrawals?: boolean;
             withdrawalReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         NewReplacement: {
@@ -2913,8 +2913,8 @@ export interface components {
             cancellationMessage?: string;
             declined: boolean;
             endsAt: string;
-            grantedManually: number;
             granted: number;
+            grantedManually: number;
             items?: components["schemas"]["OwnItem"][];
             message?: string;
             minimumBottles?: number;
@@ -2947,8 +2947,8 @@ export interface components {
         OwnItem: {
             cancellationMessage?: string;
             declined: boolean;
-            grantedManually: number;
             granted: number;
+            grantedManually: number;
             orders: components["schemas"]["ShareOrder"][];
             price: number;
             productId: string;
@@ -3194,9 +3194,9 @@ export interface components {
         };
         PaymentMethodChoice: {
             confirmedAge?: number;
+            expectedTotal?: number;
             fulfilment?: components["schemas"]["NewFulfilment"];
             method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
-            expectedTotal?: number;
             termsVersion?: string;
         };
         PaymentMethodForm: {
@@ -3335,8 +3335,8 @@ export interface components {
             createdBy: string;
             id: string;
             kept: number;
-            skipped: number;
             rule: components["schemas"]["PriceRule"];
+            skipped: number;
             status: "PREVIEW" | "APPLIED" | "UNDONE";
             undone: number;
             undoneAt?: string;
@@ -3919,8 +3919,8 @@ export interface components {
         };
         ShareView: {
             declined: boolean;
-            grantedManually: number;
             granted: number;
+            grantedManually: number;
             orders: components["schemas"]["ShareOrder"][];
             quantity: number;
             requested: number;
@@ -3947,12 +3947,12 @@ export interface components {
         };
         ShopSettings: {
             age: components["schemas"]["AgeRule"];
+            branding: components["schemas"]["Branding"];
             content: components["schemas"]["ContentPages"];
             delivery: components["schemas"]["DeliveryOffer"];
             invoices: components["schemas"]["Invoicing"];
             languages: components["schemas"]["ShopLanguages"];
             limits: components["schemas"]["CustomerLimits"];
-            branding: components["schemas"]["Branding"];
             merchant: components["schemas"]["Merchant"];
             notices: components["schemas"]["LegalNotices"];
             opening: components["schemas"]["Opening"];
@@ -9497,6 +9497,21 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    settingsSaveBranding: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditBrandingForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     settingsChanges: {
         parameters: {
             query?: {
@@ -9594,21 +9609,6 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["EditLimitsForm"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SettingsView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    settingsSaveBranding: {
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["EditBrandingForm"];
             };
         };
         responses: {

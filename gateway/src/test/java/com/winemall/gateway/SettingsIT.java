@@ -8,10 +8,10 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.AgeRule;
+import com.winemall.settings.Branding;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
-import com.winemall.settings.Branding;
 import com.winemall.settings.MicroCacheRequest;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,8 @@ class SettingsIT {
             assertThat(inForce.at("/text/en").asString()).isEqualTo("Two");
             assertThat(inForce.get("versions").toString())
                     .isEqualTo("[\"2026-12-20.2\",\"2026-12-20.1\",\"template\"]");
-            assertThat(client.get(Branding.PICTURES + LOGO.replace('0', '1')).status()).isEqualTo(503);
+            assertThat(client.get(Branding.PICTURES + LOGO.replace('0', '1')).status())
+                    .isEqualTo(503);
         } finally {
             ORDERS.start();
         }

@@ -115,7 +115,8 @@ class WebSocketIT {
     @Test
     void a_connection_ends_when_its_token_expires() {
         var expiry = TestClock.now().plusSeconds(60);
-        var socket = register(TestWebSocket.ofUser(port, Tokens.until(expiry, customer))).watching();
+        var socket =
+                register(TestWebSocket.ofUser(port, Tokens.until(expiry, customer))).watching();
 
         TestClock.RUNNING.advanceTo(expiry);
 
@@ -196,7 +197,8 @@ class WebSocketIT {
     }
 
     @Test
-    void pages_stay_connected_while_order_service_is_down_and_are_notified_that_they_missed_changes() {
+    void
+            pages_stay_connected_while_order_service_is_down_and_are_notified_that_they_missed_changes() {
         var socket = open().watching();
         var olderClient = open();
 

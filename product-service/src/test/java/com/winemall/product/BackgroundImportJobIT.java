@@ -116,7 +116,8 @@ class BackgroundImportJobIT {
         assertThat(stocks()).isEmpty();
         imports.post("/preview?guided=true", file).expectStatus().isOk();
         assertThat(
-                        imports.postForBody("/preview?columns=name:1,type:3,country:4,price:5", file)
+                        imports.postForBody(
+                                        "/preview?columns=name:1,type:3,country:4,price:5", file)
                                 .at("/examples/0/wine/price")
                                 .asString())
                 .isEqualTo("9000");
@@ -128,7 +129,8 @@ class BackgroundImportJobIT {
                 "Name,Producer,Type,Country,Price,Stock,%s\nMerle 2019,%s,Clairet,France,9000,6"
                         .formatted(UUID.randomUUID(), producer);
         var file = list.getBytes(UTF_8);
-        var question = imports.postForBody("/preview", file).findParent("word").path("id").asString();
+        var question =
+                imports.postForBody("/preview", file).findParent("word").path("id").asString();
 
         assertThat(counts(imports.awaitEnd(imports.start("", file)))).isEqualTo("0 0 0 1");
         imports.post("/jobs?answers=" + question + ":PURPLE", file).expectStatus().isBadRequest();

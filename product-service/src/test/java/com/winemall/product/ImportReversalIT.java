@@ -244,7 +244,10 @@ class ImportReversalIT {
             order(last);
             imports.postForBody("/jobs/" + id + "/reversal", NO_BODY);
             int waiting = await().until(this::blockedAtStock, Optional::isPresent).orElseThrow();
-            assertThat(imports.postForBody("/jobs/" + id + "/reversal", NO_BODY).path("undone").asInt())
+            assertThat(
+                            imports.postForBody("/jobs/" + id + "/reversal", NO_BODY)
+                                    .path("undone")
+                                    .asInt())
                     .isEqualTo(200);
             imports.post("/jobs/" + id + "/publication", NO_BODY).expectStatus().isEqualTo(409);
             imports.post("/jobs", list(1, 9_000).getBytes(UTF_8)).expectStatus().isEqualTo(409);

@@ -204,7 +204,8 @@ public final class RedemptionBatch {
     }
 
     private boolean hasAttemptLeft(CustomerId customer) {
-        return failedAttempts.getOrDefault(customer, 0) < remainingAttempts.getOrDefault(customer, 0);
+        return failedAttempts.getOrDefault(customer, 0)
+                < remainingAttempts.getOrDefault(customer, 0);
     }
 
     private PromoCodeProblem recordFailedAttempt(CouponCommand command, CustomerId customer) {

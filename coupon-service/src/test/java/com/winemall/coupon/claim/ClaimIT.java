@@ -515,7 +515,8 @@ class ClaimIT {
                     .isEqualTo(404);
         }
 
-        assertThat(firstAddress.as(mall.aCustomer()).delete("/api/coupons/GUESS").status()).isEqualTo(429);
+        assertThat(firstAddress.as(mall.aCustomer()).delete("/api/coupons/GUESS").status())
+                .isEqualTo(429);
         assertThat(secondAddress.as(mall.aCustomer()).delete("/api/coupons/GUESS").status())
                 .isEqualTo(404);
     }

@@ -68,7 +68,9 @@ record HtmlHead(
     private static String titleAndIcon(String title, Branding branding) {
         var logo = branding.logoPath();
         var icon =
-                logo != null ? logo : TALLY_MARKS.replace("COLOUR", iconColour(branding).substring(1));
+                logo != null
+                        ? logo
+                        : TALLY_MARKS.replace("COLOUR", iconColour(branding).substring(1));
         return "<title>%s</title>\n    <link rel=\"icon\" href=\"%s\" />"
                 .formatted(escaped(title), icon);
     }

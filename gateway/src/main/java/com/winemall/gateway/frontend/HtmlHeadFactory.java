@@ -2,9 +2,9 @@ package com.winemall.gateway.frontend;
 
 import com.winemall.contracts.Language;
 import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.Branding;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Gtin;
-import com.winemall.settings.Branding;
 import com.winemall.settings.Messages;
 import com.winemall.settings.WineTitles;
 import java.math.BigDecimal;
@@ -104,7 +104,11 @@ class HtmlHeadFactory {
                     Mono.justOrEmpty(settings.get().content().find(address.id()))
                             .map(it -> it.title().in(language(address)))
                             .map(title ->
-                                    tags(branded(title, title + " – " + branding().name(), address)));
+                                    tags(
+                                            branded(
+                                                    title,
+                                                    title + " – " + branding().name(),
+                                                    address)));
             default -> Mono.just(tags(head(page, key, address)));
         };
     }

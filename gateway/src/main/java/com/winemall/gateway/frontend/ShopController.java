@@ -1,11 +1,11 @@
 package com.winemall.gateway.frontend;
 
 import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.Branding;
 import com.winemall.settings.ContentPages.ContentPage;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalFiles;
 import com.winemall.settings.LegalText;
-import com.winemall.settings.Branding;
 import com.winemall.settings.TrialMode;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;

@@ -47,7 +47,8 @@ final class WaitingPage {
         this.shopName = htmlEscape(branding.name(), UTF_8.name());
         this.style =
                 STYLE.replace(
-                        "ACCENT", branding.palette().customProperties().getOrDefault("--accent", ""));
+                        "ACCENT",
+                        branding.palette().customProperties().getOrDefault("--accent", ""));
         this.policy =
                 "default-src 'none'; img-src data:; base-uri 'none'; form-action 'none';"
                         + " frame-ancestors 'none'; style-src 'sha256-%s'".formatted(hash(style));

@@ -96,7 +96,14 @@ public class LoadBalancer {
                 ? response
                 : response.onErrorResume(
                         LoadBalancer::wasNotSent,
-                        _ -> call(upstream, client, addresses, index + 1, remainingAttempts - 1, call));
+                        _ ->
+                                call(
+                                        upstream,
+                                        client,
+                                        addresses,
+                                        index + 1,
+                                        remainingAttempts - 1,
+                                        call));
     }
 
     private boolean counts(Throwable failure, CircuitBreaker breaker, @Nullable Client client) {

@@ -136,7 +136,9 @@ final class ModelItem {
         if (newState == AdmissionState.SOLD) {
             held -= kept;
             sold += kept;
-            if (personState != null && personState.live != null && personState.live.number == number) {
+            if (personState != null
+                    && personState.live != null
+                    && personState.live.number == number) {
                 personState.bought += units;
                 personState.live = null;
             }
@@ -145,7 +147,9 @@ final class ModelItem {
         releaseUnits(kept, before);
         if (before == AdmissionState.SOLD && personState != null) {
             personState.bought -= units;
-        } else if (personState != null && personState.live != null && personState.live.number == number) {
+        } else if (personState != null
+                && personState.live != null
+                && personState.live.number == number) {
             removePerson(person);
         }
         return serve();

@@ -95,7 +95,9 @@ final class ModelPool {
             List<String> places = new ArrayList<>();
             fitting.forEach(it -> places.add(it.enter(person, request, requestedUnits(it))));
             for (var it : lines) {
-                if (!fitting.contains(it) && !it.waits(person) && it.canWaitlist(requestedUnits(it))) {
+                if (!fitting.contains(it)
+                        && !it.waits(person)
+                        && it.canWaitlist(requestedUnits(it))) {
                     places.add(it.enter(person, request, requestedUnits(it)));
                 }
             }

@@ -69,7 +69,8 @@ class ArchitectureTest {
     @ParameterizedTest
     @ValueSource(strings = {"AsksTheTime", "MakesAnId", "ReadsTheMillis", "TakesTheSystemClock"})
     void finds_time_and_ids_that_are_not_injected(String offender) {
-        assertThat(violations(TIME_AND_IDS_ARE_INJECTED, plantedClass("time", offender))).hasSize(1);
+        assertThat(violations(TIME_AND_IDS_ARE_INJECTED, plantedClass("time", offender)))
+                .hasSize(1);
     }
 
     @ParameterizedTest

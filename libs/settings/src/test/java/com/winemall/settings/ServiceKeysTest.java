@@ -32,7 +32,8 @@ class ServiceKeysTest {
 
         assertThatThrownBy(() -> new ServiceKeys(new MockEnvironment()))
                 .hasMessageStartingWith("winemall.service-keys is not set");
-        for (var configured : List.of("", "short", OLD + ",", OLD + " " + NEW, OLD + "," + published)) {
+        for (var configured :
+                List.of("", "short", OLD + ",", OLD + " " + NEW, OLD + "," + published)) {
             assertThatThrownBy(() -> keys(configured))
                     .isInstanceOf(InvalidSettingException.class)
                     .hasMessageNotContaining(OLD);
@@ -40,6 +41,7 @@ class ServiceKeysTest {
     }
 
     private static ServiceKeys keys(String configured) {
-        return new ServiceKeys(new MockEnvironment().withProperty(ServiceKeys.PROPERTY, configured));
+        return new ServiceKeys(
+                new MockEnvironment().withProperty(ServiceKeys.PROPERTY, configured));
     }
 }

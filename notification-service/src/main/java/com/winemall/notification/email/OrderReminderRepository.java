@@ -73,8 +73,8 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    /// Undoes [#cancelReminders] for orders that have a balance due again, so that they can get a new
-    /// reminder.
+    /// Undoes [#cancelReminders] for orders that have a balance due again, so that they can get a
+    /// new reminder.
     public void allowRemindersAgain(Set<OrderId> orders) {
         if (orders.isEmpty()) {
             return;
@@ -105,8 +105,8 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .formatted(email, email, PAYMENT_REQUEST_KINDS, sentCount);
     }
 
-    /// Cancels the unsent emails that ask to pay these orders online. Unlike [#cancelReminders], this leaves
-    /// room for the reminder of an offline payment.
+    /// Cancels the unsent emails that ask to pay these orders online. Unlike [#cancelReminders],
+    /// this leaves room for the reminder of an offline payment.
     public void cancelPaymentRequests(Collection<OrderId> orders) {
         if (orders.isEmpty()) {
             return;

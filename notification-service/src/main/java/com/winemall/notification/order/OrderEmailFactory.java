@@ -195,7 +195,8 @@ final class OrderEmailFactory {
     }
 
     /// The expected amount needs no email of its own, because the contract confirms it.
-    private static @Nullable ToCustomer offlinePaymentRecorded(OrderEvent.OfflinePaymentRecorded money) {
+    private static @Nullable ToCustomer offlinePaymentRecorded(
+            OrderEvent.OfflinePaymentRecorded money) {
         var email =
                 new OrderEmail.OfflinePaymentRecorded(
                         money.orderId(),

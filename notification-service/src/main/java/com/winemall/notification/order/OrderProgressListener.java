@@ -90,7 +90,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     protected void handle(List<OrderEvent> events) {
         cancelObsoleteReminders(events);
         reminders.allowRemindersAgain(ordersWithBalanceDue(events));
-        var invalidations = events.stream().filter(OrderProgressListener::invalidatesPickupCode).toList();
+        var invalidations =
+                events.stream().filter(OrderProgressListener::invalidatesPickupCode).toList();
         invalidations.forEach(
                 it -> reminders.deleteReminder(OrderEmailCauses.pickupCauseOf(it), it.version()));
         emails.enqueue(
@@ -129,7 +130,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private void lockOrdersOf(Stream<OrderEvent> events) {
         locks.lockOrders(
                 events.flatMap(event ->
-                        event instanceof OrderEvent.OfflinePaymentRecorded payment && payment.movedTo() != null
+                        event instanceof OrderEvent.OfflinePaymentRecorded payment
+                                        && payment.movedTo() != null
                                 ? Stream.of(event.orderId(), payment.movedTo())
                                 : Stream.of(event.orderId())));
     }
@@ -199,7 +201,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private static Set<OrderId> ordersWithBalanceDue(List<OrderEvent> events) {
         Set<OrderId> ordersWithBalanceDue = new HashSet<>();
         for (var event : events) {
-            if (event instanceof OrderEvent.OfflinePaymentRecorded payment && payment.missing() > 0) {
+            if (event instanceof OrderEvent.OfflinePaymentRecorded payment
+                    && payment.missing() > 0) {
                 ordersWithBalanceDue.add(event.orderId());
             } else if (OrderEmailCauses.endsReminder(event)) {
                 ordersWithBalanceDue.remove(event.orderId());
@@ -210,7 +213,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
 
     static Stream<String> causesOfObsoleteReminders(OrderEvent event) {
         // The payment was moved to a new order, so its customer must not be asked to pay it.
-        if (event instanceof OrderEvent.OfflinePaymentRecorded payment && payment.movedTo() != null) {
+        if (event instanceof OrderEvent.OfflinePaymentRecorded payment
+                && payment.movedTo() != null) {
             return Stream.of(payment.movedTo().toString());
         }
         if (!OrderEmailCauses.endsReminder(event)) {

@@ -38,7 +38,8 @@ public final class FromAddress {
     /// encoded as needed (RFC 2047).
     public InternetAddress withName() {
         try {
-            return new InternetAddress(address, currentSettings.get().branding().name(), UTF_8.name());
+            return new InternetAddress(
+                    address, currentSettings.get().branding().name(), UTF_8.name());
         } catch (UnsupportedEncodingException e) {
             throw new UncheckedIOException(e);
         }

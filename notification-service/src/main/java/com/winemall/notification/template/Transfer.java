@@ -20,7 +20,8 @@ record Transfer(BankAccount account, String reference, @Nullable String epcText)
 
     /// Returns null if the email requests no transfer, or the shop has no account.
     static @Nullable Transfer requestedBy(EmailContent content, ShopSettings shop) {
-        if (!(content instanceof EmailContent.RequestToPay request) || !request.requestsTransfer()) {
+        if (!(content instanceof EmailContent.RequestToPay request)
+                || !request.requestsTransfer()) {
             return null;
         }
         var changed = request.newAccount();

@@ -100,8 +100,7 @@ public final class SomeEmails {
 
     /// A reminder of an order of its own.
     public static Email reminder(CustomerId customer, Instant dueAt, Instant expiresAt) {
-        return reminderOf(
-                UuidCreator.getTimeOrderedEpoch().toString(), customer, dueAt, expiresAt);
+        return reminderOf(UuidCreator.getTimeOrderedEpoch().toString(), customer, dueAt, expiresAt);
     }
 
     public static Email reminderOf(

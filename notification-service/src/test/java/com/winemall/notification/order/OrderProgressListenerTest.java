@@ -31,7 +31,8 @@ class OrderProgressListenerTest {
         assertThat(email.schedule().dueAt()).isEqualTo(NOW.plusSeconds(30));
         assertThat(email.schedule().expiresAt()).isAfter(email.schedule().dueAt());
         assertThat(email.cause()).isEqualTo(OrderEmailCauses.pickupCauseOf(paid));
-        assertThat(OrderProgressListener.causesOfObsoleteReminders(paid)).doesNotContain(email.cause());
+        assertThat(OrderProgressListener.causesOfObsoleteReminders(paid))
+                .doesNotContain(email.cause());
     }
 
     @Test

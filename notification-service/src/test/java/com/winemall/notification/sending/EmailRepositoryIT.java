@@ -494,7 +494,8 @@ class EmailRepositoryIT {
     }
 
     private int settle(String... causes) {
-        return database.transaction.execute(_ -> database.reminders.cancelReminders(Set.of(causes)));
+        return database.transaction.execute(
+                _ -> database.reminders.cancelReminders(Set.of(causes)));
     }
 
     private static List<ClaimedEmail> only(List<ClaimedEmail> claimed, Email email) {

@@ -60,7 +60,8 @@ class EmailPluralsTest {
             throws ReflectiveOperationException {
         var recipient = new Recipient("ada@b.example", "Ada", language);
         var email =
-                TestEmails.RENDERER.render(claimed(kind, samples.of(kind.contentType()), recipient));
+                TestEmails.RENDERER.render(
+                        claimed(kind, samples.of(kind.contentType()), recipient));
         return email.subject() + "\n" + email.text();
     }
 }

@@ -136,7 +136,8 @@ class OfflinePaymentEmailsTest {
             assertThat(RENDERER.preview(moved, language).text())
                     .contains("111-222", "2026", "0000 CAFE")
                     .doesNotContain("987-654");
-            assertThat(RENDERER.preview(moreExpensive, language).text()).contains("987-654", "2026");
+            assertThat(RENDERER.preview(moreExpensive, language).text())
+                    .contains("987-654", "2026");
         }
         assertThat(inEnglish(moved))
                 .contains("Our bank account has changed", "Amount due: ₩90,000");

@@ -26,10 +26,10 @@ import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
-import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
@@ -39,8 +39,8 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
-import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockCommitRejected;
+import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -167,7 +167,8 @@ public final class Decider {
 
     /// Cancels the order at any step, because its reserved units were sold in the store (point of
     /// sale). For a paid order the message is stale: a repair has already assigned other units.
-    private static Decision onStockSoldAtPos(Saga saga, Transition transition, StockSoldAtPos reply) {
+    private static Decision onStockSoldAtPos(
+            Saga saga, Transition transition, StockSoldAtPos reply) {
         if (saga.cancellation() != null || saga.state() == SagaState.ORDER_PAID) {
             transition.log().addStale(reply);
             return transition.duplicate();

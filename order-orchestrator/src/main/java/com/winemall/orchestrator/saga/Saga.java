@@ -150,7 +150,9 @@ public record Saga(
     }
 
     public Duration paymentWindow() {
-        return wasBackorderedOrWaitlisted() ? order.unattendedPaymentWindow() : order.paymentWindow();
+        return wasBackorderedOrWaitlisted()
+                ? order.unattendedPaymentWindow()
+                : order.paymentWindow();
     }
 
     /// The payment deadline if the window begins now.

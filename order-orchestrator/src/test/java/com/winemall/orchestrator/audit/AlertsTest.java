@@ -66,7 +66,9 @@ class AlertsTest {
                             .results()
                             .map(MatchResult::group)
                             .collect(Collectors.toSet());
-            assertThat(queriedMetrics).isNotEmpty().allMatch(name -> registry.scrape().contains(name));
+            assertThat(queriedMetrics)
+                    .isNotEmpty()
+                    .allMatch(name -> registry.scrape().contains(name));
             var runbook = (String) ((Map<?, ?>) rule.get("annotations")).get("runbook_url");
             assertThat(headings).contains(runbook.substring(runbook.indexOf('#') + 1));
         }

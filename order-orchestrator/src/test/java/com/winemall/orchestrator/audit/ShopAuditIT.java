@@ -239,7 +239,8 @@ class ShopAuditIT {
     void an_order_with_fewer_bottles_than_its_stock() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var fact = orderIs(order, "DELIVERED");
-        services.stubFact(new OrderFact(fact.orderId(), fact.status(), null, 1, fact.since(), false));
+        services.stubFact(
+                new OrderFact(fact.orderId(), fact.status(), null, 1, fact.since(), false));
         services.stubFact(hold(order, "COMMITTED"));
         clock.advance(GRACE.plusMillis(1));
 

@@ -524,7 +524,8 @@ class DeciderTest {
         var lost =
                 reply(
                         committing,
-                        new StockCommitRejected(command(order, "commit-stock", "forward"), order.orderId()));
+                        new StockCommitRejected(
+                                command(order, "commit-stock", "forward"), order.orderId()));
         var afterCouponReturn = reply(lost.saga(), couponReturned(order));
         var ended = reply(afterCouponReturn.saga(), released(order));
 
@@ -556,7 +557,8 @@ class DeciderTest {
         var taken =
                 reply(
                         committing,
-                        new StockSoldAtPos(command(order, "commit-stock", "forward"), order.orderId()));
+                        new StockSoldAtPos(
+                                command(order, "commit-stock", "forward"), order.orderId()));
 
         assertThat(taken.saga().state()).isEqualTo(SagaState.ROLLBACK_COMMIT);
         assertThat(taken.saga().cancelReason()).isEqualTo(CancelReason.SOLD_AT_POS);

@@ -69,7 +69,8 @@ class BankTransferViewAssembler {
                             && earlier.isEmpty()
                             && match.by() != MatchedBy.NAME_AND_AMOUNT;
             previews.put(
-                    transfer.id(), new Preview(effect, Effect.missing(order, earlier), isExactMatch));
+                    transfer.id(),
+                    new Preview(effect, Effect.missing(order, earlier), isExactMatch));
             if (!effect.isSuspect()) {
                 earlier.add(transfer.line().amount());
             }
@@ -138,7 +139,8 @@ class BankTransferViewAssembler {
     ///   exactly
     /// @param missing the order's outstanding balance before this transfer, in minor units of the
     ///   shop's currency
-    /// @param exactMatch whether the transfer references its order and equals the outstanding balance
+    /// @param exactMatch whether the transfer references its order and equals the outstanding
+    ///   balance
     /// @param ownOrder whether separation of duties requires another staff member to handle the
     ///   transfer
     /// @param uploadedBy the staff member who uploaded the statement

@@ -154,7 +154,8 @@ public record InvoicedOrder(
             boolean isMain = kind == Invoice.Kind.INVOICE && IssuedDocument.chargesAll(reason);
             boolean replaces = isMain && reason != Invoice.Reason.PAYMENT;
             var predecessor = isMain ? null : earlier;
-            var language = predecessor == null ? order.language() : predecessor.content().language();
+            var language =
+                    predecessor == null ? order.language() : predecessor.content().language();
             var content =
                     new Invoice(
                             kind,
@@ -183,13 +184,16 @@ public record InvoicedOrder(
                                             ? booking.taxingCountry(shop.region().country())
                                             : earlier.content().tax().country()),
                             closingText(language),
-                            new Invoice.Letterhead(shop.branding().name(), shop.branding().accent()));
+                            new Invoice.Letterhead(
+                                    shop.branding().name(), shop.branding().accent()));
             all.add(
                     new IssuedDocument(
                             reason == Invoice.Reason.BUYER_CHANGE
                                     ? null
                                     : IssuedDocument.nameOf(booking),
-                            predecessor == null ? order.buyerChangedAt() : predecessor.buyerChangedAt(),
+                            predecessor == null
+                                    ? order.buyerChangedAt()
+                                    : predecessor.buyerChangedAt(),
                             content));
         }
 

@@ -220,7 +220,8 @@ public class OrderChangeService {
     private static List<Outgoing> messages(OrderBatch batch) {
         List<Outgoing> messages = new ArrayList<>();
         for (var event :
-                Stream.concat(batch.events().stream(), batch.orderUpdatedEvents().stream()).toList()) {
+                Stream.concat(batch.events().stream(), batch.orderUpdatedEvents().stream())
+                        .toList()) {
             var id =
                     event.orderId()
                             + "/"

@@ -31,7 +31,8 @@ public class ShortageHandler {
                     // a report about another of their wines.
                     var shortOrderIds = shortOrders.all();
                     batch.all()
-                            .forEach(it -> it.holds().setShort(shortOrderIds.contains(it.order().id())));
+                            .forEach(it ->
+                                    it.holds().setShort(shortOrderIds.contains(it.order().id())));
                 });
     }
 }

@@ -34,10 +34,12 @@ class PaymentResponseHandler {
     /// @throws GroupCommit.OverloadedException if too many are waiting; the payment is due again
     ///   when its lease ends
     Optional<Order> handle(Payment paymentAtRequest, ProviderResponse response) {
-        return groupCommitter.applyResponse(paymentAtRequest.orderId(), it -> apply(it, paymentAtRequest, response));
+        return groupCommitter.applyResponse(
+                paymentAtRequest.orderId(), it -> apply(it, paymentAtRequest, response));
     }
 
-    private Optional<Order> apply(LockedOrder locked, Payment paymentAtRequest, ProviderResponse response) {
+    private Optional<Order> apply(
+            LockedOrder locked, Payment paymentAtRequest, ProviderResponse response) {
         if (!locked.payment().applyResponse(paymentAtRequest, response)) {
             log.atInfo()
                     .addKeyValue("orderId", paymentAtRequest.orderId())

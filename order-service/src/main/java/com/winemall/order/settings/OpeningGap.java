@@ -44,7 +44,8 @@ enum OpeningGap {
             boolean isGap =
                     switch (gap) {
                         case SELLER -> !shop.merchant().missing(shop.law()).isEmpty();
-                        case SHOP_NAME -> shop.branding().name().equals(InitialSettings.PRODUCT_NAME);
+                        case SHOP_NAME ->
+                                shop.branding().name().equals(InitialSettings.PRODUCT_NAME);
                         case REGION -> !decided.contains(SectionName.REGION);
                         case WITHDRAWAL_DAYS ->
                                 shop.law().withdrawalDays() < shop.law().withdrawalDaysMin();

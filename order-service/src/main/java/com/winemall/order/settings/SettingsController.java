@@ -1,6 +1,7 @@
 package com.winemall.order.settings;
 
 import com.winemall.order.settings.SettingsForms.AgeForm;
+import com.winemall.order.settings.SettingsForms.BrandingForm;
 import com.winemall.order.settings.SettingsForms.ContentForm;
 import com.winemall.order.settings.SettingsForms.DeliveryForm;
 import com.winemall.order.settings.SettingsForms.Edit;
@@ -8,7 +9,6 @@ import com.winemall.order.settings.SettingsForms.InvoicingForm;
 import com.winemall.order.settings.SettingsForms.LanguagesForm;
 import com.winemall.order.settings.SettingsForms.LegalTextForm;
 import com.winemall.order.settings.SettingsForms.LimitsForm;
-import com.winemall.order.settings.SettingsForms.BrandingForm;
 import com.winemall.order.settings.SettingsForms.MerchantForm;
 import com.winemall.order.settings.SettingsForms.NoticesForm;
 import com.winemall.order.settings.SettingsForms.OpeningForm;

@@ -33,7 +33,8 @@ public class DataLossShippingGate {
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    DataLossShippingGate(DataLossService dataLossService, DataLossGate gate, JdbcClient jdbc, Clock clock) {
+    DataLossShippingGate(
+            DataLossService dataLossService, DataLossGate gate, JdbcClient jdbc, Clock clock) {
         this.dataLossService = dataLossService;
         this.gate = gate;
         this.jdbc = jdbc;

@@ -115,7 +115,8 @@ class BankStatementIT {
         assertThat(counts(upload(clerk, file)))
                 .isEqualTo("matched 3, unmatched 1, debits 1, pending 1");
         assertThat(listed("MATCHED"))
-                .extracting(it -> fields(it, "payer", "orderId", "matchedBy", "effect", "exactMatch"))
+                .extracting(
+                        it -> fields(it, "payer", "orderId", "matchedBy", "effect", "exactMatch"))
                 .containsExactlyInAnyOrder(
                         "Kim " + first + " REFERENCE PAYS true",
                         "Lee " + second + " REFERENCE PAYS true",

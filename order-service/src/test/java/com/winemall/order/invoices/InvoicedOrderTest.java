@@ -47,7 +47,8 @@ class InvoicedOrderTest {
             new Invoice.Buyer("Jane", "Bistro", null, null, "FR40303265045");
 
     private ShopSettings shop = InitialSettings.of(Map.of());
-    private final Invoicing invoicing = withEnabled(withEnabled(shop.invoices(), true, ON), false, OFF);
+    private final Invoicing invoicing =
+            withEnabled(withEnabled(shop.invoices(), true, ON), false, OFF);
     private final List<Booking> bookings = new ArrayList<>();
     private final List<IssuedDocument> issued = new ArrayList<>();
     private final AtomicInteger numbers = new AtomicInteger();

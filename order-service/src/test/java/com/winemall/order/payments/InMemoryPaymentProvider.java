@@ -42,7 +42,8 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     private boolean chargesAtOnce;
 
     /// The provider's state of one order.
-    public record Books(IntentStatus status, int attempt, long authorized, long captured, long returned) {
+    public record Books(
+            IntentStatus status, int attempt, long authorized, long captured, long returned) {
 
         static final Books EMPTY = new Books(IntentStatus.NONE, 0, 0, 0, 0);
 
@@ -201,7 +202,9 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         put(
                 order,
                 books.with(
-                        returned == books.captured() ? IntentStatus.RETURNED : IntentStatus.CAPTURED,
+                        returned == books.captured()
+                                ? IntentStatus.RETURNED
+                                : IntentStatus.CAPTURED,
                         books.captured(),
                         returned));
     }

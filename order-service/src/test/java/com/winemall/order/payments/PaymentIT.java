@@ -694,7 +694,9 @@ class PaymentIT {
                         "{\"method\":0,\"token\":\"tok_ok\"}",
                         "garbage",
                         "[]")) {
-            assertThat(customer.post(order, "payment", invalid).status()).as(invalid).isEqualTo(400);
+            assertThat(customer.post(order, "payment", invalid).status())
+                    .as(invalid)
+                    .isEqualTo(400);
         }
         var stranger = shop.newCustomer();
         stranger.pay(order, "tok_ok").expect(404);

@@ -195,7 +195,8 @@ class AllocationIT {
                 .map(it -> it.productId())
                 .containsExactly(merchant.wine, white);
         assertThat(as(kim).get("/api/allocations/me").body()).hasSize(1);
-        assertThat(ownAllocation(kim).path("items").findValuesAsString("taken")).containsExactly("1", "2");
+        assertThat(ownAllocation(kim).path("items").findValuesAsString("taken"))
+                .containsExactly("1", "2");
         assertThat(ownAllocation(kim).path("items").findValuesAsString("requested"))
                 .containsExactly("0", "2");
         assertThat(csv("PUT", "", file).expect(200).at("items").findValuesAsString("listed"))
@@ -602,7 +603,9 @@ class AllocationIT {
     void staff_grant_the_leftover_manually_and_then_put_it_on_sale() {
         plan(4, ",\"leftover\":{\"to\":\"STAFF\"}");
         list(kim, 3);
-        assertThat(grant(lee, 2).code()).as("the share is not free yet").isEqualTo("OVER_ALLOCATED");
+        assertThat(grant(lee, 2).code())
+                .as("the share is not free yet")
+                .isEqualTo("OVER_ALLOCATED");
         merchant.command(id, "close");
         awaitStatus("KEPT");
 

@@ -18,7 +18,8 @@ import java.util.spi.ToolProvider;
 /// Runs the verifier with which customers check the admission log of a sale.
 final class LogVerifier {
 
-    private static final Path SOURCE_FILE = Path.of("..", "docs", "reference", "VerifyAdmissions.java");
+    private static final Path SOURCE_FILE =
+            Path.of("..", "docs", "reference", "VerifyAdmissions.java");
     private static final long TIMEOUT_SECONDS = 60;
 
     private final Path directory;

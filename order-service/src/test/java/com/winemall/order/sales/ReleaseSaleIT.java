@@ -858,7 +858,10 @@ class ReleaseSaleIT {
                 .isEqualTo(entry.text("orderId"));
         merchant.awaitStored(sale, "SETTLED");
         assertThat(me(sale, late).code()).isEqualTo("ENTRY_NOT_FOUND");
-        var joined = (WaitlistJoined) notices.await(it -> it instanceof WaitlistJoined && it.customerId().equals(late.id()));
+        var joined =
+                (WaitlistJoined)
+                        notices.await(it ->
+                                it instanceof WaitlistJoined && it.customerId().equals(late.id()));
         assertThat(joined.position()).isEqualTo(1);
         var unserved =
                 notices.await(
@@ -1366,7 +1369,9 @@ class ReleaseSaleIT {
                     .isEqualTo("SALE_NOT_FOUND");
         }
         for (var action : List.of("open", "close", "pause", "resume")) {
-            assertThat(merchant.command(nowhere, action).code()).as(action).isEqualTo("SALE_NOT_FOUND");
+            assertThat(merchant.command(nowhere, action).code())
+                    .as(action)
+                    .isEqualTo("SALE_NOT_FOUND");
         }
     }
 

@@ -401,7 +401,11 @@ class SettingsIT {
         save("pickup", pickup(true, others + "," + store(id, false).replace("Daegu", "Ulsan")))
                 .expect(200);
 
-        assertThat(shop.saga.await(order, OrderEvent.PickupStoreRelocated.class).storeAddress().en())
+        assertThat(
+                        shop.saga
+                                .await(order, OrderEvent.PickupStoreRelocated.class)
+                                .storeAddress()
+                                .en())
                 .isEqualTo("Ulsan");
 
         shop.customer.post(order, "cancellation").expect(202);
@@ -548,7 +552,10 @@ class SettingsIT {
                         .expect(200)
                         .text("name");
 
-        save("branding", "{\"name\":\"Cave\",\"logo\":\"%s\",\"accent\":\"#7B1E3A\"}".formatted(name))
+        save(
+                        "branding",
+                        "{\"name\":\"Cave\",\"logo\":\"%s\",\"accent\":\"#7B1E3A\"}"
+                                .formatted(name))
                 .expect(200);
         assertThat(readModel.get().branding().logoPath())
                 .matches("/api/shop/pictures/[0-9a-f]{32}\\.png");

@@ -118,7 +118,8 @@ class DataLossGateIT {
         var withCoupon = ",\"promoCode\":\"SPRING\"";
         try {
             publish("coupon-service", true);
-            awaitAsTimePasses().untilAsserted(() -> assertThatThrownBy(gate::requireNoCouponDataLoss));
+            awaitAsTimePasses()
+                    .untilAsserted(() -> assertThatThrownBy(gate::requireNoCouponDataLoss));
             assertThat(shop.order(withCoupon).code()).isEqualTo("SELLING_STOPPED");
             shop.customer.post("/api/orders", ORDER).expect(202);
 

@@ -88,7 +88,8 @@ public record Hold(
         ///   leave the queue
         /// @param position the one-based position last reported to the customer
         /// @param holdAfterBackorder how long the units are held once they are there
-        record Backordered(long sequence, int position, Instant waitUntil, Duration holdAfterBackorder)
+        record Backordered(
+                long sequence, int position, Instant waitUntil, Duration holdAfterBackorder)
                 implements State {}
 
         /// There were too few units. The rejection is stored, so that a duplicate command gets the

@@ -60,7 +60,9 @@ final class ReservationRules {
             reject(command, requested, CancelReason.STOCK_OUT);
         } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && requested.size() == 1) {
             // A new backorder triggers a reorder only if no units are left for sale.
-            insufficient.stream().filter(stock -> stock.available() == 0).forEach(Stock::markForReorder);
+            insufficient.stream()
+                    .filter(stock -> stock.available() == 0)
+                    .forEach(Stock::markForReorder);
             addBackorder(command, requested);
         } else {
             insufficient.forEach(Stock::markForReorder);
@@ -104,7 +106,9 @@ final class ReservationRules {
     /// Returns the units available to this order, from general stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
         var sale = command.saleOf(productId);
-        return sale == null ? stock(productId).reservableUnits() : allotments.remaining(sale, productId);
+        return sale == null
+                ? stock(productId).reservableUnits()
+                : allotments.remaining(sale, productId);
     }
 
     private void addBackorder(ReserveStock command, Map<ProductId, Integer> requested) {

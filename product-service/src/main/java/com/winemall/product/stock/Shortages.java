@@ -105,7 +105,8 @@ final class Shortages {
                 WRITTEN_OFF);
         book(stock, takeOnHand(stock, stock.missing()).unknown() - stock.missing());
         var shortages = distributeShortage(stock, 0, stock.missing());
-        writeOffDeficit(stock, stock.missing() - sum(shortages), StockMovement.FOUND, NOT_IN_LEDGER);
+        writeOffDeficit(
+                stock, stock.missing() - sum(shortages), StockMovement.FOUND, NOT_IN_LEDGER);
         notifyIfChanged(stock, shortages.stream().map(FromOrder::orderId).toList());
     }
 

@@ -29,8 +29,8 @@ import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockCommitRejected;
+import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import java.time.Duration;
@@ -453,7 +453,8 @@ class AllotmentTest {
 
         assertThat(handle(reserve(order(2), SALE, units(ALMAVIVA, 1))))
                 .isInstanceOf(StockReserved.class);
-        assertThat(handle(commit(order(1), units(ALMAVIVA, 1)))).isInstanceOf(StockCommitRejected.class);
+        assertThat(handle(commit(order(1), units(ALMAVIVA, 1))))
+                .isInstanceOf(StockCommitRejected.class);
     }
 
     @Test

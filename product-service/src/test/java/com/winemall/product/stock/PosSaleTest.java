@@ -106,7 +106,8 @@ class PosSaleTest {
         var taken = new StockSoldAtPos(reserve.commandId(), order(1));
         assertThat(stocks.announcements()).hasSize(2).contains(taken);
         assertThat(handle(reserve)).isEqualTo(taken);
-        assertThat(handle(StockCommands.commit(order(1), units(3)))).isInstanceOf(StockSoldAtPos.class);
+        assertThat(handle(StockCommands.commit(order(1), units(3))))
+                .isInstanceOf(StockSoldAtPos.class);
         handle(StockCommands.returnStock(order(1), units(3)));
         handle(StockCommands.release(order(1), units(3)));
         assertThat(stocks.heldByOrders(WINE)).isEqualTo(2);

@@ -278,7 +278,8 @@ abstract class ShoppingTest extends BrowserTest {
         return entries;
     }
 
-    /// Lets the shop carry out the next such request, and reports to the page that it was unavailable.
+    /// Lets the shop carry out the next such request, and reports to the page that it was
+    /// unavailable.
     void loseNextResponse(String url) {
         page.route(
                 url,

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/// Collects what the applications in this JVM log at the level `ERROR`, which would page an operator.
-/// `logback-test.xml` installs it.
+/// Collects what the applications in this JVM log at the level `ERROR`, which would page an
+/// operator. `logback-test.xml` installs it.
 public final class LoggedErrors extends AppenderBase<ILoggingEvent> {
 
     private static final BlockingQueue<String> ERRORS = new LinkedBlockingQueue<>();

@@ -175,7 +175,8 @@ final class SaleActions {
         if (shop.notes().size() > before) {
             var notes = shop.notes().getLast();
             context.log(
-                    "%s %s, and gets %s. This is %s.", notes.customer, description, notes.ordered, notes);
+                    "%s %s, and gets %s. This is %s.",
+                    notes.customer, description, notes.ordered, notes);
         }
     }
 

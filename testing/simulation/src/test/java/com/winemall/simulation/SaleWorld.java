@@ -395,7 +395,9 @@ final class SaleWorld {
                 ? sale.withdrawFromBallot(customer)
                 : sale.enterBallot(
                         customer,
-                        sale.items().stream().map(it -> requested.getOrDefault(it.id(), 0)).toList(),
+                        sale.items().stream()
+                                .map(it -> requested.getOrDefault(it.id(), 0))
+                                .toList(),
                         random.nextBoolean());
     }
 
@@ -497,7 +499,8 @@ final class SaleWorld {
         int all = sale.items().stream().mapToInt(it -> offered(it, customer)).sum();
         boolean isTheirs =
                 requested.keySet().stream()
-                                .allMatch(it -> requested.get(it) <= offered(sale.item(it), customer))
+                                .allMatch(
+                                        it -> requested.get(it) <= offered(sale.item(it), customer))
                         && requested.values().stream().mapToInt(it -> it).sum()
                                 >= Math.min(all, sale.current().plan().minimumBottles());
         var result = locked.take(requested, null);
@@ -569,7 +572,8 @@ final class SaleWorld {
                 && order.saleId() != null
                 && random.nextBoolean()) {
             network.after(
-                    network.some(15_000), () -> network.act(() -> staff.obstructPayment(order.id())));
+                    network.some(15_000),
+                    () -> network.act(() -> staff.obstructPayment(order.id())));
         }
         if (order.status() == OrderStatus.NOTPAYED && random.nextInt(3) > 0) {
             network.after(

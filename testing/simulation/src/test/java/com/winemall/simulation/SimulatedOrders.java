@@ -250,7 +250,9 @@ final class SimulatedOrders implements SimulatedService {
                                 it.payment()
                                         .start(new PaymentToken(card.name()))
                                         .ifPresent(started::add))
-                .calling(() -> started.forEach(payment -> call(payment, PaymentSteps::authorizeOrRecover)));
+                .calling(() ->
+                        started.forEach(
+                                payment -> call(payment, PaymentSteps::authorizeOrRecover)));
     }
 
     /// A webhook, which the provider sends until it is acknowledged.
@@ -262,7 +264,11 @@ final class SimulatedOrders implements SimulatedService {
                     var isSettled = new AtomicBoolean();
                     if (calls.find(charge) instanceof Intent intent) {
                         network.act(() ->
-                                change(id, it -> isSettled.set(it.payment().applyProviderRecord(intent))));
+                                change(
+                                        id,
+                                        it ->
+                                                isSettled.set(
+                                                        it.payment().applyProviderRecord(intent))));
                     }
                     if (isSettled.get()) {
                         settled.run();

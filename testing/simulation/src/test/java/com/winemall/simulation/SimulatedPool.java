@@ -63,7 +63,8 @@ final class SimulatedPool implements ReleasePoolService {
             var customer = notStored.keySet().iterator().next();
             var release = sale.current();
             var units = notStored.remove(customer);
-            if (units.keySet().stream().anyMatch(it -> takenUnits(it) + units.get(it) > quantity(it))) {
+            if (units.keySet().stream()
+                    .anyMatch(it -> takenUnits(it) + units.get(it) > quantity(it))) {
                 // The pool has shrunk meanwhile, so PostgreSQL rejects the admission.
                 return Following.nothing();
             }

@@ -7,10 +7,10 @@ import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Capture;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
@@ -23,9 +23,9 @@ import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentProvider.VoidResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
-import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -197,7 +197,10 @@ final class SimulatedProvider {
                     charge.key(name), _ -> new RefundRejected("balance too low"));
         }
         account.refunded += request.amount();
-        account.money = account.refunded == account.captured ? IntentStatus.RETURNED : IntentStatus.CAPTURED;
+        account.money =
+                account.refunded == account.captured
+                        ? IntentStatus.RETURNED
+                        : IntentStatus.CAPTURED;
         account.refunds.put(name, network.happens(20) ? new RefundPending() : new Refunded());
         network.after(network.some(30_000), () -> account.refunds.put(name, new Refunded()));
         return account.refunds.get(name);

@@ -211,7 +211,8 @@ final class SimulatedSale implements SimulatedService {
                 () -> new UUID(current().isRelease() ? 4 : current().isBallot() ? 11 : 8, ++ids),
                 orders.times(),
                 pool,
-                requestedOrders -> requestedOrders.stream().collect(Collectors.toMap(Order::id, Order::units)),
+                requestedOrders ->
+                        requestedOrders.stream().collect(Collectors.toMap(Order::id, Order::units)),
                 _ -> 1,
                 orders.closedDays(),
                 orders.unattendedPaymentWindow());

@@ -661,7 +661,10 @@ final class World {
         require(
                 crossedThePos || outcomes.reasonsOf(id).equals(Set.of(order.reason())),
                 id,
-                "ended because of " + order.reason() + " and was notified of " + outcomes.reasonsOf(id));
+                "ended because of "
+                        + order.reason()
+                        + " and was notified of "
+                        + outcomes.reasonsOf(id));
     }
 
     static void require(boolean condition, OrderId order, String otherwise) {

@@ -42,8 +42,8 @@ import tools.jackson.databind.JsonNode;
 /// (SIGKILL) and started again. Every confirmed admission has to be kept, no others may exist, and
 /// the audits have to hold.
 ///
-/// One case runs by default. `-Dmall.all=true` runs all of them, and `-Dmall.customers=5000` sets the
-/// number of customers.
+/// One case runs by default. `-Dmall.all=true` runs all of them, and `-Dmall.customers=5000` sets
+/// the number of customers.
 @Tag("nightly")
 class FlashSaleKillIT {
 
@@ -168,7 +168,11 @@ class FlashSaleKillIT {
         var waiting =
                 clicks.results.stream()
                         .filter(click -> !served.containsKey(click.customer().id()))
-                        .collect(toMap(click -> click.customer().id(), click -> click, (_, it) -> it))
+                        .collect(
+                                toMap(
+                                        click -> click.customer().id(),
+                                        click -> click,
+                                        (_, it) -> it))
                         .values();
         assertThat(waiting).hasSize(CUSTOMERS - served.size());
         assertThat(waiting).allMatch(click -> click.text("outcome").equals("WAITLISTED"));

@@ -285,7 +285,8 @@ class CustomerFileTest {
                         CustomerFile.LAYOUT, SpreadsheetReader.read(file.getBytes(UTF_8)), choice);
         var rows = new CustomerFile(SEOUL, NOW, statement, report).read(mapped);
         return rows.stream()
-                .map(it -> it.consentAt() != null ? "agrees" : it.optsOut() ? "opts out" : "neither")
+                .map(it ->
+                        it.consentAt() != null ? "agrees" : it.optsOut() ? "opts out" : "neither")
                 .toList();
     }
 

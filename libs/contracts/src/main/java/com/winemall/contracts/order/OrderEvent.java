@@ -197,7 +197,8 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param units the sum over all lines, in which a case counts once
     /// @param total the order total in minor units
-    /// @param repeated true if staff have withdrawn an earlier payment of the order; otherwise absent
+    /// @param repeated true if staff have withdrawn an earlier payment of the order; otherwise
+    ///   absent
     record OrderPaid(
             OrderId orderId,
             long version,

@@ -361,7 +361,8 @@ public class EntryWriter implements CommitOwner {
             notifyOwner(
                     inState(AdmissionState.WAITLISTED).stream().map(this::position).toList(),
                     owner::joined);
-            notifyOwner(inState(AdmissionState.LEFT, row -> row.code() == null), owner::leftWaitlist);
+            notifyOwner(
+                    inState(AdmissionState.LEFT, row -> row.code() == null), owner::leftWaitlist);
             notifyOwner(
                     inState(AdmissionState.LEFT, row -> UNSERVED.equals(row.code())),
                     owner::unserved);

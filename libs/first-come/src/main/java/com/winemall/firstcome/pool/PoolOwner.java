@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/// The callbacks of the service whose units a pool allocates. Except for [#waitlistMoved], each method is
-/// called once for each change, in the transaction that stores the change.
+/// The callbacks of the service whose units a pool allocates. Except for [#waitlistMoved], each
+/// method is called once for each change, in the transaction that stores the change.
 public interface PoolOwner {
 
     /// Creates what the admissions stand for, such as orders or coupons. Admissions with the same

@@ -28,10 +28,10 @@ import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
-import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.order.Parcel;
@@ -42,8 +42,8 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
-import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockCommitRejected;
+import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -256,7 +256,8 @@ final class Timeline {
                         texts.of(it.storeName()),
                         it.collectBy());
             }
-            case PickupStoreRelocated it -> append(TimelineCode.PICKUP_STORE_RELOCATED, texts.of(it.storeAddress()));
+            case PickupStoreRelocated it ->
+                    append(TimelineCode.PICKUP_STORE_RELOCATED, texts.of(it.storeAddress()));
             case ReadinessWithdrawn _ -> {
                 wasReady = false;
                 append(TimelineCode.PICKUP_WITHDRAWN);

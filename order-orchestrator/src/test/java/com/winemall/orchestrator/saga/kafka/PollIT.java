@@ -171,7 +171,8 @@ class PollIT {
         assertThat(mall.deadLettersAbout(all)).isZero();
         // The saga can continue.
         mall.reply(redeemed(awaitingCoupon, 1_000));
-        assertThat(mall.awaitOutcome(awaitingCoupon, OrderCompleted.class).total()).isEqualTo(59_000);
+        assertThat(mall.awaitOutcome(awaitingCoupon, OrderCompleted.class).total())
+                .isEqualTo(59_000);
     }
 
     // Impossible messages.
@@ -260,7 +261,8 @@ class PollIT {
     private static long lag(String group, String topic)
             throws ExecutionException, InterruptedException {
         try (var admin = admin()) {
-            var committed = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
+            var committed =
+                    admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
             return ends(topic).entrySet().stream()
                     .mapToLong(end -> {
                         var offset = committed.get(end.getKey());

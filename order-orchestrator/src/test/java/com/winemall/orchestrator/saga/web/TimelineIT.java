@@ -151,8 +151,12 @@ class TimelineIT {
                         null,
                         now,
                         List.of()));
-        mall.publish(new OfflinePaymentRecorded(id, 4, customer, received, 30_000, 25_000, 0, "Lee", now));
-        mall.publish(new OfflinePaymentRecorded(id, 5, customer, received, 30_000, 0, 5_000, "Lee", now));
+        mall.publish(
+                new OfflinePaymentRecorded(
+                        id, 4, customer, received, 30_000, 25_000, 0, "Lee", now));
+        mall.publish(
+                new OfflinePaymentRecorded(
+                        id, 5, customer, received, 30_000, 0, 5_000, "Lee", now));
 
         assertThat(timeline(order, 7))
                 .endsWith(

@@ -80,8 +80,8 @@ class QuoteController {
     /// A request to preview a cancellation, return or refund.
     ///
     /// @param lines the items to remove
-    /// @param separateFromWithdrawals true if the items are separate from those in open returns; staff
-    ///   only
+    /// @param separateFromWithdrawals true if the items are separate from those in open returns;
+    ///   staff only
     /// @param withdrawalReason the return reason to assume
     record NewQuote(
             @NotNull @Size(min = 1, max = Order.LINES_MAX)

@@ -2,8 +2,8 @@ package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.DuplicatePaymentRepository;
+import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;

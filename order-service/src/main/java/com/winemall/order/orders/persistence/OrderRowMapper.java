@@ -121,7 +121,10 @@ final class OrderRowMapper {
                             column("total", "bigint", Order::total),
                             column("notified_at", "timestamptz", Order::notifiedAt),
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
-                            column("is_customer_at_provider", "boolean", it -> it.grace().isCustomerAtProvider()),
+                            column(
+                                    "is_customer_at_provider",
+                                    "boolean",
+                                    it -> it.grace().isCustomerAtProvider()),
                             column("grace_ends_at", "timestamptz", it -> it.grace().endsAt()),
                             column("offline_payment", "jsonb", it -> json(it.offlinePayment())),
                             column("money_balance", "bigint", it -> it.offline().moneyBalance()),
@@ -228,7 +231,9 @@ final class OrderRowMapper {
                 .position(row.getObject("position", Integer.class))
                 .notifiedAt(instantOrNull(row, "notified_at"))
                 .paymentDueAt(instantOrNull(row, "payment_due_at"))
-                .grace(row.getBoolean("is_customer_at_provider"), instantOrNull(row, "grace_ends_at"))
+                .grace(
+                        row.getBoolean("is_customer_at_provider"),
+                        instantOrNull(row, "grace_ends_at"))
                 .offlinePayment(
                         convert(
                                 row.getString("offline_payment"),

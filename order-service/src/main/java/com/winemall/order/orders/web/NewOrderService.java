@@ -71,7 +71,11 @@ class NewOrderService {
                 body.lines().stream().map(NewOrder.Line::item).toList(),
                 Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
                 new Checkout(
-                        promoCode, terms, body.confirmedAge(), tracing.sampledTraceparent(), placedBy),
+                        promoCode,
+                        terms,
+                        body.confirmedAge(),
+                        tracing.sampledTraceparent(),
+                        placedBy),
                 fulfilment == null
                         ? null
                         : fulfilment.resolve(

@@ -4,8 +4,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,9 @@ record PaymentDifference(
                 providerEntry == null || providerEntry.mode().test() != mode.test()
                         ? new LedgerEntry(orderId, IntentStatus.NONE, 0, 0, mode)
                         : providerEntry;
-        boolean hasMoney = entry.status() == IntentStatus.AUTHORIZED || entry.status() == IntentStatus.CAPTURED;
+        boolean hasMoney =
+                entry.status() == IntentStatus.AUTHORIZED
+                        || entry.status() == IntentStatus.CAPTURED;
         if (payment == null) {
             return hasMoney
                     ? Optional.of(difference(Kind.UNKNOWN_HERE, null, entry))
@@ -104,7 +106,8 @@ record PaymentDifference(
             case AUTHORIZING, RETURNING -> true;
             // An abandoned authorisation may have arrived late; it is released when the order
             // ends.
-            case FAILED -> intentStatus == IntentStatus.NONE || intentStatus == IntentStatus.AUTHORIZED;
+            case FAILED ->
+                    intentStatus == IntentStatus.NONE || intentStatus == IntentStatus.AUTHORIZED;
             case AUTHORIZED ->
                     sameAmount
                             && intentStatus
@@ -114,7 +117,8 @@ record PaymentDifference(
             case CAPTURING -> sameAmount && intentStatus != IntentStatus.NONE;
             case CAPTURED -> sameAmount && capturedAlike(payment, entry);
             // If nothing was charged, some providers have no intent to close, and report no money.
-            case RETURNED -> intentStatus == IntentStatus.RETURNED || intentStatus == IntentStatus.NONE;
+            case RETURNED ->
+                    intentStatus == IntentStatus.RETURNED || intentStatus == IntentStatus.NONE;
         };
     }
 

@@ -112,7 +112,8 @@ class SimulatorProvider implements PaymentProvider {
         var response = post(charge, "authorization", charge.key("authorization"), body);
         if (response.isSuccessful()) {
             var reference = charge.orderId().toString();
-            return intentStatus(response.body()).orElse(IntentStatus.AUTHORIZED) == IntentStatus.CAPTURED
+            return intentStatus(response.body()).orElse(IntentStatus.AUTHORIZED)
+                            == IntentStatus.CAPTURED
                     ? new AutoCaptured(reference)
                     : new Authorized(reference);
         }

@@ -7,9 +7,9 @@ import com.stripe.net.Webhook;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.ProviderWebhook;
 import com.winemall.order.orders.core.provider.PaymentToken;
@@ -91,7 +91,9 @@ final class StripeEventParser {
         var intentStatus =
                 isCharge(json)
                         ? Optional.of(
-                                json.path("refunded").asBoolean() ? IntentStatus.RETURNED : IntentStatus.CAPTURED)
+                                json.path("refunded").asBoolean()
+                                        ? IntentStatus.RETURNED
+                                        : IntentStatus.CAPTURED)
                         : intentStatus(json.path("status").asString(""));
         return orderId(json).flatMap(order -> intentStatus.map(it -> entry(order, it, json)));
     }

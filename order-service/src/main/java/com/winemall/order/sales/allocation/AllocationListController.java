@@ -37,7 +37,14 @@ class AllocationListController {
 
     private static final String CSV = "text/csv";
     private static final List<String> COLUMNS_OF_A_WINE =
-            List.of("quantity", "taken", "declined", "requested", "granted", "grantedManually", "paid");
+            List.of(
+                    "quantity",
+                    "taken",
+                    "declined",
+                    "requested",
+                    "granted",
+                    "grantedManually",
+                    "paid");
 
     private final SaleRepository sales;
     private final SaleFinder saleFinder;

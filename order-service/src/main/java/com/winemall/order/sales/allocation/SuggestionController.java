@@ -80,7 +80,8 @@ class SuggestionController {
         var units =
                 offer.items().stream()
                         .map(it ->
-                                it.plan().quantity() - sales.recordsOf(it.id()).balances().grantedUnits())
+                                it.plan().quantity()
+                                        - sales.recordsOf(it.id()).balances().grantedUnits())
                         .toList();
         var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
         var all = buyers.bySpending(since, CheckedList.ROWS_MAX);

@@ -66,7 +66,8 @@ class ReleaseActionHandler implements CustomerActionHandler {
     @Override
     public void leaveItem(Sale sale, Caller caller) {
         var item = sale.item();
-        requireLeaveSucceeded(admissions.leave(item.offerId().value(), caller.id().value(), item.position()));
+        requireLeaveSucceeded(
+                admissions.leave(item.offerId().value(), caller.id().value(), item.position()));
     }
 
     private static void requireLeaveSucceeded(LeaveResult result) {

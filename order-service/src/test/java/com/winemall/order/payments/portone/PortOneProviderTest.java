@@ -17,24 +17,24 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
-import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
+import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeOpened;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
-import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
 import com.winemall.settings.InvalidSettingException;
@@ -240,7 +240,8 @@ class PortOneProviderTest {
 
         assertThat(provider.authorize(CHARGE, new PaymentToken(ID)))
                 .isEqualTo(new Declined("nothing was paid"));
-        assertThat(provider.authorize(CHARGE, new PaymentToken(ID))).isEqualTo(new AutoCaptured(ID));
+        assertThat(provider.authorize(CHARGE, new PaymentToken(ID)))
+                .isEqualTo(new AutoCaptured(ID));
 
         assertThat(portOne.requests())
                 .extracting(ScriptedServer.Request::line)
@@ -323,7 +324,8 @@ class PortOneProviderTest {
         "PARTIAL_CANCELLED, CAPTURED, 5000",
         "CANCELLED, RETURNED, 55000"
     })
-    void a_payment_shows_where_its_money_is(String status, IntentStatus intentStatus, long refunded) {
+    void a_payment_shows_where_its_money_is(
+            String status, IntentStatus intentStatus, long refunded) {
         portOne.respond(PAYMENT, 200, payment(status, 55_000, refunded, ""));
 
         assertThat(provider.find(CHARGE))

@@ -8,8 +8,8 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.payments.reconciliation.PaymentDifference.Kind;
 import java.time.Instant;
 import java.util.Optional;
@@ -109,7 +109,8 @@ class PaymentDifferenceTest {
                 .contains(Kind.UNKNOWN_HERE);
     }
 
-    private static Optional<PaymentDifference> difference(Payment shopPayment, LedgerEntry providerEntry) {
+    private static Optional<PaymentDifference> difference(
+            Payment shopPayment, LedgerEntry providerEntry) {
         return PaymentDifference.between(ORDER, shopPayment, providerEntry, WON);
     }
 

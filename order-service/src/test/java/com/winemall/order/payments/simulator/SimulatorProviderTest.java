@@ -10,17 +10,17 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
@@ -29,8 +29,8 @@ import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
 import com.winemall.starter.secret.Secret;
@@ -212,7 +212,14 @@ class SimulatorProviderTest {
         assertThat(provider.find(CHARGE))
                 .isEqualTo(
                         new Intent(
-                                expected, 2, ORDER.toString(), 55_000, 10, WON, Map.of(), List.of()));
+                                expected,
+                                2,
+                                ORDER.toString(),
+                                55_000,
+                                10,
+                                WON,
+                                Map.of(),
+                                List.of()));
     }
 
     @Test
@@ -274,7 +281,9 @@ class SimulatorProviderTest {
         assertThat(page)
                 .isEqualTo(
                         new LedgerPage(
-                                List.of(new LedgerEntry(ORDER, IntentStatus.CAPTURED, 100, 10, WON)),
+                                List.of(
+                                        new LedgerEntry(
+                                                ORDER, IntentStatus.CAPTURED, 100, 10, WON)),
                                 "a b"));
         assertThat(simulator.requests().getFirst().query())
                 .isEqualTo("from=2026-12-01T00:00:00Z&until=2026-12-01T00:10:00Z&cursor=");

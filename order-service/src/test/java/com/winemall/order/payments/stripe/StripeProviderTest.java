@@ -21,16 +21,16 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentNotFound;
+import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
-import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
 import com.winemall.settings.InitialSettings;
@@ -241,7 +241,9 @@ class StripeProviderTest {
         stripe.respond(
                 LOOKUP,
                 200,
-                intent("requires_capture", "").replace("55000", "" + stripeAmount).replace("krw", code));
+                intent("requires_capture", "")
+                        .replace("55000", "" + stripeAmount)
+                        .replace("krw", code));
 
         var page = (PaymentPage) abroad.begin(charge, URI.create("https://shop.example"));
         abroad.open(charge);
@@ -370,8 +372,8 @@ class StripeProviderTest {
         "lost, LOST",
         "prevented, LOST"
     })
-    void a_dispute_leads_to_its_order_and_has_a_deadline(String stripeStatus, DisputeStatus expected)
-            throws Exception {
+    void a_dispute_leads_to_its_order_and_has_a_deadline(
+            String stripeStatus, DisputeStatus expected) throws Exception {
         var dispute =
 """
 {"id": "dp_1", "object": "dispute", "amount": 55000, "currency": "krw", "charge": "ch_1",
@@ -415,12 +417,21 @@ class StripeProviderTest {
         "succeeded, RETURNED, 55000",
         "canceled, RETURNED, 0"
     })
-    void a_payment_shows_where_its_money_is(String status, IntentStatus intentStatus, long refunded) {
+    void a_payment_shows_where_its_money_is(
+            String status, IntentStatus intentStatus, long refunded) {
         stripe.respond(LOOKUP, 200, intent(status, charge(refunded, "")));
 
         assertThat(provider.find(CHARGE))
                 .isEqualTo(
-                        new Intent(intentStatus, 0, "pi_1", 55_000, refunded, WON, Map.of(), List.of()));
+                        new Intent(
+                                intentStatus,
+                                0,
+                                "pi_1",
+                                55_000,
+                                refunded,
+                                WON,
+                                Map.of(),
+                                List.of()));
     }
 
     @Test

@@ -58,7 +58,8 @@ final class TypeColumns {
                         .filter(it -> Question.SKIP.equals(questionResolver.answer(it)))
                         .findFirst();
         var answers =
-                skipping.map(List::of).orElse(questions).stream().flatMap(it -> row.ask(it).stream());
+                skipping.map(List::of).orElse(questions).stream()
+                        .flatMap(it -> row.ask(it).stream());
         var types =
                 Stream.concat(answers, Stream.of(row.text(HeadingReader.TYPE)))
                         .filter(it -> !it.isEmpty())

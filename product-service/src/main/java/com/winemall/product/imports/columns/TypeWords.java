@@ -84,7 +84,8 @@ record TypeWords(Set<String> kinds) {
         var lists = WordLists.read("types");
         var listed = new PhraseMatcher(lists);
         var ignored = Set.of(PhraseMatcher.UNKNOWN, "NEUTRAL", "AND");
-        lists.put("PLACE", Places.names().filter(it -> ignored.containsAll(listed.in(it))).toList());
+        lists.put(
+                "PLACE", Places.names().filter(it -> ignored.containsAll(listed.in(it))).toList());
         return new PhraseMatcher(lists);
     }
 }

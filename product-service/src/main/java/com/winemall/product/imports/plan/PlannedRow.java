@@ -93,7 +93,10 @@ public record PlannedRow(
                                 && Integer.parseInt(vintage)
                                         >= ConsumerLaw.FIRST_VINTAGE_WITH_INGREDIENTS);
         return isMissing("allergens")
-                || (isRecent && (isMissing("ingredients") || isMissing("energyKj") || isMissing("energyKcal")));
+                || (isRecent
+                        && (isMissing("ingredients")
+                                || isMissing("energyKj")
+                                || isMissing("energyKcal")));
     }
 
     private boolean isMissing(String field) {

@@ -64,7 +64,8 @@ class StockCommandListener implements PollListener<ProductCommand> {
         return traced;
     }
 
-    private static void logReplies(List<Received<ProductCommand>> messages, List<Outgoing> replies) {
+    private static void logReplies(
+            List<Received<ProductCommand>> messages, List<Outgoing> replies) {
         for (int i = 0; i < messages.size(); i++) {
             var command = messages.get(i).message();
             log.atInfo()

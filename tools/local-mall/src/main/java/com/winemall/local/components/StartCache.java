@@ -13,8 +13,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
-/// The classes that an application loads, parsed and linked once for all its later starts (class data
-/// sharing). A start without a cache lists its classes, and the cache is made from that list.
+/// The classes that an application loads, parsed and linked once for all its later starts (class
+/// data sharing). A start without a cache lists its classes, and the cache is made from that list.
 final class StartCache {
 
     /// Lists of classes end with this.

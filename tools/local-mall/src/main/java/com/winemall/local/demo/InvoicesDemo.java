@@ -158,7 +158,10 @@ public final class InvoicesDemo extends Demo {
         var first = upload(statement);
         var second = upload(statement);
         check("transfers matched by the first upload", CUSTOMERS, first.get("matched").asLong());
-        check("duplicates detected in the second upload", CUSTOMERS, second.get("duplicates").asLong());
+        check(
+                "duplicates detected in the second upload",
+                CUSTOMERS,
+                second.get("duplicates").asLong());
     }
 
     private JsonNode upload(byte[] statement) {

@@ -17,7 +17,8 @@ class TracedDataSourceTest {
 
     private final Connection plain = connection();
     private final Connection traced = connection();
-    private final DataSource database = new TracedDataSource(dataSourceOf(plain), dataSourceOf(traced));
+    private final DataSource database =
+            new TracedDataSource(dataSourceOf(plain), dataSourceOf(traced));
 
     @Test
     void without_a_trace_the_connection_is_not_traced() throws SQLException {

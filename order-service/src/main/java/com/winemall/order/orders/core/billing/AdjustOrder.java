@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param message the message for the customer
 /// @param restock whether to restock the units
 /// @param amountFor the item whose price is reduced by any amount beyond the lines
-/// @param separateFromWithdrawals whether the lines are in addition to the units that the customer is
-///   returning
+/// @param separateFromWithdrawals whether the lines are in addition to the units that the customer
+///   is returning
 /// @param withdrawalReason the reason for all lines. If null, returned units keep the customer's
 ///   reason, and the others are the shop's fault
 public record AdjustOrder(

@@ -142,7 +142,8 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
     /// Returns by how much ordering only the kept units would cost more than the earlier box did.
     long shortfallAgainst(Box before) {
         long goodwill =
-                paid().mapToLong(it -> Math.min(it.basis().goodwill(), it.keptTotals().price())).sum();
+                paid().mapToLong(it -> Math.min(it.basis().goodwill(), it.keptTotals().price()))
+                        .sum();
         long waived = Math.max(0, before.delivery() - before.deliveryCollected());
         long delivery = Math.max(0, tariff(keptTotals()) - waived - deliveryGoodwill());
         return Math.max(

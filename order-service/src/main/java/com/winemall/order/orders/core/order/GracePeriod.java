@@ -39,7 +39,10 @@ public final class GracePeriod {
     /// Returns the time from which online payments are rejected. It includes the grace period
     /// before the deadline has moved, so that a customer who returns in between can pay.
     public Instant payableUntil() {
-        var end = state.isCustomerAtProvider && isAvailable() ? deadline().plus(LENGTH) : state.graceEndsAt;
+        var end =
+                state.isCustomerAtProvider && isAvailable()
+                        ? deadline().plus(LENGTH)
+                        : state.graceEndsAt;
         return end != null && end.isAfter(deadline()) ? end : deadline();
     }
 

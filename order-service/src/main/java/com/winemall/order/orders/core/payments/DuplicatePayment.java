@@ -9,4 +9,5 @@ import java.time.Instant;
 /// @param amount the amount, in minor units
 /// @param isUnrefunded whether the provider has not accepted its refund. Staff have to refund it if
 ///   no call to the provider is due.
-public record DuplicatePayment(OrderId orderId, long amount, boolean isUnrefunded, Instant foundAt) {}
+public record DuplicatePayment(
+        OrderId orderId, long amount, boolean isUnrefunded, Instant foundAt) {}

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param title the wine's name; absent until stock is reserved
 /// @param unitPrice the unit price in minor units; 0 or the agreed price until stock is reserved
 /// @param quantity the number of units; 0 if the line was cancelled or refunded
-/// @param expectedPrice the unit price shown before ordering, in minor units. The customer is notified
-///   if the actual price is higher
+/// @param expectedPrice the unit price shown before ordering, in minor units. The customer is
+///   notified if the actual price is higher
 /// @param discount its share of the coupon's discount, plus its goodwill, in minor units
 /// @param writtenOff units that were removed from the order and do not go back into the stock
 /// @param packSize the bottles in one unit; absent for single bottles, and until stock is reserved
@@ -36,7 +36,8 @@ public record LineItem(
         @Nullable SaleId itemId) {
 
     /// A line without name and price.
-    public static LineItem ordered(ProductId productId, int quantity, @Nullable Long expectedPrice) {
+    public static LineItem ordered(
+            ProductId productId, int quantity, @Nullable Long expectedPrice) {
         return new LineItem(productId, null, 0, quantity, expectedPrice, 0, 0, null, 0, null);
     }
 

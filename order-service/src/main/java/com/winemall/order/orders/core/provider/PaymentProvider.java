@@ -91,7 +91,11 @@ public interface PaymentProvider {
             @Nullable String reference) {
 
         public LedgerEntry(
-                OrderId orderId, IntentStatus status, long amount, long refunded, PaymentMode mode) {
+                OrderId orderId,
+                IntentStatus status,
+                long amount,
+                long refunded,
+                PaymentMode mode) {
             this(orderId, status, amount, refunded, mode, null);
         }
 
@@ -252,7 +256,9 @@ public interface PaymentProvider {
 
         /// Returns the amount that is authorised, or captured and not refunded, in minor units.
         public long providerBalance() {
-            return status == IntentStatus.AUTHORIZED || status == IntentStatus.CAPTURED ? amount - refunded : 0;
+            return status == IntentStatus.AUTHORIZED || status == IntentStatus.CAPTURED
+                    ? amount - refunded
+                    : 0;
         }
 
         public LedgerEntry entry(OrderId order) {

@@ -196,7 +196,9 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     ///
     /// @return empty if the order does not have these units
     public Optional<Quote> quoteForStaff(
-            List<OrderLine> lines, boolean separateFromWithdrawals, @Nullable WithdrawalReason reason) {
+            List<OrderLine> lines,
+            boolean separateFromWithdrawals,
+            @Nullable WithdrawalReason reason) {
         var payment = captured();
         return LineSplit.of(order.lines(), lines)
                 .map(it ->
@@ -224,7 +226,9 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     }
 
     private List<Withdrawal> withdrawn(LineSplit split, boolean separateFromWithdrawals) {
-        return separateFromWithdrawals ? List.of() : withdrawals().requestedAmong(split.removedUnits());
+        return separateFromWithdrawals
+                ? List.of()
+                : withdrawals().requestedAmong(split.removedUnits());
     }
 
     /// @param reason the return reason, as in [AdjustOrder#withdrawalReason]

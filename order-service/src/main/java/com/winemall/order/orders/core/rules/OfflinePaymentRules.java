@@ -187,7 +187,9 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         }
         store(
                 entry.at(batch.now),
-                isReceived ? OfflinePaymentRecorded.Kind.RECEIVED : OfflinePaymentRecorded.Kind.REPAID,
+                isReceived
+                        ? OfflinePaymentRecorded.Kind.RECEIVED
+                        : OfflinePaymentRecorded.Kind.REPAID,
                 entry.by());
         return new Outcome.Done(order);
     }

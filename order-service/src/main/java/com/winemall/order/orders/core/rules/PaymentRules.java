@@ -7,29 +7,29 @@ import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome.Rejection;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.payments.PaymentStatus;
-import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
+import com.winemall.order.orders.core.provider.PaymentProvider.AwaitingStockCommit;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
-import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
+import com.winemall.order.orders.core.provider.PaymentProvider.DuplicatePaymentFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
-import com.winemall.order.orders.core.provider.PaymentProvider.DuplicatePaymentFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
-import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
-import com.winemall.order.orders.core.provider.PaymentProvider.AwaitingStockCommit;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import java.time.Instant;
 import java.util.Objects;
@@ -125,8 +125,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race
     /// with the deadline, a cancellation or a second payment.
     ///
-    /// @return the payment, leased for `PaymentSteps.authorizeOrRecover`; empty if there is a [#rejection], or
-    ///   while another order of its combined shipment is being paid
+    /// @return the payment, leased for `PaymentSteps.authorizeOrRecover`; empty if there is a
+    ///   [#rejection], or while another order of its combined shipment is being paid
     public Optional<Payment> start(PaymentToken token) {
         return rejection(order, batch.settings.fulfilment(), batch.now).isPresent()
                         || new BoxRules(order, batch).awaitsOtherPayment()
@@ -194,8 +194,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
         var now = batch.now;
         switch (response) {
-            case Authorized(var reference) -> applyAuthorization(payment.amount(), reference, false);
-            case AutoCaptured(var reference) -> applyAuthorization(payment.amount(), reference, true);
+            case Authorized(var reference) ->
+                    applyAuthorization(payment.amount(), reference, false);
+            case AutoCaptured(var reference) ->
+                    applyAuthorization(payment.amount(), reference, true);
             case Declined(var reason) -> declined(payment, reason);
             case Rejected(var reason) -> declined(payment, reason);
             case NotProcessed(var reason) -> failed(payment, reason);
@@ -286,7 +288,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
     ///
     /// @return false if the confirmation cannot be applied yet, so the provider must retry its
     ///   webhook
-    private boolean applyAuthorization(long amount, @Nullable String reference, boolean isCaptured) {
+    private boolean applyAuthorization(
+            long amount, @Nullable String reference, boolean isCaptured) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZING) {
             // The payment began in time, so it counts however late its confirmation is. If the

@@ -36,7 +36,9 @@ public record RepairRules(Order order, OrderBatch batch) {
         var mode = batch.settings.mode();
         if (order.awaitsPayment()) {
             return intent != null
-                            && (payment == null || !payment.isOffline() || payment.wasRecordedByMistake())
+                            && (payment == null
+                                    || !payment.isOffline()
+                                    || payment.wasRecordedByMistake())
                             && intent.status() == IntentStatus.CAPTURED
                             && intent.mode().equals(mode)
                             && intent.amount() == order.total()

@@ -68,7 +68,8 @@ record VatRules(Order order, OrderBatch batch) {
                 batch.settings.vatRateAt(
                         requested, dayOfPayment(requireNonNullElse(paidAt, batch.now)));
         boolean isSameDestination =
-                Objects.equals(destinationRate.zone(), agreed.zone()) || hasSameDestination(requested);
+                Objects.equals(destinationRate.zone(), agreed.zone())
+                        || hasSameDestination(requested);
         return isSameDestination ? retainedRate(requested, destinationRate) : destinationRate;
     }
 

@@ -5,7 +5,8 @@ package com.winemall.order.sales.core.ballot;
 /// @param held the units that the lot has now
 /// @param writtenOff the units written off; defined in [WonOrder], as are `removedByShop` and
 ///   `refundedOnRequest`
-public record LotOutcome(Stage stage, int held, int writtenOff, int removedByShop, int refundedOnRequest) {
+public record LotOutcome(
+        Stage stage, int held, int writtenOff, int removedByShop, int refundedOnRequest) {
 
     /// Returns the outcome of a lot that the file has not named yet.
     public static LotOutcome asDrawn(BallotLot lot) {

@@ -87,7 +87,8 @@ final class AllocationEmailCollector {
     private void writeReminder(CustomerId customer) {
         var items = offeredTo(customer).stream().filter(it -> quantity(it, customer) > 0).toList();
         if (items.stream()
-                .anyMatch(it -> it.list().balances().remaining(customer) < quantity(it, customer))) {
+                .anyMatch(
+                        it -> it.list().balances().remaining(customer) < quantity(it, customer))) {
             return;
         }
         items.forEach(it -> it.list().reminded(customer, quantity(it, customer)));

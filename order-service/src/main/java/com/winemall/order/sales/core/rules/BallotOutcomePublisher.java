@@ -136,7 +136,11 @@ final class BallotOutcomePublisher {
         var at = order.updatedAt();
         int removed = Math.max(0, before.held() - order.quantity());
         int byStaff = Math.clamp((long) order.removedByShop() - before.removedByShop(), 0, removed);
-        int refunded = Math.clamp((long) order.refundedOnRequest() - before.refundedOnRequest(), 0, removed - byStaff);
+        int refunded =
+                Math.clamp(
+                        (long) order.refundedOnRequest() - before.refundedOnRequest(),
+                        0,
+                        removed - byStaff);
         write(at, lot, By.STAFF.cancelled(byStaff, null));
         write(at, lot, Event.REFUNDED.of(refunded));
         write(at, lot, By.CUSTOMER.cancelled(removed - byStaff - refunded, null));
@@ -160,7 +164,11 @@ final class BallotOutcomePublisher {
         recordOutcome(
                 lot,
                 new LotOutcome(
-                        stage, held, order.writtenOff(), order.removedByShop(), order.refundedOnRequest()));
+                        stage,
+                        held,
+                        order.writtenOff(),
+                        order.removedByShop(),
+                        order.refundedOnRequest()));
     }
 
     /// The orders of a deleted account end as if their customer had cancelled them. The file

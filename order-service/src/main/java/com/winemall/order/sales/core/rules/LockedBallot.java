@@ -345,7 +345,8 @@ public final class LockedBallot {
     }
 
     private Ballot store() {
-        var progress = new Ballot(step, dueAt, cursor, list, beacon, resultHash, orders.unallocatable());
+        var progress =
+                new Ballot(step, dueAt, cursor, list, beacon, resultHash, orders.unallocatable());
         records.store(progress);
         outcomes.ifPresent(BallotOutcomePublisher::store);
         return progress;

@@ -101,7 +101,10 @@ class BoxTest {
             var unit = List.of(new OrderLine(step.wine(), 1));
             var after =
                     BillChange.without(
-                                    box, step.order(), unit, step.isMerchantFault() ? List.of() : unit)
+                                    box,
+                                    step.order(),
+                                    unit,
+                                    step.isMerchantFault() ? List.of() : unit)
                             .after();
             for (var member : box.members()) {
                 long refund = member.bill().total() - after.member(member.id()).bill().total();

@@ -17,16 +17,16 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
+import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
-import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundSteps;
@@ -42,7 +42,8 @@ class PaymentStepsTest {
 
     @Test
     void a_lost_response_is_looked_up_and_charges_once() {
-        assertThat(steps().authorizeOrRecover(start("tok_lost_reply"))).isEqualTo(new Authorized("pay_1"));
+        assertThat(steps().authorizeOrRecover(start("tok_lost_reply")))
+                .isEqualTo(new Authorized("pay_1"));
         assertThat(provider.callsAbout(ID)).containsExactly(ID + "/authorization/1");
     }
 
@@ -69,7 +70,8 @@ class PaymentStepsTest {
         it.afterResponse(steps().authorizeOrRecover(start("tok_declined")));
         provider.chargeLate(ID, TOTAL);
 
-        assertThat(steps().authorizeOrRecover(start("tok_ok"))).isEqualTo(new AutoCaptured("pay_1"));
+        assertThat(steps().authorizeOrRecover(start("tok_ok")))
+                .isEqualTo(new AutoCaptured("pay_1"));
     }
 
     @Test

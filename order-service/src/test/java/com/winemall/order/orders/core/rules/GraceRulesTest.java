@@ -88,7 +88,8 @@ class GraceRulesTest {
         var sawTheForm =
                 anOrder().paymentRequested().then(it -> it.payment().checkOut(null, null, null));
         var declined = inWindow().paying().afterResponse(new Declined("no"));
-        var late = anOrder().paymentRequested().at(DUE).then(it -> it.payment().providerPopupOpened());
+        var late =
+                anOrder().paymentRequested().at(DUE).then(it -> it.payment().providerPopupOpened());
 
         for (var it : List.of(sawTheForm, declined, late)) {
             assertThat(it.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
@@ -124,7 +125,9 @@ class GraceRulesTest {
     @Test
     void the_final_lookup_is_retried_only_while_the_stock_is_held() {
         var it = held(inWindow().due()).due();
-        assertThat(it.batch.requestedPaymentSteps()).singleElement().matches(Payment::isStatusCheckOnly);
+        assertThat(it.batch.requestedPaymentSteps())
+                .singleElement()
+                .matches(Payment::isStatusCheckOnly);
 
         it.at(END.plusSeconds(59)).afterResponse(new Unknown("down"));
         assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);

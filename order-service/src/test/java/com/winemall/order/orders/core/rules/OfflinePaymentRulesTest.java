@@ -44,11 +44,11 @@ import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.MoneyEntry.Kind;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.payments.PaymentSteps;
-import com.winemall.order.orders.core.payments.DuplicatePayment;
 import com.winemall.order.orders.core.payments.WithdrawnPayment;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentMode;
@@ -250,7 +250,8 @@ class OfflinePaymentRulesTest {
     void too_little_leaves_the_order_open_and_too_much_is_repaid() {
         chosen(TRANSFER);
         receive(70_000);
-        assertThat(((OfflinePaymentRecorded) stored.batch.events().getFirst()).missing()).isEqualTo(9_000);
+        assertThat(((OfflinePaymentRecorded) stored.batch.events().getFirst()).missing())
+                .isEqualTo(9_000);
         assertMoney(NOTPAYED, 9_000, 0);
 
         receive(10_000);
@@ -540,7 +541,8 @@ class OfflinePaymentRulesTest {
 
         assertThat(stored.<Boolean>change(it -> it.payment().applyProviderRecord(intent))).isTrue();
         assertThat(stored.batch.requestedPaymentSteps()).containsExactly(stored.payment);
-        assertThat(stored.<Boolean>change(it -> it.payment().applyProviderRecord(intent))).isFalse();
+        assertThat(stored.<Boolean>change(it -> it.payment().applyProviderRecord(intent)))
+                .isFalse();
         stored.afterResponse(steps.next(stored.payment));
 
         assertThat(provider.booksOf(ID).returned()).isEqualTo(TOTAL);
@@ -603,7 +605,8 @@ class OfflinePaymentRulesTest {
         stored.replaced = new StoredOrder(successor);
         assertThat(reinstate(latePayment, 0)).isEqualTo(new Placed(successor));
         stored.assertUnchanged();
-        assertThat(reinstate(entry(Kind.RECEIVED, REMAINING_TOTAL), 2)).isInstanceOf(NotPossible.class);
+        assertThat(reinstate(entry(Kind.RECEIVED, REMAINING_TOTAL), 2))
+                .isInstanceOf(NotPossible.class);
     }
 
     @Test
@@ -897,8 +900,12 @@ class OfflinePaymentRulesTest {
         paid();
 
         receive(1_000);
-        assertThat(stored.event(OfflinePaymentRecorded.class).kind()).isEqualTo(OfflinePaymentRecorded.Kind.RECEIVED);
-        assertThat(record(entry(Kind.REPAID, 1_000), false).event(OfflinePaymentRecorded.class).kind())
+        assertThat(stored.event(OfflinePaymentRecorded.class).kind())
+                .isEqualTo(OfflinePaymentRecorded.Kind.RECEIVED);
+        assertThat(
+                        record(entry(Kind.REPAID, 1_000), false)
+                                .event(OfflinePaymentRecorded.class)
+                                .kind())
                 .isEqualTo(OfflinePaymentRecorded.Kind.REPAID);
     }
 
@@ -1024,7 +1031,9 @@ class OfflinePaymentRulesTest {
         var entry = paid();
         stored.then(it ->
                 it.adjustments()
-                        .refund(new AdjustOrder(List.of(), TOTAL - REMAINING_TOTAL, "late", null, false)));
+                        .refund(
+                                new AdjustOrder(
+                                        List.of(), TOTAL - REMAINING_TOTAL, "late", null, false)));
         return entry;
     }
 

@@ -26,7 +26,10 @@ class OrderBatchTest {
     void an_ordinary_purchase_needs_no_further_message() {
         assertThat(stored.paymentRequested().batch.orderUpdatedEvents()).isEmpty();
         assertThat(stored.paying().batch.orderUpdatedEvents()).isEmpty();
-        assertThat(stored.afterResponse(new PaymentProvider.Authorized("pay_1")).batch.orderUpdatedEvents())
+        assertThat(
+                        stored.afterResponse(new PaymentProvider.Authorized("pay_1"))
+                                .batch
+                                .orderUpdatedEvents())
                 .isEmpty();
         assertThat(stored.committed().batch.orderUpdatedEvents()).isEmpty();
         assertThat(stored.afterResponse(new Captured()).batch.orderUpdatedEvents()).isEmpty();

@@ -85,10 +85,12 @@ class RepairRulesTest {
         assertThat(keepOption(anOrder().paid(), taken(500))).isEqualTo(KeepOption.RECORD_REFUND);
         assertThat(keepOption(anOrder().paid(), taken(TOTAL))).isEqualTo(KeepOption.NOT_POSSIBLE);
         assertThat(keepOption(anOrder().paid(), null)).isEqualTo(KeepOption.NOT_POSSIBLE);
-        assertThat(keepOption(anOrder().delivered(), taken(TOTAL))).isEqualTo(KeepOption.RECORD_REFUND);
+        assertThat(keepOption(anOrder().delivered(), taken(TOTAL)))
+                .isEqualTo(KeepOption.RECORD_REFUND);
         assertThat(keepOption(anOrder().paymentRequested(), taken(500)))
                 .isEqualTo(KeepOption.NOT_POSSIBLE);
-        assertThat(keepOption(anOrder().paid().cancelled(), taken(0))).isEqualTo(KeepOption.NOT_POSSIBLE);
+        assertThat(keepOption(anOrder().paid().cancelled(), taken(0)))
+                .isEqualTo(KeepOption.NOT_POSSIBLE);
     }
 
     @Test

@@ -14,8 +14,8 @@ import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
+import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.InitialSettings;
@@ -250,7 +250,8 @@ class VatRulesTest {
     void the_rate_is_that_of_the_moment_in_which_the_money_is_taken() {
         var authorized = payingBeforeNewYear().afterResponse(new Authorized("pay_1"));
         var charged = payingBeforeNewYear().afterResponse(new AutoCaptured("pay_1"));
-        var chargedLate = payingBeforeNewYear().at(NEW_YEAR).afterResponse(new AutoCaptured("pay_1"));
+        var chargedLate =
+                payingBeforeNewYear().at(NEW_YEAR).afterResponse(new AutoCaptured("pay_1"));
 
         assertThat(Stream.of(authorized, charged, chargedLate))
                 .map(it -> it.at(NEW_YEAR).committed().afterResponse(new Captured()))

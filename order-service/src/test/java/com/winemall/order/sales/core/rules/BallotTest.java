@@ -1017,7 +1017,12 @@ class BallotTest {
 
     /// Changes the person's paid order, whose other units are back unless it still `keeps` them.
     private void paid(
-            int person, int units, int writtenOff, int removedByShop, int refundedOnRequest, int keeps) {
+            int person,
+            int units,
+            int writtenOff,
+            int removedByShop,
+            int refundedOnRequest,
+            int keeps) {
         follow(
                 person,
                 new WonOrder(

@@ -202,7 +202,7 @@ class PosSaleRulesTest {
     }
 
     private static StoredSale taken(StoredSale stored, int inAll) {
-        return stored.then(
-                it -> it.allotment().apply(new AllotmentSoldAtPos(new CommandId("taken"), ID, inAll)));
+        return stored.then(it ->
+                it.allotment().apply(new AllotmentSoldAtPos(new CommandId("taken"), ID, inAll)));
     }
 }

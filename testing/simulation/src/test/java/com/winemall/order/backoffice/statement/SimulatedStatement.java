@@ -78,8 +78,7 @@ public final class SimulatedStatement {
     }
 
     private static PaidOrder.Destination destination(String country, VatRate vat) {
-        return new PaidOrder.Destination(
-                country, vat.percent(), vat.hasZone(), vat.isExport());
+        return new PaidOrder.Destination(country, vat.percent(), vat.hasZone(), vat.isExport());
     }
 
     /// A simulated shop has one clock, so its times are in the sequence of the rows' numbers.
