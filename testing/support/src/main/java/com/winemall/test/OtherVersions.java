@@ -1,5 +1,7 @@
 package com.winemall.test;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.Message;
@@ -105,8 +107,11 @@ public final class OtherVersions {
     }
 
     private static List<Path> samples(Topic<?> topic) {
-        try (var files = Files.list(GOLDEN.resolve(topic.name()))) {
-            return files.filter(file -> SAMPLES.contains(file.getFileName().toString()))
+        try (var files = Files.walk(GOLDEN)) {
+            var samples = files.filter(it -> SAMPLES.contains(it.toFile().getName())).toList();
+            assertThat(samples).map(it -> it.toFile().getName()).containsAll(SAMPLES);
+            return samples.stream()
+                    .filter(it -> it.startsWith(GOLDEN.resolve(topic.name())))
                     .sorted()
                     .toList();
         } catch (IOException e) {
