@@ -46,16 +46,16 @@ channels:
         $ref: "#/components/messages/AddressChanged"
       OrderShipped:
         $ref: "#/components/messages/OrderShipped"
-      ShipmentWithdrawn:
-        $ref: "#/components/messages/ShipmentWithdrawn"
+      ShipmentUndone:
+        $ref: "#/components/messages/ShipmentUndone"
       OrderDelivered:
         $ref: "#/components/messages/OrderDelivered"
-      DeliveryWithdrawn:
-        $ref: "#/components/messages/DeliveryWithdrawn"
+      DeliveryUndone:
+        $ref: "#/components/messages/DeliveryUndone"
       PickupStoreRelocated:
         $ref: "#/components/messages/PickupStoreRelocated"
-      ReadinessWithdrawn:
-        $ref: "#/components/messages/ReadinessWithdrawn"
+      ReadinessUndone:
+        $ref: "#/components/messages/ReadinessUndone"
       OrderAddedToBox:
         $ref: "#/components/messages/OrderAddedToBox"
       WithdrawalRequested:
@@ -402,7 +402,7 @@ operations:
       - name: product-service
     messages:
       - $ref: "#/channels/order.events/messages/OrderShipped"
-      - $ref: "#/channels/order.events/messages/ShipmentWithdrawn"
+      - $ref: "#/channels/order.events/messages/ShipmentUndone"
       - $ref: "#/channels/order.events/messages/OrderCollected"
   notification-service.receive.order.events:
     action: receive
@@ -417,9 +417,9 @@ operations:
       - $ref: "#/channels/order.events/messages/OrderPaid"
       - $ref: "#/channels/order.events/messages/AddressChanged"
       - $ref: "#/channels/order.events/messages/OrderShipped"
-      - $ref: "#/channels/order.events/messages/ShipmentWithdrawn"
+      - $ref: "#/channels/order.events/messages/ShipmentUndone"
       - $ref: "#/channels/order.events/messages/PickupStoreRelocated"
-      - $ref: "#/channels/order.events/messages/ReadinessWithdrawn"
+      - $ref: "#/channels/order.events/messages/ReadinessUndone"
       - $ref: "#/channels/order.events/messages/WithdrawalRequested"
       - $ref: "#/channels/order.events/messages/WithdrawalEnded"
       - $ref: "#/channels/order.events/messages/OrderReady"
@@ -1945,18 +1945,18 @@ components:
                   ko: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 2
-    ShipmentWithdrawn:
-      name: ShipmentWithdrawn
+    ShipmentUndone:
+      name: ShipmentUndone
       description: "The order was not handed to the carrier after all, and is being prepared again."
       headers:
         type: object
         properties:
           ce_type:
-            const: ShipmentWithdrawn
+            const: ShipmentUndone
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: ShipmentWithdrawn
+        title: ShipmentUndone
         type: object
         required:
           - orderId
@@ -2031,18 +2031,18 @@ components:
             version: 7
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             deliveredAt: "2026-01-02T03:04:05.006007Z"
-    DeliveryWithdrawn:
-      name: DeliveryWithdrawn
+    DeliveryUndone:
+      name: DeliveryUndone
       description: "The delivery was recorded by mistake, and the order is still on its way."
       headers:
         type: object
         properties:
           ce_type:
-            const: DeliveryWithdrawn
+            const: DeliveryUndone
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: DeliveryWithdrawn
+        title: DeliveryUndone
         type: object
         required:
           - orderId
@@ -2132,18 +2132,18 @@ components:
             storeHours:
               en: daily from 10 to 20
             movedAt: "2026-01-02T03:04:05.006007Z"
-    ReadinessWithdrawn:
-      name: ReadinessWithdrawn
+    ReadinessUndone:
+      name: ReadinessUndone
       description: "The order was marked as ready by mistake, and is being prepared again. Its code is no longer valid."
       headers:
         type: object
         properties:
           ce_type:
-            const: ReadinessWithdrawn
+            const: ReadinessUndone
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: ReadinessWithdrawn
+        title: ReadinessUndone
         type: object
         required:
           - orderId

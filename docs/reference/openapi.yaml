@@ -30629,9 +30629,9 @@ components:
           - ADDED_TO_BOX
           - SHIPPED
           - SHIPMENT_CORRECTED
-          - SHIPMENT_WITHDRAWN
+          - SHIPMENT_UNDONE
           - DELIVERED
-          - DELIVERY_WITHDRAWN
+          - DELIVERY_UNDONE
           - PICKUP_READY
           - PICKUP_EXTENDED
           - PICKUP_WITHDRAWN

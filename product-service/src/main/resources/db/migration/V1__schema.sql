@@ -416,7 +416,7 @@ create table stock_hold (
         check (restocked >= 0 and written_off >= 0 and restocked + written_off <= quantity),
     constraint stock_hold_state_is_known
         check (state in ('HELD', 'BACKORDERED', 'REJECTED', 'COMMITTED', 'RELEASED', 'EXPIRED',
-                         'RETURNED', 'TAKEN')),
+                         'RETURNED', 'SOLD_AT_POS')),
     constraint stock_hold_held_has_an_end check (state <> 'HELD' or expires_at is not null),
     constraint stock_hold_backorder_has_a_sequence check (state <> 'BACKORDERED' or backorder_seq is not null)
 );

@@ -409,7 +409,7 @@ class NotificationServiceIT {
                         order, 6, customer, "111111", text, text, text, collectBy, DUE, false));
         awaitEmail();
 
-        ORDERS.send(new OrderEvent.ReadinessWithdrawn(order, 7, customer, DUE));
+        ORDERS.send(new OrderEvent.ReadinessUndone(order, 7, customer, DUE));
         ORDERS.send(
                 new OrderReady(
                         order, 8, customer, "222222", text, text, text, collectBy, DUE, false));

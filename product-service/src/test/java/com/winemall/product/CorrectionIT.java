@@ -12,7 +12,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductEvent;
@@ -284,9 +284,9 @@ class CorrectionIT {
         await().untilAsserted(() -> assertThat(openOrders(wine)).isEmpty());
 
         // An older event that comes again changes nothing.
-        orders.send(new ShipmentWithdrawn(shipped, 6, customer, now));
+        orders.send(new ShipmentUndone(shipped, 6, customer, now));
         orders.send(shipment);
-        orders.send(new ShipmentWithdrawn(collected, 7, customer, now));
+        orders.send(new ShipmentUndone(collected, 7, customer, now));
         await().untilAsserted(() ->
                 assertThat(openOrders(wine)).containsExactlyInAnyOrder(shipped, collected));
     }

@@ -25,7 +25,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.order.PurchaseVat;
@@ -415,7 +415,7 @@ final class Samples {
                         AT,
                         AT));
         var returned = new PricedLine(MARGAUX, LocalizedText.of("Margaux"), 600_000, 1);
-        add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryWithdrawn(ORDER, 7, CUSTOMER, AT));
+        add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryUndone(ORDER, 7, CUSTOMER, AT));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.PickupStoreRelocated(
@@ -440,7 +440,7 @@ final class Samples {
                         AT,
                         null,
                         true));
-        add(Topics.ORDER_EVENTS, new OrderEvent.ReadinessWithdrawn(ORDER, 7, CUSTOMER, AT));
+        add(Topics.ORDER_EVENTS, new OrderEvent.ReadinessUndone(ORDER, 7, CUSTOMER, AT));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.OrderAddedToBox(ORDER, 7, CUSTOMER, new OrderId(id(60)), AT));
@@ -460,7 +460,7 @@ final class Samples {
                 Topics.ORDER_EVENTS,
                 "bare",
                 new OrderEvent.WithdrawalEnded(ORDER, 7, CUSTOMER, returned, false, null, AT));
-        add(Topics.ORDER_EVENTS, new ShipmentWithdrawn(ORDER, 7, CUSTOMER, AT));
+        add(Topics.ORDER_EVENTS, new ShipmentUndone(ORDER, 7, CUSTOMER, AT));
         add(Topics.ORDER_EVENTS, new OrderDelivered(ORDER, 7, CUSTOMER, AT));
         add(
                 Topics.ORDER_EVENTS,

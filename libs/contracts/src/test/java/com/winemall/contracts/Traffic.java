@@ -9,7 +9,7 @@ import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome;
@@ -79,20 +79,20 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     "Lists the open orders of a wine that is taken off sale.",
                                     OrderShipped.class,
                                     OrderCollected.class,
-                                    ShipmentWithdrawn.class),
+                                    ShipmentUndone.class),
                             receives(
                                     "notification-service",
                                     "Sends emails about payment, shipment, pick-up and withdrawals, and webhooks.",
                                     OrderEvent.PaymentRequestRevised.class,
                                     OrderEvent.OrderUpdated.class,
                                     OrderEvent.PickupStoreRelocated.class,
-                                    OrderEvent.ReadinessWithdrawn.class,
+                                    OrderEvent.ReadinessUndone.class,
                                     OrderEvent.WithdrawalRequested.class,
                                     OrderEvent.WithdrawalEnded.class,
                                     OrderPaid.class,
                                     AddressChanged.class,
                                     OrderShipped.class,
-                                    ShipmentWithdrawn.class,
+                                    ShipmentUndone.class,
                                     OrderReady.class,
                                     OrderCollected.class)),
                     on(

@@ -37,7 +37,7 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
             @Nullable LocalizedText storeAddress)
             implements FulfilmentEmail {}
 
-    record ShipmentWithdrawn(OrderId orderId) implements FulfilmentEmail {}
+    record ShipmentUndone(OrderId orderId) implements FulfilmentEmail {}
 
     /// @param code the pick-up code
     /// @param reminder whether this is the second email about it
@@ -66,7 +66,7 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
             LocalizedText storeHours)
             implements FulfilmentEmail {}
 
-    record ReadinessWithdrawn(OrderId orderId) implements FulfilmentEmail {}
+    record ReadinessUndone(OrderId orderId) implements FulfilmentEmail {}
 
     record OrderCollected(OrderId orderId, Instant collectedAt) implements FulfilmentEmail {}
 

@@ -74,7 +74,7 @@ public class EmailRepository {
                                case when incoming.customer_id is null then incoming.priority
                                     when recent.emails + row_number() over (
                                              partition by incoming.customer_id order by incoming.id)
-                                         > :share then :beyondShare
+                                         > :hourlyQuota then :overQuota
                                     when c.unconfirmed is not false
                                         then greatest(incoming.priority, :unconfirmed)
                                     else incoming.priority
@@ -93,7 +93,7 @@ public class EmailRepository {
                                   where customer_id = incoming.customer_id
                                     and created_at > :now - interval '1 hour'
                                   order by created_at desc
-                                  limit :share) as newest) as recent
+                                  limit :hourlyQuota) as newest) as recent
                         where (incoming.source_service is null or incoming.kind = any(:neverOutdated::text[])
                                or not exists (select 1
                                               from email newer
@@ -126,8 +126,8 @@ public class EmailRepository {
                 .param("expiries", ofSchedule(emails, Email.Schedule::expiresAt))
                 .param("priorities", texts(emails, email -> EmailPriority.of(email.kind()).rank))
                 .param("neverOutdated", texts(EmailKind.NEVER_OUTDATED, EmailKind::name))
-                .param("share", EmailPriority.SHARE_PER_HOUR)
-                .param("beyondShare", EmailPriority.BEYOND_SHARE.rank)
+                .param("hourlyQuota", EmailPriority.SHARE_PER_HOUR)
+                .param("overQuota", EmailPriority.BEYOND_SHARE.rank)
                 .param("unconfirmed", EmailPriority.UNCONFIRMED.rank)
                 .query(EmailRepository::id)
                 .set();

@@ -6,7 +6,7 @@ public final class OutdatedEmails {
 
     /// The kinds that tell a customer whether and where to collect an order.
     private static final String BEFORE_PICKUP =
-            "'ORDER_READY', 'READINESS_WITHDRAWN', 'PICKUP_STORE_RELOCATED'";
+            "'ORDER_READY', 'READINESS_UNDONE', 'PICKUP_STORE_RELOCATED'";
 
     /// The kinds that do nothing but say how to pay an order.
     private static final String HOW_TO_PAY = "'PAYMENT_INSTRUCTIONS', 'PAYMENT_REQUEST_REVISED'";

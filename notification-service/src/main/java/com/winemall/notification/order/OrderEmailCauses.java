@@ -16,10 +16,10 @@ final class OrderEmailCauses {
     static String causeOf(OrderEvent event) {
         return event instanceof OrderEvent.OrderShipped
                         || event instanceof OrderEvent.AddressChanged
-                        || event instanceof OrderEvent.ShipmentWithdrawn
+                        || event instanceof OrderEvent.ShipmentUndone
                         || event instanceof OrderEvent.OrderReady
                         || event instanceof OrderEvent.PickupStoreRelocated
-                        || event instanceof OrderEvent.ReadinessWithdrawn
+                        || event instanceof OrderEvent.ReadinessUndone
                         || event instanceof OrderEvent.WithdrawalRequested
                         || event instanceof OrderEvent.WithdrawalEnded
                         || event instanceof OrderEvent.PaymentMethodChosen
@@ -57,11 +57,11 @@ final class OrderEmailCauses {
                     OrderEvent.OrderCancelRequested _,
                     OrderEvent.AddressChanged _,
                     OrderEvent.OrderShipped _,
-                    OrderEvent.ShipmentWithdrawn _,
+                    OrderEvent.ShipmentUndone _,
                     OrderEvent.OrderDelivered _,
-                    OrderEvent.DeliveryWithdrawn _,
+                    OrderEvent.DeliveryUndone _,
                     OrderEvent.OrderReady _,
-                    OrderEvent.ReadinessWithdrawn _,
+                    OrderEvent.ReadinessUndone _,
                     OrderEvent.WithdrawalRequested _,
                     OrderEvent.WithdrawalEnded _,
                     OrderEvent.OrderCollected _,

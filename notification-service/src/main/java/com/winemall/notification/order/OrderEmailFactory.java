@@ -74,9 +74,9 @@ final class OrderEmailFactory {
                                     withoutLink(it.deliveryAddress()),
                                     it.storeName(),
                                     it.storeAddress()));
-            case OrderEvent.ShipmentWithdrawn it ->
+            case OrderEvent.ShipmentUndone it ->
                     new ToCustomer(
-                            it.customerId(), new FulfilmentEmail.ShipmentWithdrawn(it.orderId()));
+                            it.customerId(), new FulfilmentEmail.ShipmentUndone(it.orderId()));
             case OrderEvent.PickupStoreRelocated it ->
                     new ToCustomer(
                             it.customerId(),
@@ -85,9 +85,9 @@ final class OrderEmailFactory {
                                     it.storeName(),
                                     it.storeAddress(),
                                     it.storeHours()));
-            case OrderEvent.ReadinessWithdrawn it ->
+            case OrderEvent.ReadinessUndone it ->
                     new ToCustomer(
-                            it.customerId(), new FulfilmentEmail.ReadinessWithdrawn(it.orderId()));
+                            it.customerId(), new FulfilmentEmail.ReadinessUndone(it.orderId()));
             case OrderEvent.WithdrawalRequested it ->
                     new ToCustomer(
                             it.customerId(),
@@ -116,7 +116,7 @@ final class OrderEmailFactory {
                     OrderEvent.OrderCancelRequested _,
                     OrderEvent.OrderAdjusted _,
                     OrderEvent.OrderDelivered _,
-                    OrderEvent.DeliveryWithdrawn _,
+                    OrderEvent.DeliveryUndone _,
                     OrderEvent.OrderAddedToBox _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,

@@ -176,7 +176,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     }
 
     private static boolean invalidatesPickupCode(OrderEvent event) {
-        return event instanceof OrderEvent.ReadinessWithdrawn
+        return event instanceof OrderEvent.ReadinessUndone
                 || event instanceof OrderEvent.AddressChanged;
     }
 

@@ -82,10 +82,10 @@ public class OrderWebhookPublisher {
                     OrderEvent.OfflinePaymentRecorded _,
                     OrderEvent.OrderAdjusted _,
                     OrderEvent.AddressChanged _,
-                    OrderEvent.ShipmentWithdrawn _,
-                    OrderEvent.DeliveryWithdrawn _,
+                    OrderEvent.ShipmentUndone _,
+                    OrderEvent.DeliveryUndone _,
                     OrderEvent.PickupStoreRelocated _,
-                    OrderEvent.ReadinessWithdrawn _,
+                    OrderEvent.ReadinessUndone _,
                     OrderEvent.OrderAddedToBox _,
                     OrderEvent.WithdrawalRequested _,
                     OrderEvent.WithdrawalEnded _ ->

@@ -106,7 +106,7 @@ class MustacheEmailRendererTest {
 
     @Test
     void an_order_that_is_not_ready_after_all_revokes_its_code() {
-        var notReady = new FulfilmentEmail.ReadinessWithdrawn(ORDER);
+        var notReady = new FulfilmentEmail.ReadinessUndone(ORDER);
 
         assertThat(write(notReady, JANE).text()).contains("no longer valid");
         assertThat(write(notReady, HANEUL).html()).contains("수령 코드는 사용하실 수 없으니");
@@ -795,7 +795,7 @@ class MustacheEmailRendererTest {
         var corrected =
                 new FulfilmentEmail.OrderShipped(
                         ORDER, "CJ", true, List.of(new Parcel("1234-5679", null)), List.of());
-        var withdrawn = new FulfilmentEmail.ShipmentWithdrawn(ORDER);
+        var withdrawn = new FulfilmentEmail.ShipmentUndone(ORDER);
 
         assertThat(write(corrected, JANE).subject())
                 .isEqualTo("[Test Cellar] Updated tracking details for your order");

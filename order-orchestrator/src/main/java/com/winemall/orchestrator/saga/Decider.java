@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
-import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
+import com.winemall.contracts.order.OrderEvent.DeliveryUndone;
 import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
@@ -27,9 +27,9 @@ import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
-import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ReadinessUndone;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
@@ -105,7 +105,7 @@ public final class Decider {
         return switch (message) {
             case ReplyReceived(HoldAdjusted reply) -> HoldAdjustments.confirmed(saga, reply, now);
             case ReplyReceived(CouponReturned reply)
-                    when HoldAdjustments.isForLapsedCoupon(reply) ->
+                    when HoldAdjustments.isForAdjustment(reply) ->
                     HoldAdjustments.couponReturned(saga, reply, now);
             case EventReceived(OrderAdjusted event) -> HoldAdjustments.requested(saga, event, now);
             case ReplyReceived(StockSoldAtPos reply) -> onStockSoldAtPos(saga, transition, reply);
@@ -204,10 +204,10 @@ public final class Decider {
             case OrderPaid _,
                     AddressChanged _,
                     OrderShipped _,
-                    ShipmentWithdrawn _,
-                    DeliveryWithdrawn _,
+                    ShipmentUndone _,
+                    DeliveryUndone _,
                     PickupStoreRelocated _,
-                    ReadinessWithdrawn _,
+                    ReadinessUndone _,
                     OrderAddedToBox _,
                     WithdrawalRequested _,
                     WithdrawalEnded _,

@@ -356,6 +356,7 @@ final class Transition {
         return one.isBefore(other) ? one : other;
     }
 
+    /// Returns the saga in its present state. The version is 0 where only the state is read.
     private Saga saga(long version) {
         return new Saga(
                 before.definitionVersion(),

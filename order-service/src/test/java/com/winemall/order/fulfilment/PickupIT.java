@@ -8,7 +8,7 @@ import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
@@ -301,7 +301,7 @@ class PickupIT {
 
         assertThat(withdrawn.text("status")).isEqualTo("PREPARING");
         assertThat(withdrawn.has("shipment")).isFalse();
-        saga.await(order, ShipmentWithdrawn.class);
+        saga.await(order, ShipmentUndone.class);
         staff.delete("/api/orders/" + order + "/shipment").expect(409);
         ship(order, "KP 3").expect(200);
         staff.post(order, "delivery").expect(200);

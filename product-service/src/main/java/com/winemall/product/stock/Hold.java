@@ -123,7 +123,7 @@ public record Hold(
         record Released() implements State {}
 
         /// Units of the unpaid order were sold at the POS, so the order cannot be paid.
-        record Taken() implements State {}
+        record SoldAtPos() implements State {}
 
         /// The hold expired and the units are for sale again.
         record Expired(Instant expiredAt) implements State {}

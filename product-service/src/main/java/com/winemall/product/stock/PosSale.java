@@ -77,7 +77,7 @@ final class PosSale {
         if (units == 0) {
             return;
         }
-        holds.put(hold.to(new Hold.State.Taken()));
+        holds.put(hold.to(new Hold.State.SoldAtPos()));
         stock.writeOffHeld(units);
         if (sale == null) {
             stock.release(hold.quantity() - units);

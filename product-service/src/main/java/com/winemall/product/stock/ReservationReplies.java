@@ -43,7 +43,7 @@ final class ReservationReplies {
                 case State.Held(var until) -> heldUntil = until;
                 case State.Committed(var until, _, _) -> heldUntil = until;
                 case State.Expired(var at) -> heldUntil = at;
-                case State.Taken _ -> {
+                case State.SoldAtPos _ -> {
                     return new StockSoldAtPos(commandId, orderId);
                 }
                 case State.Backordered backordered -> {

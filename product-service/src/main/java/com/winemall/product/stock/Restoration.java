@@ -74,7 +74,7 @@ final class Restoration {
                     holds.put(hold.to(new State.Released()));
                     resell(stock, line);
                 }
-                case State.Rejected _, State.Released _, State.Expired _, State.Taken _ ->
+                case State.Rejected _, State.Released _, State.Expired _, State.SoldAtPos _ ->
                         resell(stock, line);
             }
         }

@@ -148,7 +148,7 @@ final class ReturnRules {
                     State.Committed _,
                     State.Released _,
                     State.Expired _,
-                    State.Taken _,
+                    State.SoldAtPos _,
                     State.Returned _ -> {}
         }
     }

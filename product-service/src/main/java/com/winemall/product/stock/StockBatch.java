@@ -279,7 +279,7 @@ public final class StockBatch {
         boolean sold = lines.stream().allMatch(hold -> hold.state() instanceof State.Committed);
         boolean held = lines.stream().allMatch(hold -> hold.state() instanceof State.Held);
         if (lines.isEmpty() || (!sold && !held)) {
-            return lines.stream().anyMatch(hold -> hold.state() instanceof State.Taken)
+            return lines.stream().anyMatch(hold -> hold.state() instanceof State.SoldAtPos)
                     ? new StockSoldAtPos(command.commandId(), command.orderId())
                     : new StockCommitRejected(command.commandId(), command.orderId());
         }
@@ -289,6 +289,7 @@ public final class StockBatch {
                 movements.add(StockMovement.of(hold, StockMovement.Kind.SOLD, -hold.quantity()));
                 var paid = hold.to(new State.Committed(until, 0, 0));
                 holds.put(paid);
+                // If the count on hand proves too low, the newest paid orders are short first.
                 shortages.add(paid);
             }
         }
@@ -357,7 +358,7 @@ public final class StockBatch {
     public List<StockReply> announcements() {
         var takenReplies =
                 holds.changed().stream()
-                        .filter(hold -> hold.state() instanceof State.Taken)
+                        .filter(hold -> hold.state() instanceof State.SoldAtPos)
                         .map(hold -> new StockSoldAtPos(hold.commandId(), hold.orderId()));
         return Stream.concat(backorders.announcements().stream(), takenReplies).toList();
     }

@@ -333,7 +333,7 @@ public sealed interface OrderEvent extends Message {
     }
 
     /// The order was not handed to the carrier after all, and is being prepared again.
-    record ShipmentWithdrawn(
+    record ShipmentUndone(
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 
@@ -342,7 +342,7 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {}
 
     /// The delivery was recorded by mistake, and the order is still on its way.
-    record DeliveryWithdrawn(
+    record DeliveryUndone(
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 
@@ -359,7 +359,7 @@ public sealed interface OrderEvent extends Message {
 
     /// The order was marked as ready by mistake, and is being prepared again. Its code is no longer
     /// valid.
-    record ReadinessWithdrawn(
+    record ReadinessUndone(
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 

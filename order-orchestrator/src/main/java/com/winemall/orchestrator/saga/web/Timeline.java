@@ -9,7 +9,7 @@ import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
-import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
+import com.winemall.contracts.order.OrderEvent.DeliveryUndone;
 import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -29,9 +29,9 @@ import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
-import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ReadinessUndone;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.order.Parcel;
@@ -248,7 +248,7 @@ final class Timeline {
                             it.byStaff()
                                     ? TimelineCode.ADDRESS_CHANGED_BY_STAFF
                                     : TimelineCode.ADDRESS_CHANGED);
-            case ShipmentWithdrawn _ -> append(TimelineCode.SHIPMENT_WITHDRAWN);
+            case ShipmentUndone _ -> append(TimelineCode.SHIPMENT_UNDONE);
             case OrderReady it -> {
                 wasReady = true;
                 append(
@@ -258,15 +258,15 @@ final class Timeline {
             }
             case PickupStoreRelocated it ->
                     append(TimelineCode.PICKUP_STORE_RELOCATED, texts.of(it.storeAddress()));
-            case ReadinessWithdrawn _ -> {
+            case ReadinessUndone _ -> {
                 wasReady = false;
                 append(TimelineCode.PICKUP_WITHDRAWN);
             }
             // The delivery entry is removed, because clients read the last entry of the
             // step as the state of the shipment.
-            case DeliveryWithdrawn _ -> {
+            case DeliveryUndone _ -> {
                 entries.removeIf(it -> it.code() == TimelineCode.DELIVERED);
-                append(TimelineCode.DELIVERY_WITHDRAWN);
+                append(TimelineCode.DELIVERY_UNDONE);
             }
             case OrderAddedToBox it -> append(TimelineCode.ADDED_TO_BOX, it.boxId().number());
             // Each withdrawal gets an entry, even if it equals the one before it.
@@ -452,7 +452,7 @@ final class Timeline {
     private void append(TimelineEntry entry) {
         if (entries.isEmpty() || !entry.isDuplicateOf(entries.getLast())) {
             if (entry.code() == TimelineCode.SHIPMENT_CORRECTED
-                    || entry.code() == TimelineCode.SHIPMENT_WITHDRAWN) {
+                    || entry.code() == TimelineCode.SHIPMENT_UNDONE) {
                 entries.replaceAll(it -> it.hasTrackingNumbers() ? it.asSuperseded() : it);
             }
             entries.add(entry);

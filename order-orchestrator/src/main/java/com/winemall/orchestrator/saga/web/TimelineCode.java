@@ -63,9 +63,9 @@ enum TimelineCode {
     ADDED_TO_BOX("BOX", DONE, "orderNumber"),
     SHIPPED("SHIPMENT", DONE, "carrier", "trackingNumbers"),
     SHIPMENT_CORRECTED("SHIPMENT", DONE, "carrier", "trackingNumbers"),
-    SHIPMENT_WITHDRAWN("SHIPMENT", ENDED),
+    SHIPMENT_UNDONE("SHIPMENT", ENDED),
     DELIVERED("SHIPMENT", DONE),
-    DELIVERY_WITHDRAWN("DELIVERY", ENDED),
+    DELIVERY_UNDONE("DELIVERY", ENDED),
 
     PICKUP_READY("PICKUP", WAITING, "store", "collectBy"),
     PICKUP_EXTENDED("PICKUP", WAITING, "store", "collectBy"),

@@ -42,7 +42,7 @@ import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
@@ -221,7 +221,7 @@ class TimelineIT {
                         List.of(new Parcel("VP-8", null)),
                         List.of()));
         mall.publish(
-                new ShipmentWithdrawn(order.orderId(), 7, order.customerId(), clock.instant()));
+                new ShipmentUndone(order.orderId(), 7, order.customerId(), clock.instant()));
 
         assertThat(timeline(order, 9))
                 .endsWith(
@@ -259,7 +259,7 @@ class TimelineIT {
         mall.publish(mall.paid(order));
         mall.publish(shipped(order, 5));
         mall.publish(new OrderEvent.OrderDelivered(id, 6, customer, now));
-        mall.publish(new OrderEvent.DeliveryWithdrawn(id, 7, customer, now));
+        mall.publish(new OrderEvent.DeliveryUndone(id, 7, customer, now));
         mall.publish(new OrderEvent.WithdrawalRequested(id, 8, customer, line, now, null));
         mall.publish(
                 new OrderEvent.WithdrawalEnded(id, 9, customer, line, true, "It was opened.", now));

@@ -7,7 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.OpenOrderRepository.Progress;
@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 class ShipmentListener extends BatchListener<OrderEvent> {
 
     private static final Set<Class<? extends Message>> TYPES =
-            Set.of(OrderShipped.class, OrderCollected.class, ShipmentWithdrawn.class);
+            Set.of(OrderShipped.class, OrderCollected.class, ShipmentUndone.class);
 
     private final OpenOrderRepository orders;
 
@@ -50,7 +50,7 @@ class ShipmentListener extends BatchListener<OrderEvent> {
                     new Progress(
                             event.orderId(),
                             event.version(),
-                            !(event instanceof ShipmentWithdrawn),
+                            !(event instanceof ShipmentUndone),
                             sentAt(event)),
                     BinaryOperator.maxBy(comparingLong(Progress::version)));
         }

@@ -46,7 +46,7 @@ record HoldRow(
             case State.Committed(var heldUntil, var restocked, var writtenOff) ->
                     ofUnits(hold, "COMMITTED", heldUntil, restocked, writtenOff);
             case State.Expired(var expiredAt) -> ofUnits(hold, "EXPIRED", expiredAt, 0, 0);
-            case State.Taken _ -> ofUnits(hold, "TAKEN", null, 0, 0);
+            case State.SoldAtPos _ -> ofUnits(hold, "SOLD_AT_POS", null, 0, 0);
             case State.Released _ -> ofUnits(hold, "RELEASED", null, 0, 0);
             case State.Returned(var writtenOff) -> ofUnits(hold, "RETURNED", null, 0, writtenOff);
             case State.Rejected(var reason, var available) ->
@@ -115,7 +115,7 @@ record HoldRow(
                             row.getInt("restocked"),
                             row.getInt("written_off"));
             case "EXPIRED" -> new State.Expired(instant(row, "expires_at"));
-            case "TAKEN" -> new State.Taken();
+            case "SOLD_AT_POS" -> new State.SoldAtPos();
             case "RELEASED" -> new State.Released();
             case "RETURNED" -> new State.Returned(row.getInt("written_off"));
             case "REJECTED" ->

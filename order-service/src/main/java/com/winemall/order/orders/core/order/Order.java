@@ -34,6 +34,8 @@ public final class Order {
     private final Placement placement;
     private final OrderState state;
     private final OrderStatus statusBefore;
+
+    /// Tracks the unsaved changes, and gives them a version.
     private final OrderRevision revision;
 
     /// @param state the mutable state, which this order takes ownership of

@@ -80,6 +80,7 @@ public record PaymentSteps(
     /// same steps, but the provider is not called.
     public ProviderResponse next(Payment payment) {
         if (payment.isOffline()) {
+            // The customer may have tried a card before choosing to pay offline.
             return closeEarlierAttempt(payment);
         }
         return switch (payment.status()) {

@@ -382,6 +382,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         order.markPaid(payment.test());
         batch.paid.add(order);
         batch.publish(OrderEvents.paid(order, batch.settings));
+        // Orders that ship together (a box) share one delivery charge.
         new BillingRules(order, batch).repriceBox();
         // Staff may have voided an offline payment entry while the saga was committing the stock.
         if (payment.isOffline() && new CorrectionRules(order, batch).reconcileBalance()) {

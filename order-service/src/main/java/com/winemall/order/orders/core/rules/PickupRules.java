@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.PickupStoreRelocated;
-import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ReadinessUndone;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
@@ -79,7 +79,7 @@ public record PickupRules(Order order, OrderBatch batch) {
         }
         order.handover().withdrawReadiness();
         return done(
-                new ReadinessWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
+                new ReadinessUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     /// @param staffId the ID of the staff member who checked the customer's identity document

@@ -59,6 +59,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
     private void completed(OrderCompleted completed) {
         order.outcomeApplied(completed.version());
         var bill = order.bill().priced(completed);
+        // Later cancellations and refunds reprice the order under these conditions.
         order.billing()
                 .setBasis(
                         BillingBasis.of(
@@ -74,6 +75,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             if (order.total() == 0) {
                 new PaymentRules(order, batch).startWithoutCard();
             } else if (order.offline().reinstates() != null) {
+                // This order replaces an expired one, whose bank transfer arrived late.
                 new OfflinePaymentRules(order, batch).reinstated();
             }
         }

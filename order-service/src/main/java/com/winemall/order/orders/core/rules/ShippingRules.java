@@ -1,9 +1,9 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
+import com.winemall.contracts.order.OrderEvent.DeliveryUndone;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.Order;
@@ -99,7 +99,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
 
         order.handover().withdrawShipment();
         return done(
-                new ShipmentWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
+                new ShipmentUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     public Outcome deliver() {
@@ -124,7 +124,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
             order.handover().markContentsChanged();
         }
         return done(
-                new DeliveryWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
+                new DeliveryUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     private boolean canBeSent() {

@@ -27,6 +27,8 @@ record TimeoutRules(Order order, OrderBatch batch) {
                     throw new IllegalStateException(
                             order.id() + " has not missed its payment deadline");
                 }
+                // The deadline moves if the shop is closed, if a ballot's winner was emailed late,
+                // or if staff have yet to review a bank transfer for this order.
                 if (deadlines().skipClosedDays()
                         || deadlines().extendForWinnerEmail()
                         || deadlines().awaitTransferDecision()) {

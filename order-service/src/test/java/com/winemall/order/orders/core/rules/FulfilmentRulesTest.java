@@ -531,7 +531,7 @@ class FulfilmentRulesTest {
 
         does(it, locked -> locked.shipping().withdrawDelivery());
 
-        assertThat(it.event(OrderEvent.DeliveryWithdrawn.class).version())
+        assertThat(it.event(OrderEvent.DeliveryUndone.class).version())
                 .isEqualTo(it.order.version());
         assertThat(it.order.status()).isEqualTo(OrderStatus.SHIPPING);
         assertThat(it.order.handover().receivedAt()).isNull();
@@ -579,7 +579,7 @@ class FulfilmentRulesTest {
 
         does(it, locked -> locked.pickup().withdrawReadiness());
 
-        assertThat(it.event(OrderEvent.ReadinessWithdrawn.class).version())
+        assertThat(it.event(OrderEvent.ReadinessUndone.class).version())
                 .isEqualTo(it.order.version());
         assertThat(it.order.status()).isEqualTo(OrderStatus.PREPARING);
         assertThat(it.order.dueAt()).isNull();

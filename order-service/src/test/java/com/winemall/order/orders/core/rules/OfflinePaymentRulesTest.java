@@ -27,7 +27,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
-import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
+import com.winemall.contracts.order.OrderEvent.ReadinessUndone;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
@@ -420,7 +420,7 @@ class OfflinePaymentRulesTest {
                                 stored.order.conditions().vat()));
         assertThat(stored.batch.events())
                 .hasExactlyElementsOfTypes(
-                        ReadinessWithdrawn.class,
+                        ReadinessUndone.class,
                         PaymentExtended.class,
                         OfflinePaymentRecorded.class,
                         PaymentMethodChosen.class)
