@@ -206,11 +206,11 @@ class PageRoutesIT {
 
         assertThat(visitors.propertyNames())
                 .containsExactly(
-                        "/api/holiday",
-                        release.path(),
-                        release.path() + "/story",
                         "/api/fulfilment",
-                        wine.path());
+                        "/api/holiday",
+                        wine.path(),
+                        release.path(),
+                        release.path() + "/story");
         assertThat(visitors.path(release.path()).path("name").asString())
                 .isEqualTo("</script> & more");
         assertThat(users.propertyNames())
