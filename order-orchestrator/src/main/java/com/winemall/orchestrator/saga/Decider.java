@@ -104,8 +104,7 @@ public final class Decider {
         var transition = new Transition(saga, definitionOf(saga), times, now);
         return switch (message) {
             case ReplyReceived(HoldAdjusted reply) -> HoldAdjustments.confirmed(saga, reply, now);
-            case ReplyReceived(CouponReturned reply)
-                    when HoldAdjustments.isForAdjustment(reply) ->
+            case ReplyReceived(CouponReturned reply) when HoldAdjustments.isForAdjustment(reply) ->
                     HoldAdjustments.couponReturned(saga, reply, now);
             case EventReceived(OrderAdjusted event) -> HoldAdjustments.requested(saga, event, now);
             case ReplyReceived(StockSoldAtPos reply) -> onStockSoldAtPos(saga, transition, reply);

@@ -49,7 +49,8 @@ final class HoldAdjustments {
         return new CommandId(order + "/" + COUPON_STEP);
     }
 
-    /// Returns whether the reply is about a coupon that an adjustment made invalid, and not about a compensation.
+    /// Returns whether the reply is about a coupon that an adjustment made invalid, and not about a
+    /// compensation.
     static boolean isForAdjustment(CouponReturned reply) {
         return reply.commandId().equals(couponCommandId(reply.orderId()));
     }

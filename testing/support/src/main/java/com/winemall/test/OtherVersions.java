@@ -1,8 +1,7 @@
 package com.winemall.test;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.topic.Topic;

@@ -333,8 +333,7 @@ public sealed interface OrderEvent extends Message {
     }
 
     /// The order was not handed to the carrier after all, and is being prepared again.
-    record ShipmentUndone(
-            OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
+    record ShipmentUndone(OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 
     /// The carrier delivered the order.
@@ -342,8 +341,7 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {}
 
     /// The delivery was recorded by mistake, and the order is still on its way.
-    record DeliveryUndone(
-            OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
+    record DeliveryUndone(OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 
     /// The order's pick-up store has a new address.

@@ -220,8 +220,7 @@ class TimelineIT {
                         true,
                         List.of(new Parcel("VP-8", null)),
                         List.of()));
-        mall.publish(
-                new ShipmentUndone(order.orderId(), 7, order.customerId(), clock.instant()));
+        mall.publish(new ShipmentUndone(order.orderId(), 7, order.customerId(), clock.instant()));
 
         assertThat(timeline(order, 9))
                 .endsWith(

@@ -32,8 +32,8 @@ public record RefundSteps(
             "the provider has made a refund that the shop has no record of: if that is this one, record it as paid, and otherwise try again";
 
     /// @param ofOrder the supplier of the order's current refunds
-    /// @param isInDoubt whether the order differs from the provider's ledger or has an audit finding,
-    ///   in which case no new refund is requested
+    /// @param isInDoubt whether the order differs from the provider's ledger or has an audit
+    ///   finding, in which case no new refund is requested
     public RefundResponse next(
             Refund refund,
             Payment payment,

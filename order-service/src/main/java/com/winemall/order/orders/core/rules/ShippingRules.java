@@ -98,8 +98,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         }
 
         order.handover().withdrawShipment();
-        return done(
-                new ShipmentUndone(order.id(), order.version(), order.customerId(), batch.now));
+        return done(new ShipmentUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     public Outcome deliver() {
@@ -123,8 +122,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
                         it -> !it.removed().isEmpty() && !it.requestedAt().isBefore(receivedAt))) {
             order.handover().markContentsChanged();
         }
-        return done(
-                new DeliveryUndone(order.id(), order.version(), order.customerId(), batch.now));
+        return done(new DeliveryUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     private boolean canBeSent() {
