@@ -153,15 +153,13 @@ abstract class Demo {
     }
 
     /// Counts the customers who were sent exactly one email of each of these kinds.
-    ///
-    /// @param kinds the email kinds, in alphabetical order
     long received(Cohort cohort, String... kinds) {
         return cohort.customers().stream()
-                .filter(customer -> sent(customer.email()).equals(List.of(kinds)))
+                .filter(customer -> sent(customer.email()).equals(sorted(kinds)))
                 .count();
     }
 
-    /// Like [#received], but leaves out the request to pay, which a customer who pays at once may
+    /// Like [#received], but leaves out the payment request, which a customer who pays at once may
     /// never get.
     long payersReceived(Cohort payers, String... kinds) {
         var requests = Set.of("PAYMENT_REQUEST", "RESERVED_AFTER_WAIT");
@@ -170,8 +168,12 @@ abstract class Demo {
                         sent(customer.email()).stream()
                                 .filter(it -> !requests.contains(it))
                                 .toList())
-                .filter(List.of(kinds)::equals)
+                .filter(sorted(kinds)::equals)
                 .count();
+    }
+
+    private static List<String> sorted(String... kinds) {
+        return Stream.of(kinds).sorted().toList();
     }
 
     /// The kinds of all emails to an address, sorted by name. Unsent ones are included, withdrawn
