@@ -1,9 +1,7 @@
 package com.winemall.gateway.overload;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
@@ -21,18 +19,13 @@ public class AdmissionJob implements SmartLifecycle {
     /// The room stays in use for this long, so that a shared cache is not refilled in a short lull.
     private static final Duration COOL_DOWN = Duration.ofSeconds(5);
 
-    /// For this long after buyers had to wait, arrivals get only idle processor time. A spike of
-    /// entries is followed by the winners' sagas and checkouts, whose delay the gateway would see
-    /// too late.
-    private static final Duration BUYERS_FIRST = Duration.ofSeconds(15);
+    /// The buyers' backlog is remembered with this half-life. A spike of entries is followed by the
+    /// winners' sagas, which the gateway cannot see.
+    private static final double BUYER_BACKLOG_HALF_LIFE_SECONDS = 1;
 
-    private static final double BUYERS_FIRST_CONGESTION = 4;
+    /// A smaller backlog is ignored, which spares a quiet shop the sampling of its CPU load.
+    private static final double BACKLOG_MIN = 0.25;
 
-    private static final double SATURATED_CPU_LOAD = 0.9;
-    private static final int TICKS_PER_CPU_SAMPLE = 5;
-
-    private final OperatingSystemMXBean system =
-            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     private final AdmissionQueue queue;
     private final LoadMonitor load;
     private final PageLoadTracker pageLoads;
@@ -40,9 +33,7 @@ public class AdmissionJob implements SmartLifecycle {
     private volatile Duration coolDown = Duration.ZERO;
     private volatile Disposable ticking = Disposables.disposed();
     private long tickedAtNanos;
-    private int ticksUntilCpuSample;
-    private double cpuLoad;
-    private Duration buyersFirst = Duration.ZERO;
+    private double buyerBacklog;
 
     /// Refreshes beyond the admission rate, as a leaky bucket. If a cache in front serves the
     /// documents, they are the gateway's first sign of a spike.
@@ -68,13 +59,7 @@ public class AdmissionJob implements SmartLifecycle {
 
     void tick(Duration elapsed) {
         pageLoads.advance(elapsed);
-        buyersFirst =
-                load.buyerCongestion() >= BUYERS_FIRST_CONGESTION
-                        ? BUYERS_FIRST
-                        : buyersFirst.minus(elapsed);
-        double next =
-                AdmissionRate.next(
-                        rate, Math.max(load.congestion(), pageLoadCongestion()), elapsed);
+        double next = AdmissionRate.next(rate, targetRate(elapsed), elapsed);
         rate = next;
         double excess =
                 excessRefreshes + load.takeRefreshCount() - next * elapsed.toMillis() / 1000;
@@ -93,19 +78,15 @@ public class AdmissionJob implements SmartLifecycle {
         }
     }
 
-    /// Page loads count only while the processors are saturated. Otherwise they are slow because of
-    /// the visitors' networks, and throttling would waste capacity.
-    private double pageLoadCongestion() {
-        double congestion =
-                buyersFirst.isPositive() ? Double.POSITIVE_INFINITY : pageLoads.congestion();
-        if (congestion < 1) {
-            return 0;
-        }
-        if (--ticksUntilCpuSample <= 0) {
-            ticksUntilCpuSample = TICKS_PER_CPU_SAMPLE;
-            cpuLoad = system.getCpuLoad();
-        }
-        return cpuLoad >= SATURATED_CPU_LOAD || !load.admits(Priority.WATCHING) ? congestion : 0;
+    /// A backlog counts only while the shop is saturated. Otherwise it waits for the visitors'
+    /// networks or for the payment provider, and fewer visitors would not shorten it.
+    private double targetRate(Duration elapsed) {
+        double halfLives = elapsed.toMillis() / 1000.0 / BUYER_BACKLOG_HALF_LIFE_SECONDS;
+        buyerBacklog = Math.max(load.buyerBacklog(), buyerBacklog / Math.pow(2, halfLives));
+        double backlog = Math.max(buyerBacklog, pageLoads.backlog());
+        return backlog >= BACKLOG_MIN && load.isSaturated()
+                ? AdmissionRate.whileSaturated(pageLoads.throughput(), backlog)
+                : AdmissionRate.MAX;
     }
 
     @Override

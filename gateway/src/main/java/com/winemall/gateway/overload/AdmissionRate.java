@@ -2,20 +2,20 @@ package com.winemall.gateway.overload;
 
 import java.time.Duration;
 
-/// Delay-based congestion control for the [WaitingRoom], in visitors per second.
+/// The admission rate of the [WaitingRoom], in visitors per second.
 ///
-/// The rate grows additively up to a ceiling, which halves with each unit of congestion. Because
-/// the ceiling is exponential, the loop reacts equally fast on any hardware, and settles at the
-/// shop's capacity with a short standing queue that keeps the processors busy.
+/// A shop with spare capacity admits everyone. A saturated shop admits visitors as fast as their
+/// pages finish loading: faster while its backlog is below the target, and slower above it. The
+/// backlog therefore settles at the target, and keeps the processors busy on any hardware.
 final class AdmissionRate {
 
-    /// The minimum keeps the queue moving, and a small shop on a busy machine out of it.
+    /// The minimum keeps the queue moving.
     static final double MIN = 5;
 
     static final double MAX = 2_000;
 
-    /// A delay shows about a second after its cause, so a faster increase would overshoot.
-    private static final double INCREASE_PER_SECOND = 100;
+    /// Saturation shows only after its cause, so a faster increase would overshoot.
+    private static final double DOUBLINGS_PER_SECOND_MAX = 2;
 
     /// Limits the decrease, so that a single slow sample costs little throughput.
     private static final double HALVINGS_PER_SECOND_MAX = 5;
@@ -25,11 +25,19 @@ final class AdmissionRate {
 
     private AdmissionRate() {}
 
-    /// @param congestion the value of [LoadMonitor#congestion]
-    static double next(double rate, double congestion, Duration elapsed) {
+    /// Returns the rate to aim for while the shop is saturated; zero or less admits the minimum.
+    ///
+    /// @param throughput the page loads that finish per second
+    /// @param backlog the admitted work that waits, as a multiple of its target
+    static double whileSaturated(double throughput, double backlog) {
+        return throughput * (2 - backlog);
+    }
+
+    /// Moves the rate towards the target.
+    static double next(double rate, double target, Duration elapsed) {
         double seconds = Math.min(STEP_SECONDS_MAX, elapsed.toMillis() / 1000.0);
-        double ceiling = MAX / Math.pow(2, congestion);
         double lowest = rate / Math.pow(2, HALVINGS_PER_SECOND_MAX * seconds);
-        return Math.max(MIN, Math.clamp(ceiling, lowest, rate + INCREASE_PER_SECOND * seconds));
+        double highest = rate * Math.pow(2, DOUBLINGS_PER_SECOND_MAX * seconds);
+        return Math.clamp(Math.clamp(target, lowest, highest), MIN, MAX);
     }
 }

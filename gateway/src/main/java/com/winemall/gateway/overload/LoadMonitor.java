@@ -1,5 +1,6 @@
 package com.winemall.gateway.overload;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.winemall.gateway.routing.ServiceBulkhead;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.NettyExchange;
@@ -8,6 +9,7 @@ import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.gateway.server.RecentDelay;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +25,7 @@ import reactor.netty.http.HttpResources;
 import reactor.netty.resources.LoopResources;
 
 /// Detects overload from three signals: event loop lag, queued entries and in-flight read requests.
-/// The [WaitingRoom] also reacts to token refresh latency and upstream queueing delay. Thread-safe.
+/// The [WaitingRoom] also reacts to CPU load, token refresh latency and upstream queueing. Thread-safe.
 @Component
 public class LoadMonitor implements SmartLifecycle {
 
@@ -37,19 +39,21 @@ public class LoadMonitor implements SmartLifecycle {
     /// Otherwise one address could trigger load shedding for everyone.
     private static final int COUNTED_PER_ADDRESS_MAX = 25;
 
-    // Each of these is one unit of congestion, which halves the admission rate.
-    private static final double LAG_UNIT_MILLIS = 100;
-    private static final double REFRESH_UNIT_MILLIS = 500;
-    private static final double QUEUEING_UNIT_MILLIS = 150;
-    private static final double ENTRIES_UNIT = 200;
+    private static final double SATURATED_CPU_LOAD = 0.9;
+    private static final Duration SATURATED_REFRESH_LATENCY = Duration.ofSeconds(1);
 
-    /// Buyers may wait for a slow payment provider, which fewer visitors would not speed up. The
-    /// [AdmissionJob] throttles further only while the processors are saturated.
-    private static final double BUYER_CONGESTION_MAX = 4;
+    /// Shorter samples of the CPU load would be too coarse, because the kernel counts in ticks.
+    private static final Duration CPU_SAMPLE_MIN = Duration.ofMillis(250);
+
+    // The targets of the buyers' backlog.
+    private static final double QUEUEING_TARGET_MILLIS = 150;
+    private static final double ENTRIES_TARGET = 200;
 
     /// The weight of a probe in the moving average of the lag.
     private static final double SMOOTHING = 0.25;
 
+    private final OperatingSystemMXBean system =
+            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     private final ServiceBulkhead serviceBulkhead;
     private final RecentDelay refreshLatency = new RecentDelay();
     private final AtomicInteger refreshes = new AtomicInteger();
@@ -58,6 +62,8 @@ public class LoadMonitor implements SmartLifecycle {
     private final Quota requests;
     private final long[] lagsNanos = new long[PROBES];
     private int probes;
+    private double cpuLoad;
+    private long cpuSampledAtNanos = System.nanoTime();
     private double meanLagMillis;
     private volatile long lagNanos;
     private volatile Disposable probing = Disposables.disposed();
@@ -79,21 +85,27 @@ public class LoadMonitor implements SmartLifecycle {
                 && requests.used() <= priority.requestsMax;
     }
 
-    /// Returns the worst congestion signal, or zero when idle. Each unit halves the admission
-    /// ceiling.
-    synchronized double congestion() {
-        double arriving =
-                Math.max(
-                        meanLagMillis / LAG_UNIT_MILLIS,
-                        refreshLatency.get().toMillis() / REFRESH_UNIT_MILLIS);
-        return Math.max(arriving, Math.min(BUYER_CONGESTION_MAX, buyerCongestion()));
+    /// Whether this machine, the gateway or user-service has no capacity for further visitors.
+    boolean isSaturated() {
+        return !admits(Priority.WATCHING)
+                || refreshLatency.get().compareTo(SATURATED_REFRESH_LATENCY) > 0
+                || cpuLoad() >= SATURATED_CPU_LOAD;
     }
 
-    /// The part of [#congestion] that delays entries, checkouts, payments and staff.
-    double buyerCongestion() {
+    /// Not thread-safe: only the ticks of the [AdmissionJob] call this, one after another.
+    private double cpuLoad() {
+        if (System.nanoTime() - cpuSampledAtNanos >= CPU_SAMPLE_MIN.toNanos()) {
+            cpuSampledAtNanos = System.nanoTime();
+            cpuLoad = system.getCpuLoad();
+        }
+        return cpuLoad;
+    }
+
+    /// Returns what waits of entries, checkouts, payments and staff, as a multiple of its target.
+    double buyerBacklog() {
         return Math.max(
-                countedEntries.used() / ENTRIES_UNIT,
-                serviceBulkhead.queueingDelay().toMillis() / QUEUEING_UNIT_MILLIS);
+                countedEntries.used() / ENTRIES_TARGET,
+                serviceBulkhead.queueingDelay().toMillis() / QUEUEING_TARGET_MILLIS);
     }
 
     /// Whether the event loops have been a second late on average. A single GC pause is not enough.

@@ -14,8 +14,9 @@ public class PageLoadTracker {
     /// Some pages never connect, or connect to another gateway.
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// A backlog that takes this long at the current throughput is one unit of congestion.
-    private static final double BACKLOG_UNIT_SECONDS = 1.25;
+    /// The backlog's target is the page loads that take this long at the current throughput. It
+    /// covers the round trips of a page load, and the linger of a token refresh.
+    private static final double TARGET_SECONDS = 1.5;
 
     /// The throughput assumed before any is measured, per second. It acts as a slow start.
     private static final double THROUGHPUT_MIN = 25;
@@ -45,10 +46,14 @@ public class PageLoadTracker {
         }
     }
 
-    /// The expected duration of a page load (Little's law), in the unit of
-    /// [LoadMonitor#congestion]. A fixed limit on the count would be too high for one slow core,
-    /// and too low for many.
-    synchronized double congestion() {
-        return deadlines.size() / Math.max(THROUGHPUT_MIN, throughput) / BACKLOG_UNIT_SECONDS;
+    /// Returns the page loads that finish per second.
+    synchronized double throughput() {
+        return Math.max(THROUGHPUT_MIN, throughput);
+    }
+
+    /// Returns the expected duration of a page load (Little's law), as a multiple of its target. A
+    /// fixed limit on the count would be too high for one slow core, and too low for many.
+    synchronized double backlog() {
+        return deadlines.size() / throughput() / TARGET_SECONDS;
     }
 }

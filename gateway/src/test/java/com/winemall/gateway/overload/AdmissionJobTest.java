@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AdmissionJobTest {
 
@@ -24,13 +26,13 @@ class AdmissionJobTest {
     private final AdmissionJob job = new AdmissionJob(queue, load, pageLoads, meters);
 
     @Test
-    void congestion_throttles_the_rate_until_it_ends() {
-        load.congestion = 2;
-        runSeconds(1);
-        assertThat(rate()).isEqualTo(AdmissionRate.MAX / 4);
+    void a_backlog_throttles_the_rate_only_while_the_shop_is_saturated() {
+        load.buyerBacklog = 3;
+        runSeconds(2);
+        assertThat(rate()).isEqualTo(AdmissionRate.MIN);
 
-        load.congestion = 0;
-        runSeconds(20);
+        load.isSaturated = false;
+        runSeconds(5);
 
         assertThat(rate()).isEqualTo(AdmissionRate.MAX);
         assertThat(job.isRoomInUse()).isFalse();
@@ -64,15 +66,15 @@ class AdmissionJobTest {
     }
 
     @Test
-    void a_saturated_gateway_admits_the_minimum_for_fifteen_seconds_after_buyers_had_to_wait() {
-        load.buyerCongestion = 4;
+    void the_winners_of_a_spike_of_entries_go_first_for_some_seconds() {
+        load.buyerBacklog = 30;
         job.tick(TICK);
-        load.buyerCongestion = 0;
+        load.buyerBacklog = 0;
 
-        runSeconds(14);
+        runSeconds(3);
         assertThat(rate()).isEqualTo(AdmissionRate.MIN);
 
-        runSeconds(2);
+        runSeconds(6);
         assertThat(rate()).isGreaterThan(100);
     }
 
@@ -81,10 +83,35 @@ class AdmissionJobTest {
         IntStream.range(0, 125).forEach(it -> pageLoads.start(client(it)));
 
         runSeconds(9);
-        assertThat(rate()).isEqualTo(AdmissionRate.MAX / 16);
+        assertThat(rate()).isEqualTo(AdmissionRate.MIN);
 
-        runSeconds(2);
-        assertThat(rate()).isGreaterThan(AdmissionRate.MAX / 16);
+        runSeconds(4);
+        assertThat(rate()).isGreaterThan(100);
+    }
+
+    /// The shop serves its page loads in order, and its waiting room is never empty.
+    @ParameterizedTest
+    @ValueSource(ints = {60, 200, 1_000})
+    void a_queue_keeps_the_shop_busy_with_a_short_backlog_at_any_capacity(int capacity) {
+        int admitted = 0;
+        int served = 0;
+        double tokens = 0;
+
+        for (int tick = 0; tick < 600; tick++) {
+            load.isSaturated = admitted - served >= capacity / 10;
+            for (int i = 0; i < capacity / 10 && served < admitted; i++) {
+                pageLoads.finish(client(served++));
+            }
+            job.tick(TICK);
+            for (tokens += rate() / 10; tokens >= 1; tokens--) {
+                pageLoads.start(client(admitted++));
+            }
+
+            if (tick > 300) {
+                assertThat((admitted - served) / (double) capacity).isBetween(0.5, 2.5);
+            }
+        }
+        assertThat(served).isGreaterThan(57 * capacity);
     }
 
     private void runSeconds(int seconds) {
@@ -102,8 +129,8 @@ class AdmissionJobTest {
 
     private final class ScriptedLoad extends LoadMonitor {
 
-        double congestion;
-        double buyerCongestion;
+        boolean isSaturated = true;
+        double buyerBacklog;
         int refreshesPerTick;
 
         ScriptedLoad() {
@@ -111,24 +138,18 @@ class AdmissionJobTest {
         }
 
         @Override
-        synchronized double congestion() {
-            return congestion;
+        boolean isSaturated() {
+            return isSaturated;
         }
 
         @Override
-        double buyerCongestion() {
-            return buyerCongestion;
+        double buyerBacklog() {
+            return buyerBacklog;
         }
 
         @Override
         int takeRefreshCount() {
             return refreshesPerTick;
-        }
-
-        /// Shedding counts as saturation, so the machine's CPU load affects no test.
-        @Override
-        public boolean admits(Priority priority) {
-            return false;
         }
     }
 }

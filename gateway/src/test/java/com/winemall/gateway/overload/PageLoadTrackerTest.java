@@ -17,24 +17,24 @@ class PageLoadTrackerTest {
 
         loads.finish(client(2));
         loads.advance(Duration.ofSeconds(9));
-        assertThat(loads.congestion()).isEqualTo(congestion(0, 2)).isPositive();
+        assertThat(loads.backlog()).isEqualTo(backlog(0, 2)).isPositive();
 
         loads.advance(Duration.ofSeconds(1));
-        assertThat(loads.congestion()).isZero();
+        assertThat(loads.backlog()).isZero();
     }
 
     @Test
     void the_same_backlog_throttles_a_slow_gateway_but_not_a_fast_one() {
-        assertThat(congestion(30, 300)).isGreaterThan(7);
-        assertThat(congestion(1_000, 300)).isLessThan(1);
+        assertThat(backlog(30, 300)).isGreaterThan(6);
+        assertThat(backlog(1_000, 300)).isLessThan(1);
     }
 
     @Test
     void a_surge_is_throttled_before_any_page_has_loaded() {
-        assertThat(congestion(0, AdmissionQueue.BURST)).isGreaterThan(6);
+        assertThat(backlog(0, AdmissionQueue.BURST)).isGreaterThan(5);
     }
 
-    private static double congestion(int loadsPerSecond, int inFlight) {
+    private static double backlog(int loadsPerSecond, int inFlight) {
         var loads = new PageLoadTracker();
         for (int tick = 0; tick < 100; tick++) {
             for (int page = 0; page < loadsPerSecond / 10; page++) {
@@ -44,7 +44,7 @@ class PageLoadTrackerTest {
             loads.advance(Duration.ofMillis(100));
         }
         IntStream.range(0, inFlight).forEach(it -> loads.start(client(it)));
-        return loads.congestion();
+        return loads.backlog();
     }
 
     private static Client client(int number) {
