@@ -3,7 +3,7 @@ package com.winemall.notification;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.Notice;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.topic.Topics;
@@ -30,7 +30,7 @@ public class ExternalServices {
     public static final TestTopic<LinkRequest> LINKS = TestTopic.open(Topics.USER_LINKS);
     public static final TestTopic<OrderOutcome> OUTCOMES = TestTopic.open(Topics.ORDER_OUTCOMES);
     public static final TestTopic<OrderEvent> ORDERS = TestTopic.open(Topics.ORDER_EVENTS);
-    public static final TestTopic<SaleNotice> NOTICES = TestTopic.open(Topics.ORDER_NOTICES);
+    public static final TestTopic<Notice> NOTICES = TestTopic.open(Topics.ORDER_NOTICES);
     public static final TestTopic<InvoiceIssued> INVOICES = TestTopic.open(Topics.ORDER_INVOICES);
     public static final TestTopic<CouponEvent> COUPONS = TestTopic.open(Topics.COUPON_EVENTS);
     public static final TestTopic<ProductEvent> PRODUCTS = TestTopic.open(Topics.PRODUCT_EVENTS);

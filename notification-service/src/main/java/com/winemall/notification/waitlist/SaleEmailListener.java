@@ -1,5 +1,9 @@
 package com.winemall.notification.waitlist;
 
+import com.winemall.contracts.SaleId;
+import java.util.stream.Stream;
+import com.winemall.contracts.order.WaitlistJoined;
+import com.winemall.contracts.order.Notice;
 import com.winemall.contracts.Units;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.topic.Topics;
@@ -22,7 +26,7 @@ import org.springframework.stereotype.Component;
 /// the waitlist has ended or the sale was cancelled. `OutdatedEmails` finds such an email, and
 /// relies on the format of its cause to do so.
 @Component
-class SaleEmailListener extends EmailListener<SaleNotice> {
+class SaleEmailListener extends EmailListener<Notice> {
 
     private final EmailRepository emails;
 
@@ -32,8 +36,34 @@ class SaleEmailListener extends EmailListener<SaleNotice> {
     }
 
     @Override
-    protected void handle(List<SaleNotice> notices) {
-        emails.enqueue(notices.stream().map(this::email).toList());
+    protected void handle(List<Notice> notices) {
+        emails.enqueue(notices.stream().flatMap(this::emailsOf).toList());
+    }
+
+    private Stream<Email> emailsOf(Notice notice) {
+        return switch (notice) {
+            case SaleNotice it -> Stream.of(email(it));
+            case WaitlistJoined it -> it.positions().stream().map(position -> email(it, position));
+        };
+    }
+
+    private Email email(WaitlistJoined joined, WaitlistJoined.Position position) {
+        return new Email(
+                emails.newId(),
+                cause(joined.saleId(), position.ticket()),
+                null,
+                new Addressee.Customer(position.customerId()),
+                new OfferEmail.WaitStarted(
+                        joined.saleName(),
+                        position.position(),
+                        "/sales/" + joined.saleId(),
+                        false,
+                        joined.wine()),
+                Email.Schedule.ofWaitlistPosition(joined.at(), position.position()));
+    }
+
+    private static String cause(SaleId sale, long ticket) {
+        return sale + "/notice/" + ticket;
     }
 
     private static List<OfferEmail.Share> shares(List<SaleNotice.OfferedShare> shares) {
@@ -60,20 +90,13 @@ class SaleEmailListener extends EmailListener<SaleNotice> {
     private Email email(SaleNotice notice) {
         return new Email(
                 emails.newId(),
-                notice.saleId() + "/notice/" + notice.ticket(),
+                cause(notice.saleId(), notice.ticket()),
                 null,
                 new Addressee.Customer(notice.customerId()),
                 switch (notice) {
                     case SaleNotice.SaleCancelled it ->
                             new OfferEmail.SaleCancelled(
                                     it.saleName(), it.message(), it.wine(), it.ticket() > 0);
-                    case SaleNotice.WaitlistJoined it ->
-                            new OfferEmail.WaitStarted(
-                                    it.saleName(),
-                                    it.position(),
-                                    "/sales/" + it.saleId(),
-                                    false,
-                                    it.wine());
                     case SaleNotice.WaitlistClosed it ->
                             new OfferEmail.WaitlistClosed(it.saleName(), false, it.wine());
                     case SaleNotice.AllocationOffered it ->
@@ -140,9 +163,6 @@ class SaleEmailListener extends EmailListener<SaleNotice> {
     }
 
     private static Email.@Nullable Schedule scheduleOf(SaleNotice notice) {
-        if (notice instanceof SaleNotice.WaitlistJoined it) {
-            return Email.Schedule.ofWaitlistPosition(it.at(), it.position());
-        }
         // A reminder is pointless after the end.
         return notice instanceof SaleNotice.AllocationEnding it
                 ? new Email.Schedule(it.at(), it.until())

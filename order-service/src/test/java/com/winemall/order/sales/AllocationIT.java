@@ -74,7 +74,7 @@ class AllocationIT {
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_NOTICES);
+    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_NOTICES, SaleNotice.class);
     private final Warehouse warehouse;
     private final Client admin;
     private final User kim;

@@ -62,7 +62,7 @@ class OfferIT {
 
     @Test
     void one_click_buys_three_wines_of_which_one_is_cancelled_and_then_the_rest() {
-        try (var notices = TestTopic.open(Topics.ORDER_NOTICES)) {
+        try (var notices = TestTopic.open(Topics.ORDER_NOTICES, SaleNotice.class)) {
             var sale = merchant.opened(offerOf(red, white, sweet));
             var order = shop.pay(ordered(sale, shop.customer, red, white, sweet));
             var report = shop.admin.get("/api/reports/sales?saleId=" + sale).expect(200);

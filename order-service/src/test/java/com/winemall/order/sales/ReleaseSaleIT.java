@@ -25,7 +25,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
-import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
+import com.winemall.contracts.order.WaitlistJoined;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentSoldAtPos;
 import com.winemall.contracts.topic.Topic;
@@ -860,14 +860,16 @@ class ReleaseSaleIT {
         assertThat(me(sale, late).code()).isEqualTo("ENTRY_NOT_FOUND");
         var joined =
                 (WaitlistJoined)
-                        notices.await(it ->
-                                it instanceof WaitlistJoined && it.customerId().equals(late.id()));
-        assertThat(joined.position()).isEqualTo(1);
+                        notices.await(
+                                it -> it instanceof WaitlistJoined to && to.saleId().equals(sale));
         var unserved =
-                notices.await(
-                        it -> it instanceof WaitlistClosed && it.customerId().equals(late.id()));
+                (WaitlistClosed)
+                        notices.await(
+                                it -> it instanceof WaitlistClosed of && of.saleId().equals(sale));
         assertThat(unserved.saleName()).isEqualTo("Noon");
-        assertThat(unserved.ticket()).isEqualTo(joined.ticket());
+        assertThat(unserved.customerId()).isEqualTo(late.id());
+        assertThat(joined.positions())
+                .containsExactly(new WaitlistJoined.Position(late.id(), unserved.ticket(), 1));
         assertThat(me(sale, guest).text("orderId")).isEqualTo(entry.text("orderId"));
         assertThat(warehouse.isReturned(sale)).isFalse();
         awaitPlaced(2, sale).forEach(it -> accept(it.orderId()));
@@ -928,7 +930,7 @@ class ReleaseSaleIT {
                                 && off.saleId().equals(sale)
                                 && off.message().equals("Corked."));
         assertThat(notices.messages())
-                .noneMatch(it -> it instanceof WaitlistClosed && it.saleId().equals(sale));
+                .noneMatch(it -> it instanceof WaitlistClosed of && of.saleId().equals(sale));
         merchant.awaitStored(sale, "CLOSED");
         var request = requests(sale).text("/content/0/id");
         assertThat(grant(sale, request, 1).code()).isEqualTo("WRONG_STATUS");

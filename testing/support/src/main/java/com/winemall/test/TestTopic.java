@@ -3,6 +3,7 @@ package com.winemall.test;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 
+import java.util.HashMap;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.topic.Topic;
 import java.time.Duration;
@@ -101,6 +102,17 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
         return new TestTopic<>(topic.name(), topic);
     }
 
+    /// Reads the messages of this type that are sent from now on.
+    public static <M extends Message> TestTopic<M> open(Topic<? super M> topic, Class<M> family) {
+        Map<String, Class<? extends M>> types = new HashMap<>();
+        topic.types().forEach((name, type) -> {
+            if (family.isAssignableFrom(type)) {
+                types.put(name, type.asSubclass(family));
+            }
+        });
+        return new TestTopic<>(topic.name(), new Topic<>(topic.name(), family, types));
+    }
+
     /// Reads the dead letters of a consumer, from now on.
     public static <M extends Message> TestTopic<M> openDeadLetters(
             Topic<M> topic, String consumer) {
@@ -181,7 +193,11 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
 
     /// All messages read so far.
     public List<M> messages() {
-        records().stream().skip(decoded.size()).map(this::decode).forEach(decoded::add);
+        records().stream()
+                .filter(record -> topic.types().containsKey(header(record, "ce_type")))
+                .skip(decoded.size())
+                .map(this::decode)
+                .forEach(decoded::add);
         return List.copyOf(decoded);
     }
 

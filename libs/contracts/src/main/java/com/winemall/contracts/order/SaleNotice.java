@@ -3,7 +3,6 @@ package com.winemall.contracts.order;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.Message;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import java.time.Instant;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `wine` is the title of the wine that an event is about. It is absent if that is not known, or if
 /// the event is about several wines.
-public sealed interface SaleNotice extends Message {
+public sealed interface SaleNotice extends Notice {
 
     SaleId saleId();
 
@@ -43,19 +42,6 @@ public sealed interface SaleNotice extends Message {
             long ticket,
             String saleName,
             String message,
-            Instant at,
-            @Nullable LocalizedText wine)
-            implements SaleNotice {}
-
-    /// The customer joined the waitlist.
-    ///
-    /// @param position the 1-based waitlist position
-    record WaitlistJoined(
-            SaleId saleId,
-            CustomerId customerId,
-            long ticket,
-            String saleName,
-            long position,
             Instant at,
             @Nullable LocalizedText wine)
             implements SaleNotice {}

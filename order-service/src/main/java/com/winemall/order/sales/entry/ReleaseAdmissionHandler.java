@@ -1,12 +1,17 @@
 package com.winemall.order.sales.entry;
 
+import com.winemall.starter.messaging.Outgoing;
+import com.winemall.contracts.topic.Topics;
+import java.util.stream.Gatherers;
+import java.util.Collection;
+import java.util.ArrayList;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
-import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
+import com.winemall.contracts.order.WaitlistJoined;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
@@ -31,12 +36,10 @@ import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +54,9 @@ class ReleaseAdmissionHandler implements PoolOwner {
     private static final Logger log = LoggerFactory.getLogger(ReleaseAdmissionHandler.class);
 
     private static final Messages TEXTS = Messages.named("orders");
+
+    /// Keeps a [WaitlistJoined] below 50 kB, and the transaction of its emails short.
+    private static final int POSITIONS_MAX = 500;
 
     private final CurrentSettings currentSettings;
     private final SaleCache cache;
@@ -176,30 +182,50 @@ class ReleaseAdmissionHandler implements PoolOwner {
     @Override
     public void joined(List<WaitlistPosition> positions) {
         var now = clock.instant();
-        var best =
-                positions.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        it -> List.of(it.poolId(), it.person()),
-                                        it -> it,
-                                        BinaryOperator.minBy(
-                                                Comparator.comparingLong(
-                                                        WaitlistPosition::position)),
-                                        LinkedHashMap::new));
-        AfterCommit.run(() -> best.values().forEach(it -> recordWaiting(it, now)));
+        var best = bestOfEachCustomer(positions);
+        AfterCommit.run(() -> best.forEach(it -> recordWaiting(it, now)));
+        Map<ItemKey, List<WaitlistPosition>> byItem = new LinkedHashMap<>();
+        best.forEach(it -> byItem.computeIfAbsent(it.itemKey(), _ -> new ArrayList<>()).add(it));
         outbox.addAfterSpike(
-                best.values().stream()
-                        .map(it ->
-                                SaleChangeService.outgoing(
-                                        new WaitlistJoined(
-                                                new SaleId(it.poolId()),
+                byItem.values().stream()
+                        .flatMap(
+                                it -> it.stream().gather(Gatherers.windowFixed(POSITIONS_MAX)))
+                        .map(it -> waitlistJoined(it, now))
+                        .toList());
+    }
+
+    private static Collection<WaitlistPosition> bestOfEachCustomer(
+            List<WaitlistPosition> positions) {
+        Map<List<UUID>, WaitlistPosition> best = new LinkedHashMap<>();
+        for (var it : positions) {
+            best.merge(
+                    List.of(it.poolId(), it.person()),
+                    it,
+                    (first, second) -> first.position() <= second.position() ? first : second);
+        }
+        return best.values();
+    }
+
+    /// @param positions positions on one waitlist. A ticket is issued once, so the first one makes
+    ///   the message's ID unique.
+    private Outgoing waitlistJoined(List<WaitlistPosition> positions, Instant now) {
+        var first = positions.getFirst();
+        var release = releaseOf(first.itemKey());
+        return Outgoing.to(
+                Topics.ORDER_NOTICES,
+                first.poolId() + "/" + first.ticket() + "/WaitlistJoined",
+                new WaitlistJoined(
+                        new SaleId(first.poolId()),
+                        release.plan().name(),
+                        positions.stream()
+                                .map(it ->
+                                        new WaitlistJoined.Position(
                                                 new CustomerId(it.person()),
                                                 it.ticket(),
-                                                releaseOf(it.itemKey()).plan().name(),
-                                                it.position(),
-                                                now,
-                                                releaseOf(it.itemKey()).wine())))
-                        .toList());
+                                                it.position()))
+                                .toList(),
+                        now,
+                        release.wine()));
     }
 
     @Override
