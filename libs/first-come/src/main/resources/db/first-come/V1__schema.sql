@@ -42,7 +42,9 @@ create table pool_item (
 -- A person's admission to one item of a pool, from the arrival on. Those that were admitted
 -- together have the same reference and number.
 create table admission (
-    pool_id uuid not null references pool,
+    -- Rows are inserted while their pool's row is locked. A foreign key would look it up again for
+    -- each of the thousands who join a waitlist at once.
+    pool_id uuid not null,
     item integer not null default 0,
     ticket bigint not null,
     person uuid not null,
@@ -67,13 +69,13 @@ create table admission (
     synced_released_units integer not null default 0,
     constraint admission_pkey primary key (pool_id, ticket),
     constraint admission_reference unique (reference, item),
-    constraint admission_number unique (pool_id, number, item),
     constraint admission_state check (
         state in ('WAITLISTED', 'ADMITTED', 'SOLD', 'LEFT', 'RELEASED', 'REJECTED')),
     constraint admission_quantity check (quantity > 0),
     constraint admission_released_units check (synced_released_units between 0 and released_units and released_units <= quantity)
 );
 
+create unique index admission_number on admission (pool_id, number, item) where number is not null;
 create unique index admission_live on admission (pool_id, person, item) where state in ('WAITLISTED', 'ADMITTED');
 create index admission_unsynced on admission (pool_id, ticket) where unsynced_epoch is not null;
 create index admission_waitlisted on admission (pool_id, ticket) where state = 'WAITLISTED';

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.IntStream;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -382,6 +383,54 @@ class AdmissionServiceIT {
         }
         assertThat(scripts.read(pool).entries()).isZero();
         assertNoDrift(pool);
+    }
+
+    /// The instance that decides the batch never stores it, as if it had crashed.
+    @Test
+    void a_range_of_waitlist_positions_survives_its_instance_and_a_rebuild() {
+        var pool = open(TestPools.withWaitlist(1));
+        await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
+        var people = TestPools.people(8);
+        var clicks =
+                IntStream.range(0, people.size())
+                        .mapToObj(i -> TestPools.arrival(people.get(i), i == 5 ? "a\nb" : "a", 1))
+                        .toList();
+
+        var entered = scripts.enter(pool, clicks, null, UUID::toString, () -> "seed");
+        assertNoDrift(pool);
+        deleteFromRedis(pool);
+
+        assertThat(entered.entries())
+                .extracting(it -> it.changes().size())
+                .containsExactly(1, 1, 3, 1, 2);
+        await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
+        for (int position = 1; position < people.size(); position++) {
+            assertThat(service.status(pool, people.get(position)))
+                    .isEqualTo(new AdmissionResult.Waitlisted(Map.of(0, (long) position), true));
+        }
+    }
+
+    @Test
+    void a_range_of_waitlist_positions_ends_when_its_pool_closes() {
+        var end = TestClock.now().minusSeconds(5).truncatedTo(ChronoUnit.MICROS);
+        var pool =
+                open(new PoolTerms(UUID.randomUUID(), 1, 1, true, 0, end.minusSeconds(60), end));
+        await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
+        var clicks =
+                IntStream.rangeClosed(-4, 1)
+                        .mapToObj(it ->
+                                TestPools.arrival(
+                                        UUID.randomUUID(),
+                                        null,
+                                        end.plusMillis(it),
+                                        Lottery.WINDOW_MIN))
+                        .toList();
+
+        var entered = scripts.enter(pool, clicks, null, UUID::toString, () -> "seed");
+
+        assertThat(entered.replies())
+                .extracting(it -> it.text(0))
+                .containsExactly("ADMITTED", "JOINED", "JOINED", "JOINED", "CLOSED", "CLOSED");
     }
 
     /// Random batches, in which people click more than once, are decided while no commit can end.

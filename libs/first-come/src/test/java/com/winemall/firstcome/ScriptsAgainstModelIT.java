@@ -116,7 +116,7 @@ class ScriptsAgainstModelIT {
 
         games.parallelStream().forEach(Game::play);
 
-        assertThat(games).anyMatch(it -> it.rejectedInBulk > 0);
+        assertThat(games).anyMatch(it -> it.rejectedInBulk > 0).anyMatch(it -> it.joinedInRange > 0);
     }
 
     private static final class Game {
@@ -136,6 +136,7 @@ class ScriptsAgainstModelIT {
         private long overbooked;
 
         private int rejectedInBulk;
+        private long joinedInRange;
 
         private Game(int seed) {
             this.name = "seed " + seed;
@@ -181,14 +182,19 @@ class ScriptsAgainstModelIT {
         /// One script decides a batch, while the model decides its clicks one by one. A batch can
         /// come from any gateway, have a person twice, and follow a unit that has come back.
         private void enter() {
+            var first = click();
+            boolean isAlike = random.nextBoolean();
             var batch =
-                    Stream.generate(this::click)
+                    Stream.iterate(first, _ -> isAlike ? clickLike(first) : click())
                             .limit(random.nextBoolean() ? 1 : 2 + random.nextInt(8))
                             .toList();
-            var replies =
-                    scripts.enter(poolId, batch, null, UUID::toString, () -> "seed").replies();
+            var entered = scripts.enter(poolId, batch, null, UUID::toString, () -> "seed");
+            entered.entries().forEach(this::note);
+            joinedInRange +=
+                    entered.replies().stream().filter(it -> it.hasEntry(1)).count()
+                            - entered.entries().size();
 
-            assertThat(replies.stream().map(this::reported))
+            assertThat(entered.replies().stream().map(this::reported))
                     .as(this::story)
                     .containsExactlyElementsOf(batch.stream().map(this::enterModel).toList());
         }
@@ -221,6 +227,23 @@ class ScriptsAgainstModelIT {
                     Objects.requireNonNullElse(click.request(), ""),
                     click.lines().stream().map(Arrival.Line::quantity).toList(),
                     click.acceptsFewer());
+        }
+
+        /// Most clicks of a real batch request the same.
+        private Arrival clickLike(Arrival other) {
+            var person = anybody();
+            var request = anyRequest();
+            note("enter " + people.indexOf(person) + " alike " + request);
+            return new Arrival(
+                    person,
+                    UUID.randomUUID(),
+                    request.isEmpty() ? null : request,
+                    other.lines(),
+                    other.minimum(),
+                    other.acceptsFewer(),
+                    null,
+                    null,
+                    other.lotteryWindow());
         }
 
         private Arrival click() {
@@ -263,7 +286,6 @@ class ScriptsAgainstModelIT {
             return switch (reply.text(0)) {
                 case "ADMITTED", "JOINED" -> {
                     var entry = reply.entry(1);
-                    note(entry);
                     assertThat(entry.changes().getFirst().change()).hasToString(reply.text(0));
                     yield entry.changes().stream()
                             .map(it ->

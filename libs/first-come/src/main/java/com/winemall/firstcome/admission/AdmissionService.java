@@ -132,8 +132,7 @@ public class AdmissionService {
         }
         var entered = enter(poolId, arrivals);
         // Redis decides no arrival until a draw is stored, so all of them wait for its commit.
-        if (!entered.ofDraw().isEmpty()
-                || entered.replies().stream().noneMatch(it -> it.hasEntry(1))) {
+        if (entered.hasDrawn() || entered.entries().isEmpty()) {
             return store(poolId, arrivals, entered).stream()
                     .map(CompletableFuture::completedFuture)
                     .toList();
@@ -186,7 +185,7 @@ public class AdmissionService {
             // These arrivals can be retried at once. They had to wait for the lottery's draw or for
             // their own entry to be stored, and the write above has advanced both.
             if (reply.text(0).equals(BEHIND)
-                    ? !entered.ofDraw().isEmpty()
+                    ? entered.hasDrawn()
                     : reply.text(0).equals(UNWRITTEN) && !entries.isEmpty()) {
                 toRetry.add(i);
             }

@@ -19,7 +19,8 @@ public sealed interface StreamEntry {
         return List.of();
     }
 
-    /// One decision about several items of one person.
+    /// Changes that are stored together or not at all: one decision about several items of one
+    /// person, or a range of positions on one waitlist.
     ///
     /// @param changes the changes, whose IDs are not in the stream and only identify their
     ///   rejections

@@ -90,7 +90,8 @@ public class PoolScriptClient {
             @Nullable Instant watermark,
             Function<UUID, String> lots,
             Supplier<String> ticketSeeds) {
-        List<StreamEntry> ofDraw = new ArrayList<>();
+        List<StreamEntry> entries = new ArrayList<>();
+        boolean hasDrawn = false;
         List<ScriptReply> replies = new ArrayList<>(arrivals.size());
         for (var chunk : chunks(arrivals)) {
             // The pool may become ready between two scripts, and no arrival may overtake earlier
@@ -105,8 +106,16 @@ public class PoolScriptClient {
             arguments.addAll(ArrivalArguments.of(chunk, lots));
             try {
                 var reply = run(Script.ENTER, poolId, arguments.toArray());
-                ofDraw.addAll(reply.entries(0));
-                reply.replies(1).forEach(it -> replies.add(it.withEntryDecoded()));
+                var ofDraw = reply.entries(0);
+                hasDrawn |= !ofDraw.isEmpty();
+                entries.addAll(ofDraw);
+                for (var encoded : reply.replies(1)) {
+                    var decided = encoded.withEntryDecoded();
+                    if (decided.hasEntry(1)) {
+                        entries.add(decided.entry(1));
+                    }
+                    replies.addAll(decided.perArrival());
+                }
             } catch (DataAccessResourceFailureException e) {
                 if (replies.isEmpty()) {
                     throw e;
@@ -121,7 +130,7 @@ public class PoolScriptClient {
                                 chunk.size(), new ScriptReply(poolId, List.of("NOT_READY"))));
             }
         }
-        return new Entered(ofDraw, replies);
+        return new Entered(entries, hasDrawn, replies);
     }
 
     private static <T> List<List<T>> chunks(Collection<T> all) {
@@ -462,21 +471,11 @@ public class PoolScriptClient {
                         source("pool") + source(name().toLowerCase(Locale.ROOT)), List.class);
     }
 
-    /// @param ofDraw the entries of a draw that was due
+    /// @param entries all entries that the scripts have made
+    /// @param hasDrawn whether some of them are those of a draw that was due
     /// @param replies one reply per arrival
-    public record Entered(List<StreamEntry> ofDraw, List<ScriptReply> replies) {
-
-        /// All entries that the script has made.
-        public List<StreamEntry> entries() {
-            List<StreamEntry> entries = new ArrayList<>(ofDraw);
-            for (var reply : replies) {
-                if (reply.hasEntry(1)) {
-                    entries.add(reply.entry(1));
-                }
-            }
-            return entries;
-        }
-    }
+    public record Entered(
+            List<StreamEntry> entries, boolean hasDrawn, List<ScriptReply> replies) {}
 
     /// The counters of the last seconds.
     ///

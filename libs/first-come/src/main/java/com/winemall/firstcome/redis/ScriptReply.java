@@ -52,6 +52,21 @@ public record ScriptReply(UUID poolId, List<?> items) {
         return this;
     }
 
+    /// Returns this reply of `enter.lua`, or the reply to each arrival in its range of waitlist
+    /// positions. Such a reply has only its own part of the entry.
+    List<ScriptReply> perArrival() {
+        if (!text(0).equals("RANGE")) {
+            return List.of(this);
+        }
+        var range = entry(1);
+        List<ScriptReply> replies = new ArrayList<>();
+        for (var change : range.changes()) {
+            var part = new StreamEntry.Together(poolId, range.id(), range.epoch(), List.of(change));
+            replies.add(new ScriptReply(poolId, List.of("JOINED", part, "")));
+        }
+        return replies;
+    }
+
     public List<StreamEntry> entries(int i) {
         return new ScriptReply(poolId, (List<?>) items.get(i)).entries();
     }
@@ -137,6 +152,16 @@ public record ScriptReply(UUID poolId, List<?> items) {
                             Lot.State.valueOf(field(fields, "state")),
                             field(fields, "arrival"));
             return new StreamEntry.OfLot(id, epoch, Long.parseLong(field(fields, "version")), lot);
+        }
+        if (kind.equals("RANGE")) {
+            List<StreamEntry.Changed> changes = new ArrayList<>();
+            for (var line : field(fields, "changes").split("\n", -1)) {
+                int end = line.indexOf('|');
+                var person = UUID.fromString(line.substring(0, end));
+                changes.add(
+                        change(id + "/" + changes.size(), epoch, person, line.substring(end + 1)));
+            }
+            return new StreamEntry.Together(poolId, id, epoch, changes);
         }
         var person = UUID.fromString(field(fields, "person"));
         if (!fields.containsKey("change2")) {

@@ -1,5 +1,5 @@
 -- Decides about arrivals, in their order. Returns the entries of a draw that was due, and a reply for each
--- arrival. docs/reference/admission-log.md has the rules.
+-- arrival, or one for a range of waitlist positions. docs/reference/admission-log.md has the rules.
 local writer, steps_left, watermark = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]) or math.huge
 local ticket_seed, terms_count = ARGV[4], tonumber(ARGV[5]) or 0
 
@@ -325,9 +325,9 @@ local function chance_of(arrival, line)
   return may_wait and is_open(item) and not wants_too_much(item, units, free) and 'WAITLIST'
 end
 
-local function new_admission(arrival, existing, line, units)
+local function new_admission(arrival, existing, line, units, ticket)
   local last = with_item(existing, line.item)
-  return { item = line.item, state = 'w', ticket = digits(add('tickets', 1)), number = '0',
+  return { item = line.item, state = 'w', ticket = digits(ticket), number = '0',
     quantity = units, up_to = arrival.accepts_fewer == '1' and line.quantity or '0',
     sold = units_bought(last), arrived = digits(now), admitted = '0',
     reference = arrival.reference, bought = last and last.reference or '', request = arrival.request }
@@ -340,13 +340,13 @@ local function admit_or_waitlist(arrival, existing, granted, to_waitlist)
   redis.call('SREM', UNREPORTED, person)
   last_arrival = math.max(last_arrival, now)
   for i, grant in ipairs(granted) do
-    admissions[i] = new_admission(arrival, existing, grant.line, grant.units)
+    admissions[i] = new_admission(arrival, existing, grant.line, grant.units, add('tickets', 1))
   end
   if #granted > 0 then
     admit(person, admissions)
   end
   for _, line in ipairs(to_waitlist) do
-    local it, holdback = new_admission(arrival, existing, line, line.quantity), holdback_at(line, now)
+    local it, holdback = new_admission(arrival, existing, line, line.quantity, add('tickets', 1)), holdback_at(line, now)
     if #admissions > 0 then
       -- A position on a waitlist is admitted on its own, so it needs a UUID of its own.
       it.reference = string.sub(it.reference, 1, 24) .. string.sub(redis.sha1hex(of(it.item, it.reference)), 1, 12)
@@ -502,13 +502,59 @@ local function awaits_gateways(arrival)
   return is_between(opens_of_pool)
 end
 
+-- Each ticket has a time of its own, which is later than that of the one before.
+local function time_of(arrival)
+  return math.max(math.min(tonumber(arrival.at) or clock, clock), last_arrival + 1)
+end
+
 local function reply_to(arrival)
   if not draw() then
     return { 'BEHIND' }
   end
-  -- Each ticket has a time of its own, which is later than that of the one before.
-  now = math.max(math.min(tonumber(arrival.at) or clock, clock), last_arrival + 1)
+  now = time_of(arrival)
   return awaits_gateways(arrival) and { 'BEHIND' } or decide(arrival)
+end
+
+-- Returns the line whose waitlist this newcomer has just joined, if the next newcomer with the same terms can only
+-- join it, too. Joining changes nothing but the waitlist's length, and here no rule depends on the time any more.
+local function line_of_range(arrival)
+  local requested = filter(arrival.lines, is_requested)
+  return #requested == 1 and rate == '0' and not next_lot and not select(2, holdback_at(requested[1], now)) and requested[1]
+end
+
+-- Gives the next positions on the waitlist of `line` to the newcomers from arrivals[first] on who have the same terms
+-- as the one before. They share three commands, and one entry with a line for each.
+-- Returns the reply for all of them, and their number.
+local function join_in_range(arrivals, first, line)
+  local item, leader, ends = line.item, arrivals[first - 1], tonumber(closes) or math.huge
+  local ticket, length = number('tickets'), waitlist_length(item)
+  local admission = new_admission(leader, {}, line, line.quantity, ticket)
+  local people, admissions, scores, changes = {}, {}, {}, {}
+  for i = first, #arrivals do
+    local arrival, at = arrivals[i], time_of(arrivals[i])
+    local person, n = arrival.person, #people + 1
+    if arrival.lines ~= leader.lines or not newcomers[person] or at >= ends
+        or string.find(arrival.request, '\n', 1, true) then
+      break
+    end
+    newcomers[person], last_arrival, clock = nil, at, clock + 1
+    admission.ticket, admission.arrived = digits(ticket + n), digits(at)
+    admission.reference, admission.request = arrival.reference, arrival.request
+    local name, packed = of(item, person), pack(admission)
+    people[n], changes[n] = person, person .. '|JOINED|' .. digits(length + n) .. '|0|' .. packed
+    admissions[2 * n - 1], admissions[2 * n] = name, packed
+    scores[2 * n - 1], scores[2 * n] = item * TICKETS_MAX + ticket + n, name
+  end
+  if #people == 0 then
+    return nil, 0
+  end
+  add('tickets', #people)
+  redis.call('SREM', UNREPORTED, unpack(people))
+  redis.call('HSET', PEOPLE, unpack(admissions))
+  waitlist_lengths[item] = length + redis.call('ZADD', WAITLIST, unpack(scores))
+  counts.requests, counts.waiting = counts.requests + #people, counts.waiting + #people
+  local entry = append_entry(writer, { 'kind', 'RANGE', 'epoch', field('epoch'), 'changes', table.concat(changes, '\n') })
+  return { 'RANGE', entry }, #people
 end
 
 local is_ready = (state == 'OPEN' or state == 'PAUSED') and not is_outdated(run)
@@ -520,17 +566,19 @@ local arrivals, replies = read_arrivals(), {}
 if is_ready then
   newcomers = newcomers_among(arrivals)
 end
-for _, arrival in ipairs(arrivals) do
-  local reply
-  if is_ready then
-    reply = reply_to(arrival)
-  else
-    -- Not counted: the counters of a closed pool are no longer moved to PostgreSQL.
-    reply = { state == 'CLOSED' and 'CLOSED' or 'NOT_READY' }
+local decided = 0
+while decided < #arrivals do
+  local arrival = arrivals[decided + 1]
+  local was_newcomer = newcomers[arrival.person]
+  -- The reply of a pool that is not ready is not counted: a closed pool's counters are no longer moved to PostgreSQL.
+  local reply = is_ready and reply_to(arrival) or { state == 'CLOSED' and 'CLOSED' or 'NOT_READY' }
+  -- Deciding takes longer than a microsecond, so the clock stays behind the real time.
+  replies[#replies + 1], decided, clock = reply, decided + 1, clock + 1
+  local line = was_newcomer and reply[1] == 'JOINED' and line_of_range(arrival)
+  if line then
+    local range, size = join_in_range(arrivals, decided + 1, line)
+    replies[#replies + 1], decided = range, decided + size
   end
-  replies[#replies + 1] = reply
-  -- Deciding takes longer than a microsecond, so this stays behind the real time.
-  clock = clock + 1
 end
 if is_ready then
   set('lastArrival', digits(last_arrival))
