@@ -1,7 +1,8 @@
 import { render } from "preact";
 import { act } from "preact/test-utils";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { Order, Wine } from "../../main/web/common/api";
+import type { Order, OrderCheckout, Wine } from "../../main/web/common/api";
+import { pushedCheckouts } from "../../main/web/common/live";
 import type { User } from "../../main/web/common/user";
 import { remember } from "../../main/web/common/user";
 import { shop } from "../../main/web/common/shop";
@@ -23,6 +24,7 @@ vi.mock("../../main/web/common/useLoaded", () => ({
 }));
 vi.mock("../../main/web/common/live", () => ({
   pushedOrders: new Map(),
+  pushedCheckouts: new Map(),
   isConnected: () => true,
   useChanges: () => {},
 }));
@@ -63,6 +65,7 @@ beforeEach(() => {
   vi.resetAllMocks();
   sessionStorage.clear();
   shop.ageToConfirm = 19;
+  pushedCheckouts.clear();
   responses.clear();
   responses
     .set("/api/stores", stores)
@@ -96,14 +99,54 @@ test("a winner sees every delivery method with its price, and the delivery time"
   ]);
 });
 
-test("a winner pays with the store and the age confirmation of the last order", async () => {
-  const last = { fulfilment: { type: "PICKUP", storeId: "South" }, confirmedAge: 19 };
-  responses.set("/api/orders?size=20", { content: [order, last] });
+const checkout: OrderCheckout = {
+  methods: [{ method: "PROVIDER" }],
+  saved: { fulfilmentType: "PICKUP", storeId: "South", confirmedAge: 19, addresses: [] },
+};
+
+test.each([
+  ["pushed", () => pushedCheckouts.set("order", checkout)],
+  ["loaded", () => responses.set("/api/orders/order/checkout", checkout)],
+])("a winner pays with the store and the age of a %s checkout", async (_, deliver) => {
+  deliver();
   await showWin();
 
   await click(".primary");
 
-  expect(startSession).toHaveBeenCalledExactlyOnceWith(order, last);
+  expect(startSession).toHaveBeenCalledExactlyOnceWith(order, {
+    fulfilment: { type: "PICKUP", storeId: "South" },
+    confirmedAge: 19,
+  });
+});
+
+test("a winner confirms the age again if the shop has raised it", async () => {
+  shop.ageToConfirm = 20;
+  pushedCheckouts.set("order", checkout);
+  await showWin();
+
+  await click(".primary");
+
+  expect(startSession).not.toHaveBeenCalled();
+  expect(input(".age input").checked).toBe(false);
+});
+
+test.each([
+  [180_000, "187,000"],
+  [270_000, "183,000"],
+])("a quote for a subtotal of %i makes the total %s", async (subtotal, total) => {
+  const place = { country: "KR", postalCode: "63122" };
+  const address = { ...place, recipient: "Kim", phone: "010-1234-5678", line1: "1 Home-ro" };
+  responses.set("/api/fulfilment", { delivery: true, deliveryCost: 3_000, deliveryVaries: true });
+  pushedCheckouts.set("order", {
+    ...checkout,
+    saved: { fulfilmentType: "DELIVERY", addresses: [{ id: "earlier", address }] },
+    addressQuote: { ...place, subtotal, quote: { cost: 7_000 } },
+  });
+
+  await showWin();
+
+  expect(input("[name=line1]").value).toBe("1 Home-ro");
+  expect(input(".primary").textContent).toContain(total);
 });
 
 test("a winner whose saved choices are unavailable has to choose", async () => {

@@ -17,6 +17,9 @@ import { useLoaded } from "./useLoaded";
 const PRESENT = "present";
 const NEW = "new";
 
+/** The ids of removed addresses, which a checkout that was loaded earlier still lists. */
+const removed = new Set<string>();
+
 type Known = Pick<Fulfilment, "address" | "note">;
 
 /** The part of an address that decides its zone. */
@@ -25,6 +28,10 @@ type Place = { country: string; postalCode: string };
 type Props = {
   /** The order's current address and note. */
   present?: Known | undefined;
+  /** The customer's earlier addresses, if the page has them already. */
+  addresses?: Api["RecentAddress"][] | undefined;
+  /** The shop's rules, if the page has them already. */
+  rules?: Api["AddressRules"] | undefined;
   /** Staff are not offered their own earlier addresses. */
   isForStaff?: boolean;
   /** Whether the country cannot be changed. Only staff may change the country of a paid order. */
@@ -39,30 +46,35 @@ type Props = {
  * The fields for an address and for the note to the courier. They start with the customer's last
  * address.
  */
-export function AddressFields({ present, isForStaff, isCountryFixed, recipient, forPlace }: Props) {
+export function AddressFields(props: Props) {
+  const { present, isForStaff, isCountryFixed, recipient, forPlace } = props;
   // A visitor who creates an account in the checkout has no earlier addresses to wait for.
   const [hasEarlier] = useState(!isForStaff && isLoggedIn());
-  const loaded = useLoaded(hasEarlier ? "/api/addresses" : undefined);
-  const rules = useLoaded("/api/addresses/rules");
+  const loaded = useLoaded(hasEarlier && !props.addresses ? "/api/addresses" : undefined);
+  const loadedRules = useLoaded(props.rules ? undefined : "/api/addresses/rules");
+  const addresses = props.addresses ?? loaded.data;
+  const rules = props.rules ?? loadedRules.data;
   const [choice, choose] = useState<string>();
   const { problem, run } = useAction();
   const id = useId();
   // The fields wait for their defaults, because filling them in later would overwrite what was
   // typed. If a request is rejected, they start empty.
-  if (!(rules.data ?? rules.problem) || (hasEarlier && !(loaded.data ?? loaded.problem))) {
+  if (!(rules ?? loadedRules.problem) || (hasEarlier && !(addresses ?? loaded.problem))) {
     return <progress aria-label={text.loading} />;
   }
 
   // If the country is fixed, only that one is offered, because the API would reject any other.
   const homeCountry = present?.address?.country;
-  const countries = isCountryFixed && homeCountry ? [homeCountry] : (rules.data?.countries ?? []);
-  const earlier = (loaded.data ?? []).filter(({ address }) => countries.includes(address.country));
+  const countries = isCountryFixed && homeCountry ? [homeCountry] : (rules?.countries ?? []);
+  const earlier = (addresses ?? []).filter(
+    ({ id, address }) => !removed.has(id) && countries.includes(address.country),
+  );
   const chosen = choice ?? (present ? PRESENT : (earlier[0]?.id ?? NEW));
   const used = earlier.find((it) => it.id === chosen);
   const removeAddress = async () => {
     await call("DELETE", apiPath("/api/addresses/{id}", { id: chosen }));
+    removed.add(chosen);
     choose(NEW);
-    await loaded.reload();
   };
   return (
     <>
@@ -94,7 +106,7 @@ export function AddressFields({ present, isForStaff, isCountryFixed, recipient, 
       <Fields
         key={JSON.stringify([chosen, chosen === PRESENT ? present : used])}
         known={(chosen === PRESENT ? present : used) ?? {}}
-        rules={rules.data && { ...rules.data, countries }}
+        rules={rules && { ...rules, countries }}
         recipient={recipient}
         forPlace={forPlace}
         onInput={() => choose(chosen)}

@@ -30,6 +30,7 @@ export type Address = NonNullable<Fulfilment["address"]>;
 export type Shipment = Api["ShipmentView"];
 export type FulfilmentTypes = Api["Offered"];
 export type Store = Api["Store"];
+export type OrderCheckout = Api["OrderCheckout"];
 
 export type PaymentMethod = Api["OrderPaymentMethods"]["methods"][number]["method"];
 export type PaymentSession = Api["PaymentSession"];

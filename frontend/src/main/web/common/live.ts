@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { Order } from "./api";
+import type { Order, OrderCheckout } from "./api";
 import { observe } from "./clock";
 import { outage, isLoggedIn, refreshIfExpired } from "./session";
 
@@ -11,6 +11,7 @@ type Change = {
   position?: number;
   at: string;
   order?: Order;
+  checkout?: OrderCheckout;
 };
 
 /** The response to an entry that was sent on the connection. */
@@ -60,6 +61,9 @@ let lastId = 0;
  * without a state.
  */
 export const pushedOrders = new Map<string, Order | undefined>();
+
+/** The checkouts that were pushed on this connection, by the ids of their orders. */
+export const pushedCheckouts = new Map<string, OrderCheckout>();
 
 export const isConnected = () => socket?.readyState === WebSocket.OPEN;
 
@@ -140,11 +144,13 @@ function receive(frame: Frame) {
       return observe(frame.now, watchSent, Date.now());
     case "resync":
       pushedOrders.clear();
+      pushedCheckouts.clear();
       // All open pages get this frame at the same moment, so each waits a random time before it
       // reloads its data.
       return setTimeout(notifyListeners, (Math.random() * RETRY_MAX) / 2);
     default:
       if (frame.order) pushedOrders.set(frame.id, frame.order);
+      if (frame.checkout) pushedCheckouts.set(frame.id, frame.checkout);
       return notifyListeners(frame);
   }
 }
@@ -184,6 +190,7 @@ function disconnect() {
   pendingEntries.forEach((resolve) => resolve());
   pendingEntries.clear();
   pushedOrders.clear();
+  pushedCheckouts.clear();
   watchers.forEach(({ onPush }) => onPush());
 }
 

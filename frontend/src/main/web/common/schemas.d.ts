@@ -329,6 +329,9 @@ export interface paths {
     "/api/orders/pending": {
         get: operations["orderDiagnosticsPending"];
     };
+    "/api/orders/saved-choices": {
+        get: operations["orderFindSavedChoices"];
+    };
     "/api/orders/{id}": {
         get: operations["orderFind"];
     };
@@ -347,6 +350,9 @@ export interface paths {
     };
     "/api/orders/{id}/cancellation": {
         post: operations["cancellationCancel"];
+    };
+    "/api/orders/{id}/checkout": {
+        get: operations["orderFindCheckout"];
     };
     "/api/orders/{id}/clearance": {
         post: operations["reviewClear"];
@@ -1149,6 +1155,12 @@ export interface components {
         };
         AddressQuery: {
             q: string;
+        };
+        AddressQuote: {
+            country: string;
+            postalCode: string;
+            quote: components["schemas"]["DeliveryQuote"];
+            subtotal: number;
         };
         AddressRules: {
             countries: string[];
@@ -2850,6 +2862,12 @@ export interface components {
             invoices: components["schemas"]["InvoiceView"][];
             pending: boolean;
         };
+        OrderCheckout: {
+            addressQuote?: components["schemas"]["AddressQuote"];
+            addressRules?: components["schemas"]["AddressRules"];
+            methods: components["schemas"]["OrderPaymentMethod"][];
+            saved?: components["schemas"]["SavedChoices"];
+        };
         OrderPaymentMethod: {
             method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
             within?: string;
@@ -3556,6 +3574,14 @@ export interface components {
             address: components["schemas"]["Address"];
             id: string;
             note?: string;
+        };
+        SavedChoices: {
+            addresses: components["schemas"]["RecentAddress"][];
+            confirmedAge?: number;
+            fulfilmentType?: "PICKUP" | "DELIVERY";
+            method?: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            storeId?: string;
+            unpaidOrderId?: string;
         };
         Recipients: {
             addresses: string[];
@@ -6829,6 +6855,31 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderFindCheckout: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderCheckout"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderFindSavedChoices: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SavedChoices"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -12,11 +12,19 @@ import { delivery as text } from "../messages/later";
 /** What a delivery is priced for: the wines of a checkout, or an unpaid order. */
 export type Goods = { subtotal: number; bottles: number } | Order;
 
-/** `onQuote` gets undefined while the price for the typed address is not known. */
-type Pricing = { goods: Goods; onQuote: (quote: Api["DeliveryQuote"] | undefined) => void };
+type Pricing = {
+  goods: Goods;
+  /** Gets undefined while the price for the typed address is not known. */
+  onQuote: (quote: Api["DeliveryQuote"] | undefined) => void;
+  /** A price that came with the checkout, and so needs no request. */
+  known: Api["AddressQuote"] | undefined;
+};
 
-type Props = Pick<ComponentProps<typeof AddressFields>, "present" | "recipient"> & {
-  pricing: Pricing | undefined;
+type Props = ComponentProps<typeof AddressFields> & { pricing: Pricing | undefined };
+
+type QuoteProps = Pick<Pricing, "onQuote"> & {
+  query: Api["DeliveryQuery"];
+  known: Api["DeliveryQuote"] | undefined;
 };
 
 /** The milliseconds without a change after which the price is requested. */
@@ -28,10 +36,19 @@ export const PricedAddress = ({ pricing, ...start }: Props) => (
     {...start}
     forPlace={(place) => {
       if (!pricing) return null;
-      const { goods, onQuote } = pricing;
+      const { goods, onQuote, known } = pricing;
       const query = { ...place, ...("id" in goods ? { orderId: goods.id } : goods) };
+      const isKnown =
+        known?.country === place.country &&
+        known.postalCode === place.postalCode &&
+        known.subtotal === goods.subtotal;
       return (
-        <Quote key={JSON.stringify([query, goods.subtotal])} query={query} onQuote={onQuote} />
+        <Quote
+          key={JSON.stringify([query, goods.subtotal])}
+          query={query}
+          known={isKnown ? known.quote : undefined}
+          onQuote={onQuote}
+        />
       );
     }}
   />
@@ -41,8 +58,8 @@ export const PricedAddress = ({ pricing, ...start }: Props) => (
  * Requests one price. A change of the place or the goods replaces this component, so a late response
  * to an earlier question is never shown.
  */
-function Quote({ query, onQuote }: Pick<Pricing, "onQuote"> & { query: Api["DeliveryQuery"] }) {
-  const [quote, setQuote] = useState<Api["DeliveryQuote"]>();
+function Quote({ query, known, onQuote }: QuoteProps) {
+  const [quote, setQuote] = useState(known);
   const { problem, run } = useAction();
   const element = useRef<HTMLDivElement>(null);
   const isRejected = problem?.code === "COUNTRY_NOT_SERVED";
@@ -50,6 +67,7 @@ function Quote({ query, onQuote }: Pick<Pricing, "onQuote"> & { query: Api["Deli
   const requestPrice = () => void run(async () => setQuote(await retryWhileUnavailable(send)));
 
   useEffect(() => {
+    if (known) return;
     const timer = setTimeout(requestPrice, DEBOUNCE_MILLIS);
     return () => clearTimeout(timer);
   }, []);

@@ -12,8 +12,9 @@ export function useAgeConfirmation(isNeeded: boolean, confirmedAge?: number) {
   const [isAdult = false, setAdult] = useDraft("isAdult");
   const box = useRef<HTMLInputElement>(null);
   const age = isNeeded && shop.ageToConfirm;
+  const isConfirmed = !!age && (confirmedAge ?? 0) >= age;
   return {
-    field: age && !confirmedAge && (
+    field: age && !isConfirmed && (
       <label class="check age">
         <input
           type="checkbox"
@@ -27,6 +28,6 @@ export function useAgeConfirmation(isNeeded: boolean, confirmedAge?: number) {
     ),
     /** Returns the fields for the request, or points to the empty box and returns false. */
     confirm: () =>
-      age ? (!!confirmedAge || box.current!.reportValidity()) && { confirmedAge: age } : {},
+      age ? (isConfirmed || box.current!.reportValidity()) && { confirmedAge: age } : {},
   };
 }

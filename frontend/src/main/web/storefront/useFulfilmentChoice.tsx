@@ -1,7 +1,7 @@
 import type { ComponentChildren, Ref } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../messages";
-import type { Address, Api, Fulfilment, Store } from "../common/api";
+import type { Address, Api, Fulfilment, OrderCheckout, Store } from "../common/api";
 import { money } from "../common/format";
 import { localized } from "../common/language";
 import { useLoaded } from "../common/useLoaded";
@@ -9,14 +9,15 @@ import { PricedAddress, type Goods } from "./PricedAddress";
 import { costOfDelivery } from "./useDeliveryCost";
 import { delivery } from "../messages/later";
 import { useFormDraft } from "./checkoutDraft";
-import type { SavedChoices } from "./useSavedChoices";
 import { user } from "../common/user";
 
 const DELIVERY = "DELIVERY";
 
 /** What the checkout knows before it shows the fields. */
-type Start = {
-  saved: SavedChoices;
+type Start = Pick<OrderCheckout, "addressRules" | "addressQuote"> & {
+  saved?: OrderCheckout["saved"] | undefined;
+  /** Whether the customer may have saved choices that could not be loaded. */
+  isSavedUnknown: boolean;
   /** The basket brings its own list, because only users can load `/api/stores`. */
   stores?: Store[] | undefined;
   recipient?: string | undefined;
@@ -44,15 +45,16 @@ export function useFulfilmentChoice(
   const text = messages.fulfilment;
   const places = [...(stores ?? []).map(({ id }) => id), ...(offered.delivery ? [DELIVERY] : [])];
   // Without the saved choices, a default could be the opposite of what the customer expects.
-  const fallback = stores && !(start?.saved.isUnknown && places.length > 1) ? places[0] : undefined;
+  const fallback = stores && !(start?.isSavedUnknown && places.length > 1) ? places[0] : undefined;
   const entered = (isOrder && goods.fulfilment) || draft;
-  const place = [choice, placeOf(entered), placeOf(start?.saved.fulfilment), fallback].find(
-    (it) => it && places.includes(it),
-  );
+  const saved = start?.saved;
+  const last = saved?.storeId ?? saved?.fulfilmentType;
+  const place = [choice, placeOf(entered), last, fallback].find((it) => it && places.includes(it));
   // An order keeps the prices under which it was placed.
   const prices = ("conditions" in goods && goods.conditions) || offered;
   const freeFrom = quote ? quote.freeFrom : prices.deliveryFreeFrom;
-  const pricing = place === DELIVERY && offered.deliveryVaries ? { goods, onQuote } : undefined;
+  const isPriced = place === DELIVERY && offered.deliveryVaries;
+  const pricing = isPriced ? { goods, onQuote, known: start?.addressQuote } : undefined;
   const cost = quote?.cost ?? costOfDelivery(prices, goods.subtotal);
   const deliveryCost = place === DELIVERY ? cost : 0;
   const option = (value: string) => ({
@@ -91,6 +93,8 @@ export function useFulfilmentChoice(
             <PricedAddress
               pricing={pricing}
               present={entered?.address && entered}
+              addresses={saved?.addresses}
+              rules={start?.addressRules}
               recipient={start?.recipient ?? user.get()?.name}
             />
           )}

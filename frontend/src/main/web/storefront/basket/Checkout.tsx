@@ -57,17 +57,18 @@ export function Checkout({ basket, onRejected, children }: Props) {
   } = useFulfilmentChoice(form, { subtotal, bottles }, true, {
     stores: start.stores,
     saved: start.saved,
+    isSavedUnknown: start.isSavedUnknown,
     recipient: buyer.name,
   });
   const billing = useBillingChoice();
   const method = useMethodChoice(start.methods, {
     isDelivery,
     movesDeadline: true,
-    proposed: start.saved.method,
+    proposed: start.saved?.method,
   });
   const coupons = usePromoChoice(subtotal);
   const { coupon } = coupons;
-  const age = useAgeConfirmation(true, start.saved.confirmedAge);
+  const age = useAgeConfirmation(true, start.saved?.confirmedAge);
   const discount = coupon ? discountOf(coupon, subtotal) : 0;
   const total = subtotal - discount + deliveryCost;
   // An order that costs nothing is paid at once, and only an unpaid one can be added to a box.
@@ -112,6 +113,8 @@ export function Checkout({ basket, onRejected, children }: Props) {
     });
   };
 
+  // The customer may have lost sight of this order, and be about to place it again.
+  const unpaid = start.saved?.unpaidOrderId;
   const isSoldOut = lines.length === 0;
   const isOffline = !!method.chosen && method.chosen !== "PROVIDER";
   return (
@@ -146,11 +149,9 @@ export function Checkout({ basket, onRejected, children }: Props) {
           </div>
           <Sum subtotal={subtotal} discount={discount} deliveryCost={deliveryCost} total={total} />
           <div class="stack" hidden={buyer.isLoggingIn}>
-            {start.saved.unpaid && !isBusy && (
+            {unpaid && !isBusy && (
               <p class="notice">
-                <a href={`/orders/${start.saved.unpaid.id}`}>
-                  {text.unpaid({ order: numberOf(start.saved.unpaid) })}
-                </a>
+                <a href={`/orders/${unpaid}`}>{text.unpaid({ order: numberOf({ id: unpaid }) })}</a>
               </p>
             )}
             {age.field}

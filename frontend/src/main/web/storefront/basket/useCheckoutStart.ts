@@ -1,7 +1,6 @@
 import { useState } from "preact/hooks";
 import { isLoggedIn } from "../../common/session";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
-import { useSavedChoices } from "../useSavedChoices";
 
 const isSettled = ({ data, problem }: Loaded<unknown>) => !!(data ?? problem);
 
@@ -13,18 +12,20 @@ export function useCheckoutStart() {
   // An account that the checkout creates has nothing to load.
   const [isUser] = useState(isLoggedIn);
   const options = useLoaded("/api/checkout");
-  const saved = useSavedChoices(isUser);
+  const saved = useLoaded(isUser ? "/api/orders/saved-choices" : undefined);
   // The fields find these responses in the cache, so they are complete when the button appears.
   const offered = useLoaded("/api/fulfilment");
   const rules = useLoaded("/api/addresses/rules");
-  const addresses = useLoaded(isUser ? "/api/addresses" : undefined);
+  const isSavedUnknown = isUser && !saved.data;
 
   return {
+    // The checkout does not wait for retries of the saved choices.
     isLoaded:
-      !saved.isLoading &&
-      [options, offered, rules, ...(isUser ? [addresses] : [])].every(isSettled),
+      (!isUser || isSettled(saved) || saved.isUnavailable) &&
+      [options, offered, rules].every(isSettled),
     stores: options.data?.stores,
     methods: options.data?.methods ?? [],
-    saved,
+    saved: saved.data,
+    isSavedUnknown,
   };
 }

@@ -87,7 +87,7 @@ export function AwaitingPayment({
         {choices.isLoading ? (
           <progress aria-label={messages.fulfilment.label} />
         ) : canPayOffline ? (
-          <MethodChoice order={order} reload={reload} choices={choices} />
+          <MethodChoice order={order} reload={reload} choices={choices} offered={choices.methods} />
         ) : (
           <PayButton order={order} choices={choices} />
         )}

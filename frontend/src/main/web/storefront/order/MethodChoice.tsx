@@ -1,10 +1,8 @@
-import type { PaymentMethod } from "../../common/api";
-import { apiPath } from "../../common/apiPath";
+import type { Api, PaymentMethod } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
 import { user } from "../../common/user";
 import { useAction } from "../../common/useAction";
-import { useLoaded } from "../../common/useLoaded";
 import { orderTexts } from "../../messages/later";
 import { chooseOffline } from "./chooseOffline";
 import type { OrderProps } from "./OrderProps";
@@ -16,20 +14,20 @@ const text = orderTexts.methods;
 
 type Props = OrderProps & { choices: OrderChoices };
 
+/** `offered` is undefined until the methods are loaded. */
+type Offer = { offered: Api["OrderPaymentMethod"][] | undefined };
+
 /** The payment methods that an order may use, and the button that goes on with the chosen one. */
-export function MethodChoice(props: Props) {
+export function MethodChoice({ offered, ...props }: Props & Offer) {
   const { order, choices } = props;
-  const { data, problem } = useLoaded(
-    apiPath("/api/orders/{id}/payment-methods", { id: order.id }),
-  );
-  const methods =
-    data?.methods.filter(({ method }) => method !== order.offlinePayment?.method) ?? [];
+  const { problem } = choices;
+  const methods = offered?.filter(({ method }) => method !== order.offlinePayment?.method) ?? [];
   const { chosen, field } = useMethodChoice(methods, {
     isDelivery: choices.isDelivery,
     movesDeadline: !order.offlinePayment,
     proposed: choices.method,
   });
-  if (!data) return problem ? <Failure of={problem} /> : <progress aria-label={text.question} />;
+  if (!offered) return problem ? <Failure of={problem} /> : <progress aria-label={text.question} />;
   if (methods.length === 0) return <p class="notice methods">{text.none}</p>;
   return (
     <>

@@ -36,7 +36,7 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
   const offer = useLoaded(apiPath("/api/orders/{id}/payment-methods", { id: order.id }));
   const stores = useLoaded(isTransfer ? undefined : apiPath("/api/stores", { all: true })).data;
   const store = stores?.find(({ id }) => id === order.fulfilment?.storeId);
-  const { account, reference, qrCode } = offer.data ?? {};
+  const { methods, account, reference, qrCode } = offer.data ?? {};
   // The account and the code follow the order. At the first render, `reload` does nothing.
   useEffect(() => void offer.reload(), [order.updatedAt, method, missing]);
   const choices = useOrderChoices(order);
@@ -80,12 +80,12 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
       <p>{text.afterDeadline}</p>
       <Failure of={problem ?? offer.problem} />
       {/* The provider would charge the whole total, also after a part has been paid. */}
-      {received === 0 && offer.data?.methods.some((it) => it.method !== method) && (
+      {received === 0 && methods?.some((it) => it.method !== method) && (
         <details onToggle={({ currentTarget }) => setChanging(currentTarget.open)}>
           <summary>{text.change}</summary>
           {isChanging && (
             <div class="row">
-              <MethodChoice order={order} reload={reload} choices={choices} />
+              <MethodChoice order={order} reload={reload} choices={choices} offered={methods} />
             </div>
           )}
         </details>

@@ -2,12 +2,13 @@ import { useRef } from "preact/hooks";
 import type { Api, Order } from "../../common/api";
 import { saveBillingAddress } from "../../common/invoices";
 import { retryWhileUnavailable } from "../../common/postOnce";
+import { canPayOffline } from "../../common/shop";
 import { useBillingChoice } from "../basket/useBillingChoice";
 import { discardDraft } from "../checkoutDraft";
 import { useAgeConfirmation } from "../useAgeConfirmation";
 import { fulfilmentIn, useFulfilmentChoice } from "../useFulfilmentChoice";
-import { useSavedChoices } from "../useSavedChoices";
 import { paymentPlanOf } from "./paymentPlan";
+import { useCheckout } from "./useCheckout";
 
 export type OrderChoices = ReturnType<typeof useOrderChoices>;
 
@@ -18,12 +19,19 @@ export type OrderChoices = ReturnType<typeof useOrderChoices>;
 export function useOrderChoices(order: Order) {
   const isOpen = !order.fulfilment && !order.offlinePayment;
   const form = useRef<HTMLFormElement>(null);
-  const saved = useSavedChoices(isOpen);
-  const { deliveryCost, fields, isDelivery } = useFulfilmentChoice(form, order, isOpen, { saved });
+  const needsMethods = canPayOffline && !order.offlinePayment;
+  const { checkout, problem, isLoading } = useCheckout(order.id, isOpen || needsMethods);
+  const saved = checkout?.saved;
+  const { deliveryCost, fields, isDelivery } = useFulfilmentChoice(form, order, isOpen, {
+    ...checkout,
+    isSavedUnknown: !saved,
+  });
   const billing = useBillingChoice();
-  const age = useAgeConfirmation(!order.confirmedAge, saved.confirmedAge);
+  const age = useAgeConfirmation(!order.confirmedAge, saved?.confirmedAge);
   return {
-    isLoading: saved.isLoading,
+    isLoading,
+    problem,
+    methods: checkout?.methods,
     fields: isOpen && (
       <>
         {fields}
@@ -33,7 +41,7 @@ export function useOrderChoices(order: Order) {
     ageField: age.field,
     total: fields ? order.total - (order.deliveryCost ?? 0) + deliveryCost : order.total,
     isDelivery: isDelivery || !!order.fulfilment?.address,
-    method: paymentPlanOf(order.id)?.method ?? saved.method,
+    method: paymentPlanOf(order.id)?.method ?? saved?.method,
     /** Passes the choices to `send`, or points to the first invalid field. */
     async submit(
       send: (chosen: Pick<Api["Start"], "confirmedAge" | "fulfilment">) => Promise<unknown>,

@@ -551,6 +551,11 @@ create index customer_order_recipient on customer_order
     with (gin_pending_list_limit = 128)
     where status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING', 'PREPARING');
 
+-- The orders whose addresses are no longer offered for new orders.
+create table hidden_address (
+    order_id uuid primary key references customer_order (id) on delete cascade
+);
+
 -- Module sales
 
 -- Releases and allocations (ADR 55). The id is also that of the allotment in product-service. The
@@ -1080,16 +1085,6 @@ create table billing_address (
 );
 
 create index billing_address_customer on billing_address (customer_id, changed_at);
-
--- Module fulfilment
-
--- The orders whose addresses are no longer offered for new orders.
-create table hidden_address (
-    order_id    uuid primary key references customer_order (id) on delete cascade,
-    customer_id uuid not null
-);
-
-create index hidden_address_customer on hidden_address (customer_id);
 
 -- Module shop
 

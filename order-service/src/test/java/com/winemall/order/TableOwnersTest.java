@@ -39,6 +39,7 @@ class TableOwnersTest {
                             "returned_money",
                             "withdrawn_payment",
                             "destination_change",
+                            "hidden_address",
                             "duplicate_payment",
                             "withdrawal",
                             "staff_action",
@@ -77,8 +78,6 @@ class TableOwnersTest {
                             "lottery"),
                     "payments",
                     List.of("payment_difference", "payment_reconciliation", "lost_period"),
-                    "fulfilment",
-                    List.of("hidden_address"),
                     "invoices",
                     List.of(
                             "invoice",

@@ -1,12 +1,14 @@
 package com.winemall.order.live;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.fulfilment.checkout.OrderCheckout;
 import com.winemall.order.live.Frame.Kind;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.web.OrderView;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// The state of an order, a coupon or a position on a waitlist, for one customer's WebSocket
 /// connections.
@@ -14,7 +16,7 @@ import java.util.UUID;
 /// @param version the version, which increases with every change to the order, campaign or release
 public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
 
-    static CustomerUpdate of(Order order) {
+    static CustomerUpdate of(Order order, @Nullable OrderCheckout checkout) {
         return new CustomerUpdate(
                 order.customerId(),
                 order.version(),
@@ -25,7 +27,8 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                         order.reason() == null ? null : order.reason().name(),
                         order.position() == null ? null : order.position().longValue(),
                         order.updatedAt(),
-                        OrderView.of(order)));
+                        OrderView.of(order),
+                        checkout));
     }
 
     UUID subject() {

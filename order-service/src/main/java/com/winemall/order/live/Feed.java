@@ -1,5 +1,6 @@
 package com.winemall.order.live;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import java.io.IOException;
 import java.time.Duration;
@@ -8,7 +9,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +39,8 @@ final class Feed {
     private final WebSocketSession socket;
     private final JsonMapper json;
 
-    /// When the newest token of each customer expires.
-    private final Map<CustomerId, Instant> subscribers = new ConcurrentHashMap<>();
+    /// Holds the subscription with each customer's newest token.
+    private final Map<CustomerId, Subscription> subscribers = new ConcurrentHashMap<>();
 
     private final SequencedMap<Subject, CustomerUpdate> pending = new LinkedHashMap<>();
     private boolean isClosed;
@@ -51,8 +54,8 @@ final class Feed {
         Thread.ofVirtual().name("live-feed").start(this::sendAll);
     }
 
-    void subscribe(CustomerId customer, Instant until) {
-        subscribers.merge(customer, until, (one, other) -> one.isAfter(other) ? one : other);
+    void subscribe(CustomerId customer, Subscription subscription) {
+        subscribers.merge(customer, subscription, Subscription::newer);
     }
 
     void unsubscribe(CustomerId customer) {
@@ -60,8 +63,12 @@ final class Feed {
     }
 
     boolean has(CustomerId customer, Instant now) {
-        var until = subscribers.get(customer);
-        return until != null && now.isBefore(until);
+        var subscription = subscribers.get(customer);
+        return subscription != null && now.isBefore(subscription.until());
+    }
+
+    Optional<Subscription> subscriptionOf(CustomerId customer) {
+        return Optional.ofNullable(subscribers.get(customer));
     }
 
     int subscriberCount() {
@@ -121,6 +128,15 @@ final class Feed {
     private Update encoded(CustomerUpdate update) {
         var frames = update.frames().stream().map(json::writeValueAsString).toList();
         return new Update(update.customerId(), update.subject(), update.version(), frames);
+    }
+
+    /// @param until when the customer's access token expires
+    /// @param groups the customer's groups in that token
+    record Subscription(Instant until, Set<CustomerGroupId> groups) {
+
+        Subscription newer(Subscription other) {
+            return until.isAfter(other.until) ? this : other;
+        }
     }
 
     private record Subject(CustomerId customer, UUID id) {}

@@ -119,9 +119,10 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
         }
         if (request.subscribe() != null) {
             var jwt = tokens.decode(request.subscribe());
-            var customer = Caller.of(jwt).id();
-            feed.subscribe(customer, Objects.requireNonNull(jwt.getExpiresAt()));
-            subscribed.add(customer);
+            var caller = Caller.of(jwt);
+            var until = Objects.requireNonNull(jwt.getExpiresAt());
+            feed.subscribe(caller.id(), new Feed.Subscription(until, caller.groups()));
+            subscribed.add(caller.id());
         }
     }
 

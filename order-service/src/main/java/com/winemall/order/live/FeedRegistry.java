@@ -1,14 +1,18 @@
 package com.winemall.order.live;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.fulfilment.checkout.CheckoutAssembler;
 import com.winemall.order.orders.OrderChangeListener;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -30,9 +34,13 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
     private final Clock clock;
     private final OrderReader reader;
 
-    FeedRegistry(OrderRepository orders, MeterRegistry meters, Clock clock) {
+    FeedRegistry(
+            OrderRepository orders,
+            CheckoutAssembler checkouts,
+            MeterRegistry meters,
+            Clock clock) {
         this.clock = clock;
-        this.reader = new OrderReader(orders, meters, clock, this);
+        this.reader = new OrderReader(orders, checkouts, meters, clock, this);
         Gauge.builder(
                         "winemall.live.subscribers",
                         () -> feeds.stream().mapToInt(Feed::subscriberCount).sum())
@@ -67,11 +75,31 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
         return feeds.stream().filter(feed -> feed.has(customer, now)).toList();
     }
 
+    /// Returns the groups in the customer's newest token, or none if the customer has left.
+    Set<CustomerGroupId> groupsOf(CustomerId customer) {
+        return feeds.stream()
+                .flatMap(feed -> feed.subscriptionOf(customer).stream())
+                .reduce(Feed.Subscription::newer)
+                .map(Feed.Subscription::groups)
+                .orElse(Set.of());
+    }
+
+    /// An order that awaits payment is sent with its checkout. The reader adds that on its own
+    /// thread, so that the committing thread does not wait for the query.
     @Override
-    public void changed(Order order) {
-        if (!feedsOf(order.customerId()).isEmpty()) {
-            send(CustomerUpdate.of(order));
+    public void changed(List<Order> orders) {
+        List<Order> payable = new ArrayList<>();
+        for (var order : orders) {
+            if (feedsOf(order.customerId()).isEmpty()) {
+                continue;
+            }
+            if (order.status() == OrderStatus.NOTPAYED && order.offlinePayment() == null) {
+                payable.add(order);
+            } else {
+                send(CustomerUpdate.of(order, null));
+            }
         }
+        reader.requestCheckouts(payable);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package com.winemall.order.live;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.winemall.order.fulfilment.checkout.OrderCheckout;
 import com.winemall.order.orders.web.OrderView;
 import java.time.Instant;
 import java.util.UUID;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param position the 1-based position in the backorder queue or waitlist
 /// @param at the time of the change
 /// @param order the whole order after a change, so that the client need not fetch it
+/// @param checkout the checkout of an order that awaits payment, for the same reason
 public record Frame(
         Kind type,
         UUID id,
@@ -20,7 +22,8 @@ public record Frame(
         @Nullable String reason,
         @Nullable Long position,
         Instant at,
-        @Nullable OrderView order) {
+        @Nullable OrderView order,
+        @Nullable OrderCheckout checkout) {
 
     public Frame(
             Kind type,
@@ -29,7 +32,7 @@ public record Frame(
             @Nullable String reason,
             @Nullable Long position,
             Instant at) {
-        this(type, id, status, reason, position, at, null);
+        this(type, id, status, reason, position, at, null, null);
     }
 
     static Frame ofStatus(Kind type, UUID id, String status, Instant at) {

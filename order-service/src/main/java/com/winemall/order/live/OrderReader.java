@@ -1,9 +1,10 @@
 package com.winemall.order.live;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Id;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.fulfilment.checkout.CheckoutAssembler;
 import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.Worker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,11 +18,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads orders for all feeds of this instance, on one thread and one connection. Many clients that
-/// reconnect at once are thus served by a few queries.
+/// Reads orders and their checkouts for all feeds of this instance, on one thread and one
+/// connection. Many clients that win or reconnect at once are thus served by a few queries.
 final class OrderReader extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(OrderReader.class);
@@ -33,20 +35,26 @@ final class OrderReader extends Worker {
     static final int SNAPSHOT_MAX = 50;
 
     private final OrderRepository orders;
+    private final CheckoutAssembler checkouts;
     private final Counter reads;
     private final Clock clock;
     private final FeedRegistry feeds;
 
-    /// Orders that have changed, and customers whose current orders were requested.
-    private final BlockingQueue<Id<?>> requests = new LinkedBlockingDeque<>();
+    private final BlockingQueue<Request> requests = new LinkedBlockingDeque<>();
 
-    /// Each id is in the queue at most once, however often a customer's clients connect.
-    private final Set<Id<?>> queued = ConcurrentHashMap.newKeySet();
+    /// Each request is in the queue at most once, however often a customer's clients connect.
+    private final Set<Request> queued = ConcurrentHashMap.newKeySet();
 
-    OrderReader(OrderRepository orders, MeterRegistry meters, Clock clock, FeedRegistry feeds) {
+    OrderReader(
+            OrderRepository orders,
+            CheckoutAssembler checkouts,
+            MeterRegistry meters,
+            Clock clock,
+            FeedRegistry feeds) {
         super("live-reader");
 
         this.orders = orders;
+        this.checkouts = checkouts;
         this.reads =
                 Counter.builder("winemall.live.reads")
                         .description("queries for the orders of connected customers")
@@ -56,19 +64,22 @@ final class OrderReader extends Worker {
     }
 
     void request(OrderId order) {
-        enqueue(order);
+        enqueue(List.of(new Changed(order)));
     }
 
     /// Requests the current orders of these customers.
     void requestAll(Collection<CustomerId> customers) {
-        // They are added at once, so that the reader does not begin with the first one alone.
-        requests.addAll(customers.stream().filter(queued::add).toList());
+        enqueue(customers.stream().map(Subscribed::new).toList());
     }
 
-    private void enqueue(Id<?> id) {
-        if (queued.add(id)) {
-            requests.add(id);
-        }
+    /// Requests that these orders are sent with their checkouts.
+    void requestCheckouts(List<Order> payable) {
+        enqueue(payable.stream().map(Payable::new).toList());
+    }
+
+    /// They are added at once, so that the reader does not begin with the first one alone.
+    private void enqueue(Collection<? extends Request> added) {
+        requests.addAll(added.stream().filter(queued::add).toList());
     }
 
     @Override
@@ -76,7 +87,7 @@ final class OrderReader extends Worker {
         while (isRunning()) {
             var first = take(requests);
             if (first != null) {
-                Set<Id<?>> batch = new LinkedHashSet<>();
+                Set<Request> batch = new LinkedHashSet<>();
                 batch.add(first);
                 requests.drainTo(batch, BATCH_MAX - 1);
                 batch.forEach(queued::remove);
@@ -85,19 +96,27 @@ final class OrderReader extends Worker {
         }
     }
 
-    private void read(Set<Id<?>> batch) {
+    private void read(Set<Request> batch) {
         try {
-            readCurrent(only(CustomerId.class, batch));
-            readChanged(only(OrderId.class, batch));
+            sendWithCheckouts(only(Payable.class, batch).map(Payable::order).toList());
+            readCurrent(only(Subscribed.class, batch).map(Subscribed::customer).toList());
+            readChanged(only(Changed.class, batch).map(Changed::id).toList());
         } catch (RuntimeException e) {
             log.atWarn().setCause(e).log("reading orders for live subscribers failed; retrying");
-            batch.forEach(this::enqueue);
+            enqueue(batch);
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
     }
 
-    private static <I extends Id<I>> List<I> only(Class<I> type, Set<Id<?>> ids) {
-        return ids.stream().filter(type::isInstance).map(type::cast).toList();
+    private static <R extends Request> Stream<R> only(Class<R> type, Set<Request> batch) {
+        return batch.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    private void sendWithCheckouts(List<Order> payable) {
+        var assembled = checkouts.assemble(payable, feeds::groupsOf);
+        for (int i = 0; i < payable.size(); i++) {
+            feeds.send(CustomerUpdate.of(payable.get(i), assembled.get(i)));
+        }
     }
 
     /// Reads the snapshot for a new connection: the active orders, and those that changed recently.
@@ -113,7 +132,7 @@ final class OrderReader extends Worker {
     private void readChanged(List<OrderId> changed) {
         if (!changed.isEmpty()) {
             reads.increment();
-            orders.findAll(Set.copyOf(changed)).forEach(feeds::changed);
+            feeds.changed(orders.findAll(Set.copyOf(changed)));
         }
     }
 
@@ -130,4 +149,15 @@ final class OrderReader extends Worker {
                         order.position(),
                         order.updatedAt()));
     }
+
+    private sealed interface Request {}
+
+    /// An order whose checkout is to be read.
+    private record Payable(Order order) implements Request {}
+
+    /// A customer whose current orders are to be read.
+    private record Subscribed(CustomerId customer) implements Request {}
+
+    /// An order that another instance has changed.
+    private record Changed(OrderId id) implements Request {}
 }

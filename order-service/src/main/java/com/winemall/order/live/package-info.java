@@ -1,6 +1,6 @@
 /// Sends the changes of customers' orders, waitlist positions and coupons to the gateways, which
 /// hold the WebSocket connections (ADR 52).
-@ApplicationModule(allowedDependencies = {"orders :: *", "orders"})
+@ApplicationModule(allowedDependencies = {"orders :: *", "orders", "fulfilment :: checkout"})
 @NullMarked
 package com.winemall.order.live;
 

@@ -39,7 +39,7 @@ class OrderChangePublisher implements ChannelListener {
         }
         List<Order> orders = List.copyOf(changed);
         notifications.sendAfterCommit(CHANNEL, orders.stream().map(this::payloadOf).toList());
-        AfterCommit.run(() -> listeners.forEach(listener -> orders.forEach(listener::changed)));
+        AfterCommit.run(() -> listeners.forEach(listener -> listener.changed(orders)));
     }
 
     private String payloadOf(Order order) {

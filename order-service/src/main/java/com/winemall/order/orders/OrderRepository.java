@@ -82,9 +82,6 @@ public interface OrderRepository {
     /// Returns the orders that are paid by transfer, and are unpaid or lack money.
     Set<OrderId> awaitingTransfer();
 
-    /// Returns the addresses of a customer's orders, the newest order first.
-    List<Delivery> deliveriesOf(CustomerId customer);
-
     /// Returns the addresses of the orders of these customers, in no particular order.
     Map<CustomerId, List<Fulfilment.Address>> addressesOf(Collection<CustomerId> customers);
 
@@ -92,9 +89,6 @@ public interface OrderRepository {
     ///
     /// @param max the number of orders for each customer; the newest are chosen
     List<CurrentStatus> currentStatuses(Collection<CustomerId> customers, Instant since, int max);
-
-    /// @param note the delivery instructions for the courier
-    record Delivery(OrderId orderId, Fulfilment.Address address, @Nullable String note) {}
 
     /// @param position the 1-based position in the backorder queue
     record CurrentStatus(

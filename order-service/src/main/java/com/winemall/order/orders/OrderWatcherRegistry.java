@@ -6,6 +6,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +63,11 @@ public class OrderWatcherRegistry implements OrderChangeListener {
     }
 
     @Override
-    public void changed(Order order) {
+    public void changed(List<Order> changed) {
+        changed.forEach(this::completeWatches);
+    }
+
+    private void completeWatches(Order order) {
         watchesByOrder.computeIfPresent(
                 order.id(),
                 (_, watches) -> {
@@ -78,7 +83,7 @@ public class OrderWatcherRegistry implements OrderChangeListener {
 
     private void recheck(OrderId id) {
         if (watchesByOrder.containsKey(id)) {
-            orders.find(id).ifPresent(this::changed);
+            orders.find(id).ifPresent(this::completeWatches);
         }
     }
 

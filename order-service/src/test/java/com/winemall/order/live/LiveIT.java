@@ -9,6 +9,7 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
@@ -17,6 +18,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.orders.SagaOutcomeListener;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -39,6 +41,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// What a gateway gets for the customers who have a page open.
 @OrderServiceTest
 class LiveIT {
+
+    private static final String DELIVERED_TO_AN_ADULT =
+            """
+            ,"confirmedAge":19,"fulfilment":{"type":"DELIVERY","address":
+              {"recipient":"Kim","phone":"010-2345-6789","postalCode":"30128","line1":"1 Home-ro"}}
+            """;
 
     private final int port;
     private final JdbcClient jdbc;
@@ -152,6 +160,56 @@ class LiveIT {
                 .isBefore(TestClock.now().plusSeconds(5));
         assertThat(page.statuses("order", order))
                 .containsExactly("BACKORDERED", "NOTPAYED", "CANCELLED");
+    }
+
+    @Test
+    void a_payable_order_comes_with_the_checkout_that_a_reloaded_page_requests() {
+        var earlier = shop.order(DELIVERED_TO_AN_ADULT).expect(202);
+        var page = open();
+
+        var order = shop.paymentRequested();
+
+        var checkout = page.awaitFrame("order", order, "NOTPAYED").get("checkout");
+        assertThat(checkout).isEqualTo(shop.get(order, "/checkout").body());
+        assertThat(checkout.get("saved"))
+                .isEqualTo(shop.customer.get("/api/orders/saved-choices").expect(200).body());
+        assertThat(checkout.at("/methods/0/method").asString()).isEqualTo("PROVIDER");
+        assertThat(checkout.at("/saved/fulfilmentType").asString()).isEqualTo("DELIVERY");
+        assertThat(checkout.at("/saved/confirmedAge").asInt()).isEqualTo(19);
+        assertThat(checkout.at("/saved/unpaidOrderId").asString()).isEqualTo(order.toString());
+        assertThat(checkout.at("/saved/addresses/0/address"))
+                .isEqualTo(earlier.at("/fulfilment/address"));
+        assertThat(checkout.get("addressRules"))
+                .isEqualTo(shop.customer.get("/api/addresses/rules").body());
+        var place = "{\"postalCode\":\"30128\",\"orderId\":\"%s\"}".formatted(order);
+        assertThat(checkout.at("/addressQuote/quote"))
+                .isEqualTo(shop.customer.post("/api/addresses/quotes", place).expect(200).body());
+        shop.newCustomer().get("/api/orders/" + order + "/checkout").expect(404);
+    }
+
+    @Test
+    void winners_of_one_batch_get_their_own_saved_choices(@Autowired SagaOutcomeListener outcomes) {
+        shop.order(DELIVERED_TO_AN_ADULT).expect(202);
+        var newcomer = shop.newCustomer();
+        var page = open();
+        double before = reads();
+        page.send("subscribe", newcomer.token());
+        await().until(() -> reads() > before);
+        var regulars = shop.placed();
+        var newcomers =
+                newcomer.post("/api/orders", Shop.linesOf(Shop.LINES.toArray(OrderLine[]::new)))
+                        .expect(202)
+                        .orderId();
+
+        outcomes.handle(
+                Stream.of(regulars, newcomers)
+                        .map(it -> Shop.completed(it, 0, 0, WINDOW))
+                        .toList());
+
+        assertThat(page.awaitFrame("order", regulars, "NOTPAYED").at("/checkout/saved/addresses"))
+                .hasSize(1);
+        assertThat(page.awaitFrame("order", newcomers, "NOTPAYED").at("/checkout/saved").toString())
+                .isEqualTo("{\"unpaidOrderId\":\"%s\",\"addresses\":[]}".formatted(newcomers));
     }
 
     @Test

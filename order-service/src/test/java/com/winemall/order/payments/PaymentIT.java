@@ -231,7 +231,7 @@ class PaymentIT {
         var before = orders.find(order).orElseThrow();
         var response = shop.startPaying(order, customer);
 
-        watchers.changed(before);
+        watchers.changed(List.of(before));
         saga.commitStock(order);
 
         response.join().expect(200);

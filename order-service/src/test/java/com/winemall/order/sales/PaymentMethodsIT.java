@@ -16,10 +16,12 @@ import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
+import com.winemall.order.live.GatewayFeed;
 import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -107,6 +109,25 @@ class PaymentMethodsIT {
 
             merchant.change(sale, "{\"paymentMethods\":null}").expect(200);
             assertThat(shop.get(order, "/payment-methods").at("methods")).hasSize(3);
+        }
+    }
+
+    @Test
+    void a_checkout_has_the_methods_of_the_customers_groups() {
+        offer(ONLINE, TRANSFER_FOR_CLUB).expect(200);
+        var token = TestTokens.inGroup(shop.customer.id(), new UUID(0, 1));
+        var order = shop.placed();
+
+        try (var page = GatewayFeed.at(shop.customer.port(), token)) {
+            page.awaitFrame("order", order, "PENDING");
+            shop.accept(order);
+
+            var pushed = page.awaitFrame("order", order, "NOTPAYED").get("checkout");
+            var path = "/api/orders/" + order + "/checkout";
+            assertThat(pushed.get("methods").findValuesAsString("method"))
+                    .containsExactly("PROVIDER", "TRANSFER");
+            assertThat(shop.customer.withToken(token).get(path).body()).isEqualTo(pushed);
+            assertThat(shop.customer.get(path).at("methods")).hasSize(1);
         }
     }
 

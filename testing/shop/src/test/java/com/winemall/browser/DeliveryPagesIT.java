@@ -12,6 +12,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
 import com.winemall.shop.Order;
 import com.winemall.shop.Shopper;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -176,6 +177,92 @@ class DeliveryPagesIT extends ShoppingTest {
         button("110 Sejong-daero, Jung-gu").click();
 
         assertThat(button("Pay 453,000 won")).isVisible();
+    }
+
+    @Test
+    void a_winner_can_pay_for_delivery_to_the_last_address_without_a_request() {
+        openAndConnect(releaseForARegular());
+        var requests = recordApiRequests();
+
+        button("Order one bottle").click();
+
+        assertLastChoicesArePreselected();
+        assertThat(requests).isEmpty();
+        assertPaymentStarts();
+    }
+
+    @Test
+    void a_winner_who_reloads_gets_the_same_choices() {
+        openAndConnect(releaseForARegular());
+        button("Order one bottle").click();
+        assertLastChoicesArePreselected();
+
+        page.reload();
+
+        assertLastChoicesArePreselected();
+        assertPaymentStarts();
+    }
+
+    @Test
+    void a_winner_whose_connection_closes_before_the_push_gets_the_same_choices() {
+        var release = releaseForARegular();
+        List<String> frames = new ArrayList<>();
+        page.routeWebSocket(
+                "**/live",
+                socket ->
+                        socket.connectToServer()
+                                .onMessage(frame -> {
+                                    frames.add(frame.text());
+                                    if (frame.text().contains("\"checkout\"")) {
+                                        socket.close();
+                                    } else {
+                                        socket.send(frame.text());
+                                    }
+                                }));
+        open(release);
+        // The gateway has subscribed the customer once the earlier order arrives.
+        page.waitForCondition(() -> frames.stream().anyMatch(it -> it.contains("PREPARING")));
+        var requests = recordApiRequests();
+
+        button("Order one bottle").click();
+
+        assertLastChoicesArePreselected();
+        assertThat(requests).anyMatch(url -> url.endsWith("/checkout"));
+        assertPaymentStarts();
+    }
+
+    /// Logs in a customer whose last order was delivered, in a shop with delivery zones and all
+    /// payment methods.
+    ///
+    /// @return the page of an open release
+    private String releaseForARegular() {
+        chargeByZone();
+        merchant.offerAllPaymentMethods();
+        unpaidOrder(customer, Map.of("fulfilment", HOME, "confirmedAge", 19)).pay();
+        logIn(customer.login());
+        return pageOf(openRelease(Map.of()));
+    }
+
+    private List<String> recordApiRequests() {
+        List<String> urls = new ArrayList<>();
+        page.onRequest(request -> {
+            if (request.url().contains("/api/")) {
+                urls.add(request.url());
+            }
+        });
+        return urls;
+    }
+
+    private void assertLastChoicesArePreselected() {
+        assertThat(field("Street and town")).hasValue("1 Home-ro");
+        assertThat(page.getByLabel("Online payment")).isChecked();
+        assertThat(page.getByLabel("old enough to buy alcohol")).hasCount(0);
+        assertThat(page.getByText("The final cost depends on your address")).hasCount(0);
+    }
+
+    private void assertPaymentStarts() {
+        button("Pay 253,000 won").click();
+        assertThat(leavePayment(customer).total()).isEqualTo(253_000);
     }
 
     @Test

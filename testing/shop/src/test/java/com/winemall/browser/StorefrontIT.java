@@ -471,7 +471,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_connected_page_follows_a_release_and_a_winner_requests_only_the_saved_choices() {
+    void a_connected_page_follows_a_release_and_a_winner_can_pay_without_a_request() {
         var release = openRelease(Map.of());
         logInWithForm(shop.newShopper().login());
         page.navigate("about:blank");
@@ -485,9 +485,7 @@ class StorefrontIT extends ShoppingTest {
 
         assertThat(heading("You came 2nd. One bottle is reserved for you")).isVisible();
         assertThat(button("Pay 250,000 won")).isVisible();
-        assertThat(requests)
-                .filteredOn(url -> url.contains("/api/"))
-                .containsExactly(address + "/api/orders?size=20");
+        assertThat(requests).noneMatch(url -> url.contains("/api/"));
     }
 
     @Test

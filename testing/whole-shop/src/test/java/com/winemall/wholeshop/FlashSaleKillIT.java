@@ -197,6 +197,11 @@ class FlashSaleKillIT {
         assertThat(orders).hasSize(1);
         assertThat(orders.get(0).get("id").asString()).isEqualTo(result.text("orderId"));
         assertThat(orders.get(0).get("status").asString()).isEqualTo("NOTPAYED");
+        // These winners have no WebSocket, so they load the checkout as a reloaded page does.
+        var checkout =
+                get("/api/orders/" + result.text("orderId") + "/checkout", result.customer());
+        assertThat(checkout.at("/saved/unpaidOrderId").asString())
+                .isEqualTo(result.text("orderId"));
     }
 
     private static void assertNoDrift(String pool) {

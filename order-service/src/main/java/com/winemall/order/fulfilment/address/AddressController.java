@@ -1,10 +1,10 @@
 package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.fulfilment.address.AddressHistoryService.RecentAddress;
 import com.winemall.order.fulfilment.address.AddressSearch.SearchResult;
+import com.winemall.order.orders.SavedChoices.RecentAddress;
+import com.winemall.order.orders.SavedChoicesRepository;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.settings.PostalCodeFormat;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
@@ -17,11 +17,9 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -39,20 +37,16 @@ class AddressController {
             new Problem("ADDRESS_SEARCH_TOO_VAGUE", 422, "The search query is too vague");
     private static final Problem SEARCH_UNAVAILABLE =
             new Problem("ADDRESS_SEARCH_UNAVAILABLE", 503, "The address search is unavailable");
-    private static final List<String> WITHOUT_POSTAL_CODE =
-            Stream.of(Locale.getISOCountries())
-                    .filter(it -> !PostalCodeFormat.existsIn(it))
-                    .toList();
 
-    private final AddressHistoryService addressHistoryService;
+    private final SavedChoicesRepository savedChoices;
     private final Optional<AddressSearch> search;
     private final Supplier<OrderSettings> settings;
 
     AddressController(
-            AddressHistoryService addressHistoryService,
+            SavedChoicesRepository savedChoices,
             Optional<AddressSearch> search,
             Supplier<OrderSettings> settings) {
-        this.addressHistoryService = addressHistoryService;
+        this.savedChoices = savedChoices;
         this.search = search;
         this.settings = settings;
     }
@@ -61,12 +55,12 @@ class AddressController {
             summary = "List your recent addresses",
             description =
                     """
-                    Returns the last 10 distinct delivery addresses from the caller's orders.
+                    Returns the last 10 distinct delivery addresses from the caller's last 100 orders.
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/addresses")
     List<RecentAddress> recent(Caller caller) {
-        return addressHistoryService.of(caller.id());
+        return savedChoices.of(caller.id()).addresses();
     }
 
     /// @param id the ID from the list of recent addresses
@@ -81,7 +75,7 @@ class AddressController {
     @DeleteMapping("/api/addresses/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(Caller caller, @PathVariable UUID id) {
-        if (!addressHistoryService.hide(caller.id(), new OrderId(id))) {
+        if (!savedChoices.hideAddress(caller.id(), new OrderId(id))) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "There is no address " + id);
         }
     }
@@ -98,15 +92,7 @@ class AddressController {
     @PermitAll
     @GetMapping("/api/addresses/rules")
     AddressRules rules(@Nullable Caller caller) {
-        var tariff = settings.get().fulfilment().tariff();
-        return new AddressRules(
-                tariff.countries(),
-                WITHOUT_POSTAL_CODE,
-                tariff.countries().stream()
-                        .filter(it ->
-                                PostalCodeFormat.existsIn(it) && !tariff.requiresPostalCode(it))
-                        .toList(),
-                caller == null ? null : search.map(AddressSearch::country).orElse(null));
+        return AddressRules.of(settings.get(), caller == null ? null : search.orElse(null));
     }
 
     /// Uses POST to keep the address out of proxy logs.
@@ -140,18 +126,6 @@ class AddressController {
                     throw new ProblemException(SEARCH_UNAVAILABLE, "Enter the address manually");
         };
     }
-
-    /// The shop's rules for delivery addresses.
-    ///
-    /// @param countries the ISO 3166-1 alpha-2 codes of the countries that the shop delivers to
-    /// @param withoutPostalCode the countries that have no postal codes
-    /// @param optionalPostalCode the countries among `countries` whose postal code may be omitted
-    /// @param searchIn the country in which address search is available, if any
-    record AddressRules(
-            List<String> countries,
-            List<String> withoutPostalCode,
-            List<String> optionalPostalCode,
-            @Nullable String searchIn) {}
 
     /// An address search request.
     ///

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A country's directory of addresses and their postal codes.
-interface AddressSearch {
+public interface AddressSearch {
 
     /// Two letters (ISO 3166-1).
     String country();

@@ -4,7 +4,6 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
-import com.winemall.order.orders.core.rules.FulfilmentRules;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderAccess;
@@ -62,17 +61,14 @@ class DeliveryQuoteController {
     @PostMapping("/api/addresses/quotes")
     DeliveryQuote quote(@Nullable Caller caller, @Valid @RequestBody DeliveryQuery body) {
         var today = rateAt(body);
-        var export = isExport(body) ? Boolean.TRUE : null;
+        boolean isExport = isExport(body);
         var id = body.orderId();
         if (id != null) {
             if (caller == null) {
                 throw new ProblemException(
                         CommonProblem.UNAUTHENTICATED, "Log in to get a quote for an order");
             }
-            var order = OrderAccess.asCustomer(orders, caller, id);
-            var rate = order.conditions().rateInZoneOf(today);
-            return new DeliveryQuote(
-                    FulfilmentRules.standaloneDeliveryCost(order, rate), rate.freeFrom(), export);
+            return DeliveryQuote.of(OrderAccess.asCustomer(orders, caller, id), today, isExport);
         }
         if (body.bottles() == null || body.subtotal() == null) {
             throw ProblemException.invalid(
@@ -81,7 +77,7 @@ class DeliveryQuoteController {
         return new DeliveryQuote(
                 today.costOf(new Bottles(body.bottles()), body.subtotal()),
                 today.freeFrom(),
-                export);
+                isExport ? true : null);
     }
 
     private boolean isExport(DeliveryQuery query) {
@@ -124,12 +120,4 @@ class DeliveryQuoteController {
             return Objects.requireNonNullElse(postalCode, "");
         }
     }
-
-    /// The delivery cost for a destination.
-    ///
-    /// @param cost the delivery cost, in minor units of the shop's currency
-    /// @param freeFrom the free delivery threshold, in minor units of the shop's currency; absent
-    ///   if there is none
-    /// @param export true for a VAT-exempt export; otherwise absent
-    record DeliveryQuote(long cost, @Nullable Long freeFrom, @Nullable Boolean export) {}
 }

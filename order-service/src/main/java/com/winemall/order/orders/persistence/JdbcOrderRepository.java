@@ -197,25 +197,6 @@ class JdbcOrderRepository implements OrderRepository {
     }
 
     @Override
-    public List<Delivery> deliveriesOf(CustomerId customer) {
-        return jdbc.sql(
-                        """
-                        select id, fulfilment from customer_order
-                        where customer_id = :customer and fulfilment ->> 'type' = 'DELIVERY'
-                        order by id desc
-                        """)
-                .param("customer", customer.value())
-                .query((row, _) -> {
-                    var fulfilment = Objects.requireNonNull(OrderRowMapper.fulfilment(row));
-                    return new Delivery(
-                            new OrderId(row.getObject("id", UUID.class)),
-                            Objects.requireNonNull(fulfilment.address()),
-                            fulfilment.note());
-                })
-                .list();
-    }
-
-    @Override
     public Map<CustomerId, List<Fulfilment.Address>> addressesOf(Collection<CustomerId> customers) {
         Map<CustomerId, List<Fulfilment.Address>> addresses = new HashMap<>();
         jdbc.sql(

@@ -44,6 +44,15 @@ public class PaymentMethodPolicy {
                 .paymentMethodsFor(groups, methodsOfSale(order), provider.isConfigured());
     }
 
+    public List<OrderPaymentMethod> withWindows(Set<PaymentMethod> methods) {
+        var offered = settings.get().paymentMethods();
+        return methods.stream()
+                .map(it ->
+                        new OrderPaymentMethod(
+                                it, it == PaymentMethod.PROVIDER ? null : offered.timeFor(it)))
+                .toList();
+    }
+
     /// @throws ProblemException `PAYMENT_METHOD_NOT_OFFERED`
     public void require(PaymentMethod method, Order order, Set<CustomerGroupId> groups) {
         requireAmong(of(order, groups), method);

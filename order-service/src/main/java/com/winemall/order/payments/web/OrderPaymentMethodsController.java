@@ -5,6 +5,7 @@ import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.web.OrderAccess;
+import com.winemall.order.orders.web.OrderPaymentMethod;
 import com.winemall.order.orders.web.PaymentMethodPolicy;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
@@ -16,7 +17,6 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -61,7 +61,7 @@ class OrderPaymentMethodsController {
         var methods = paymentMethodPolicy.ofShop(caller == null ? Set.of() : caller.groups());
         return new CheckoutOptions(
                 orderSettings.get().fulfilment().openStores(),
-                methods.stream().map(this::withTime).toList());
+                paymentMethodPolicy.withWindows(methods));
     }
 
     /// @param id the order ID
@@ -85,17 +85,17 @@ class OrderPaymentMethodsController {
     OrderPaymentMethods list(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomer(orders, caller, id);
         var methods = paymentMethodPolicy.of(order, caller.groups());
-        var withTimes = methods.stream().map(this::withTime).toList();
+        var withWindows = paymentMethodPolicy.withWindows(methods);
         var chosen = order.offlinePayment();
         boolean isByTransfer = chosen != null && chosen.method() == PaymentMethod.TRANSFER;
         var shop = settings.get();
         var account = shop.paymentMethods().account();
         if (account == null || !(isByTransfer || methods.contains(PaymentMethod.TRANSFER))) {
-            return OrderPaymentMethods.withoutTransfer(withTimes);
+            return OrderPaymentMethods.withoutTransfer(withWindows);
         }
         var transfer = new TransferInstructions(account, shop.currency(), order.id());
         return new OrderPaymentMethods(
-                withTimes,
+                withWindows,
                 account,
                 transfer.reference(),
                 isByTransfer ? qrCode(transfer, order.offline().moneyMissing()) : null);
@@ -105,14 +105,6 @@ class OrderPaymentMethodsController {
         return transfer.epcText(amount)
                 .map(text -> new PaymentQrCode(QrCode.of(text).dataUri(), amount))
                 .orElse(null);
-    }
-
-    private OrderPaymentMethod withTime(PaymentMethod method) {
-        return new OrderPaymentMethod(
-                method,
-                method == PaymentMethod.PROVIDER
-                        ? null
-                        : settings.get().paymentMethods().timeFor(method));
     }
 
     /// The checkout options for a new order.
@@ -144,11 +136,4 @@ class OrderPaymentMethodsController {
     /// @param image the SVG image, as a data URI
     /// @param amount the encoded amount, in minor units of the shop's currency
     record PaymentQrCode(String image, long amount) {}
-
-    /// An available payment method.
-    ///
-    /// @param method the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
-    /// @param within the method's payment window, as an ISO 8601 duration; absent if the order's
-    ///   deadline is unchanged
-    record OrderPaymentMethod(PaymentMethod method, @Nullable Duration within) {}
 }

@@ -58,6 +58,8 @@ final class Visit {
     /// The order may be pushed before the response that names it.
     private boolean isPayable;
 
+    private boolean hasCheckout;
+
     private boolean pollsPosition;
 
     /// @param provider the HTTP client for the payment provider's page
@@ -260,6 +262,7 @@ final class Visit {
 
     private boolean updatePayable(String frame) {
         isPayable |= frame.contains("\"NOTPAYED\"");
+        hasCheckout |= frame.contains("\"checkout\":{");
         return isPayable;
     }
 
@@ -272,12 +275,15 @@ final class Visit {
             if (now() > until) {
                 throw new IllegalStateException("the order could not be paid in time");
             }
-            if (tab.await(now() + ORDER_POLL_INTERVAL, this::updatePayable) == null) {
+            tab.await(now() + ORDER_POLL_INTERVAL, this::updatePayable);
+            // Either no frame has come, or a new connection was sent only the order's status.
+            if (!hasCheckout) {
                 updatePayable(tab.get(path).text());
             }
         }
-        // The checkout preselects the choices of the recent orders.
-        tab.get("/api/orders?size=20");
+        if (!hasCheckout) {
+            tab.get(path + "/checkout");
+        }
         if (store == null) {
             store = field(tab.get(STORES).text(), "id");
         }
