@@ -50,8 +50,10 @@ final class Feed {
         this.json = json;
     }
 
+    /// Uses a platform thread. Virtual threads are not time-sliced, so during a spike the feed
+    /// would wait behind all runnable requests each time it wakes up.
     void start() {
-        Thread.ofVirtual().name("live-feed").start(this::sendAll);
+        Thread.ofPlatform().name("live-feed").daemon().start(this::sendAll);
     }
 
     void subscribe(CustomerId customer, Subscription subscription) {
