@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.TextMessage;
 import org.springframework.web.socket.WebSocketSession;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The stream of updates to one gateway, for the customers who are connected to it. Updates are
@@ -37,7 +38,11 @@ final class Feed {
     private static final int PENDING_MAX = 100_000;
 
     private final WebSocketSession socket;
-    private final JsonMapper json;
+
+    /// Creating these writers builds their serializers, so the first winners need not wait for it.
+    private final ObjectWriter frameWriter;
+
+    private final ObjectWriter batchWriter;
 
     /// Holds the subscription with each customer's newest token.
     private final Map<CustomerId, Subscription> subscribers = new ConcurrentHashMap<>();
@@ -47,7 +52,8 @@ final class Feed {
 
     Feed(WebSocketSession socket, JsonMapper json) {
         this.socket = socket;
-        this.json = json;
+        this.frameWriter = json.writerFor(Frame.class);
+        this.batchWriter = json.writerFor(Update[].class);
     }
 
     /// Uses a platform thread. Virtual threads are not time-sliced, so during a spike the feed
@@ -103,8 +109,8 @@ final class Feed {
     private void sendAll() {
         try (socket) {
             for (var batch = next(); batch != null; batch = next()) {
-                var updates = batch.stream().map(this::encoded).toList();
-                socket.sendMessage(new TextMessage(json.writeValueAsString(updates)));
+                var updates = batch.stream().map(this::encoded).toArray(Update[]::new);
+                socket.sendMessage(new TextMessage(batchWriter.writeValueAsString(updates)));
             }
             socket.close(CloseStatus.GOING_AWAY);
         } catch (IOException | IllegalStateException e) {
@@ -128,7 +134,7 @@ final class Feed {
     }
 
     private Update encoded(CustomerUpdate update) {
-        var frames = update.frames().stream().map(json::writeValueAsString).toList();
+        var frames = update.frames().stream().map(frameWriter::writeValueAsString).toList();
         return new Update(update.customerId(), update.subject(), update.version(), frames);
     }
 
