@@ -2,28 +2,40 @@
 
 -- Sagas ------------------------------------------------------------------------------------------
 
+-- What was ordered. It never changes, so it is kept out of the row that each step rewrites. It is
+-- written and archived together with its saga.
+create table saga_order (
+    order_id     uuid  not null,
+    order_placed jsonb not null,
+
+    constraint saga_order_pkey primary key (order_id)
+);
+
 -- One row for each order. What operators search for and what the polling job needs are columns, and the
--- rest is in data. A batch updates neighbouring sagas together, so heap-only (HOT) updates need half
--- of each page.
+-- rest is in data.
+--
+-- The WAL of an update omits the row's unchanged prefix and suffix if the new version fits on the same
+-- page. So the columns that rarely change come first, and the fillfactor leaves room for a batch to
+-- update all sagas of a page after they have doubled in size (ADR 115).
 create table saga (
     order_id           uuid        not null,
-    customer_id        uuid        not null,
+    created_at         timestamptz not null,
     definition_version integer     not null, -- a saga ends with the steps that it began with
-    state              text        not null,
-    due_at             timestamptz,          -- when the polling job acts; null if the saga only waits
-    attempts           integer     not null, -- of the pending command
-    reason             text,                 -- why the order is cancelled
-    paused             boolean     not null,
+    reservation        jsonb,                -- null until the stock is reserved
+
+    updated_at         timestamptz not null,
     order_version      bigint      not null,
     version            bigint      not null,
-    order_placed       jsonb       not null, -- what was ordered; it never changes
-    data               jsonb       not null,
-    created_at         timestamptz not null,
-    updated_at         timestamptz not null,
+    due_at             timestamptz,          -- when the polling job acts; null if the saga only waits
     ended_at           timestamptz,
+    attempts           integer     not null, -- of the pending command
+    paused             boolean     not null,
+    state              text        not null,
+    reason             text,                 -- why the order is cancelled
+    data               jsonb       not null,
 
     constraint saga_pkey primary key (order_id)
-) with (fillfactor = 50);
+) with (fillfactor = 25);
 
 -- An in-flight saga has a due_at or is paused, so these two indexes count the open sagas
 -- without reading the others.
@@ -67,13 +79,13 @@ create table saga_log (
 -- recognise late messages, and to cancel or refund the order (ADR 70). A saga is here or in saga.
 create table archived_saga (
     order_id           uuid        not null,
-    customer_id        uuid        not null,
     definition_version integer     not null,
     state              text        not null,
     reason             text,
     order_version      bigint      not null,
     version            bigint      not null,
     order_placed       jsonb       not null,
+    reservation        jsonb,
     data               jsonb       not null,
     created_at         timestamptz not null,
     updated_at         timestamptz not null,

@@ -25,16 +25,8 @@ public final class OpenTransaction implements AutoCloseable {
                 statements ->
                         statements
                                 .sql(
-                                        """
-                                        insert into saga (
-                                            order_id, customer_id, definition_version, state,
-                                            attempts, paused, order_version, version, order_placed,
-                                            data, created_at, updated_at)
-                                        values (:order, :customer, 1, 'ORDER_PENDING', 0, false, 1,
-                                                0, '{}', '{}', now(), now())
-                                        """)
+                                        "insert into saga_order (order_id, order_placed) values (:order, '{}')")
                                 .param("order", order.orderId().value())
-                                .param("customer", order.customerId().value())
                                 .update());
     }
 

@@ -48,7 +48,7 @@ class SagaFactReader {
                         jdbc.sql(
                                         """
                                         select order_id, state, updated_at,
-                                               (data -> 'reservation' ->> 'heldUntil')::timestamptz as held_until
+                                               (reservation ->> 'heldUntil')::timestamptz as held_until
                                         from saga
                                         where order_id = any(:ids::uuid[])
                                         union all

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Handles a batch of messages in one transaction: locks their sagas, runs the [Decider] on each
-/// message, and stores the results in batched statements.
+/// message, and stores the results in one round trip.
 ///
 /// Thread-safe: pessimistic row locks serialise changes to a saga, across instances too.
 @Component
@@ -69,9 +69,7 @@ public class SagaHandler {
             }
             decision.log().forEach(entry -> entries.add(new Logged(orderId, entry)));
         }
-        sagas.insert(started.values(), now);
-        sagas.update(changed.values(), now);
-        sagas.append(entries);
+        sagas.store(started.values(), changed.values(), entries, now);
         return decisions;
     }
 

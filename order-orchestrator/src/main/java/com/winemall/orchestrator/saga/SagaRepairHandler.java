@@ -101,8 +101,8 @@ public class SagaRepairHandler {
                 .orElseGet(() -> {
                     // The first command of the new saga is not sent.
                     var started = decider.start(order, now);
-                    sagas.insert(List.of(started.saga()), now);
-                    sagas.append(List.of(new Logged(order.orderId(), started.log().getFirst())));
+                    var placed = new Logged(order.orderId(), started.log().getFirst());
+                    sagas.store(List.of(started.saga()), List.of(), List.of(placed), now);
                     return started.saga();
                 });
     }
@@ -120,7 +120,7 @@ public class SagaRepairHandler {
     }
 
     private void store(Saga saga, List<LogEntry> log, Instant now) {
-        sagas.update(List.of(saga), now);
-        sagas.append(log.stream().map(entry -> new Logged(saga.orderId(), entry)).toList());
+        var entries = log.stream().map(entry -> new Logged(saga.orderId(), entry)).toList();
+        sagas.store(List.of(), List.of(saga), entries, now);
     }
 }

@@ -19,14 +19,13 @@ public interface SagaRepository {
     /// already.
     Set<OrderId> lockDue(Instant dueBy, int max);
 
-    /// @throws org.springframework.dao.ConcurrencyFailureException if another instance stored one
-    ///   of them; a retry finds it
-    void insert(Collection<Saga> sagas, Instant now);
-
-    /// The sagas must be locked.
-    void update(Collection<Saga> sagas, Instant now);
-
-    void append(List<Logged> entries);
+    /// Stores sagas and appends to their logs, in one round trip.
+    ///
+    /// @param changed sagas that are locked
+    /// @throws org.springframework.dao.ConcurrencyFailureException if another instance has stored
+    ///   one of the started sagas. The transaction must roll back, and a retry finds the saga
+    void store(
+            Collection<Saga> started, Collection<Saga> changed, List<Logged> entries, Instant now);
 
     record Logged(OrderId orderId, LogEntry entry) {}
 }

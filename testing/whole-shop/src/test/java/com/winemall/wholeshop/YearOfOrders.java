@@ -31,6 +31,7 @@ record YearOfOrders(String order, String customer, String release) {
         fillOrders();
         fillRelease();
         var ofOrder = "order_id = '%s'".formatted(order);
+        copy("orchestrator", "saga_order", ofOrder, ORDERS, Map.of());
         copy("orchestrator", "saga", ofOrder, ORDERS, Map.of());
         // It is only read by order.
         copy("orchestrator", "saga_log", ofOrder, ORDERS / 20, Map.of());

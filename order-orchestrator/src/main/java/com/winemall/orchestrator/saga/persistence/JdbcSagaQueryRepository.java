@@ -66,21 +66,24 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
 
     private static final String HAS_ID =
             """
-            (customer_id = :text::uuid
-             or order_placed @> ('{"lines":[{"productId":"' || :text::text || '"}]}')::jsonb)
+            order_id in (
+                select order_id from saga_order
+                where order_placed ->> 'customerId' = :text
+                   or order_placed @> ('{"lines":[{"productId":"' || :text::text || '"}]}')::jsonb)
             """;
 
     private static final String HAS_NUMBER =
             """
             (right(order_id::text, 8) = any(:numbers::text[])
-             or lower(order_placed ->> 'promoCode') = :text)
+             or order_id in (select order_id from saga_order
+                             where lower(order_placed ->> 'promoCode') = :text))
             """;
 
     /// A promo code must match as a whole. For wine names and notes, a substring is enough.
     private static final String HAS_TEXT =
             """
             (%s
-             or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].title.*')::text), :text)
+             or strpos(lower(jsonb_path_query_array(reservation, '$.lines[*].title.*')::text), :text)
                 > 0
              or strpos(lower(data -> 'cancellation' ->> 'note'), :text) > 0)
             """
@@ -92,12 +95,16 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4}[ -]?[0-9a-f]{4}");
 
     private static final String SELECT =
-            "select " + SagaRowMapper.COLUMNS + ", created_at, updated_at from saga ";
+            """
+            select order_placed, %s, created_at, updated_at
+            from saga join saga_order using (order_id)
+            """
+                    .formatted(SagaRowMapper.COLUMNS);
 
     private static final String SELECT_ARCHIVED =
             """
-            select definition_version, order_placed, state, data, null, false, order_version, version,
-                   created_at, updated_at
+            select order_placed, definition_version, state, reservation, data, null, false,
+                   order_version, version, created_at, updated_at
             from archived_saga
             """;
 
@@ -172,7 +179,14 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
         if (after != null) {
             where += " and order_id < :after";
         }
-        return statement(SELECT + where + " order by order_id desc offset :offset limit :size", now)
+        var page =
+                """
+                where order_id = any(array(
+                    select order_id from saga %s order by order_id desc offset :offset limit :size))
+                order by order_id desc
+                """
+                        .formatted(where);
+        return statement(SELECT + page, now)
                 .params(parameters(search))
                 .param("after", after == null ? null : after.value())
                 .param("offset", offset)

@@ -13,6 +13,7 @@ import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.SagaRepository;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,10 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 @Repository
@@ -38,12 +40,77 @@ class JdbcSagaRepository implements SagaRepository {
                 where order_id = any(:orders::uuid[])
                 order by order_id
                 for update)
-            select order_id, %1$s
+            select order_id, %1$s,
+                   (select order_placed from saga_order where order_id = locked.order_id)
             from locked
             full join (select order_id from archived_saga where order_id = any(:orders::uuid[])) as archived
                 using (order_id)
             """
                     .formatted(SagaRowMapper.COLUMNS);
+
+    /// A saga that was archived while [#lock] waited for it is not started again: its order is not
+    /// inserted, and the retry finds it.
+    private static final String INSERT_ORDERS =
+            """
+            insert into saga_order (order_id, order_placed)
+            select *
+            from unnest(:started::uuid[], :placeds::jsonb[]) as started (order_id, order_placed)
+            where not exists (select from archived_saga where order_id = started.order_id)
+            on conflict do nothing
+            """;
+
+    /// An upsert serves new and changed sagas alike, and has no join to plan.
+    ///
+    /// It keeps a `due_at` that would move by less than a second. The update is then heap-only
+    /// (HOT), and the first retry is at most that much early.
+    private static final String UPSERT_SAGAS =
+            """
+            insert into saga (
+                order_id, definition_version, reservation, order_version, version, due_at, ended_at,
+                attempts, paused, state, reason, data, created_at, updated_at)
+            select *, :now, :now
+            from unnest(
+                :orders::uuid[], :definitions::integer[], :reservations::jsonb[],
+                :orderVersions::bigint[], :versions::bigint[], :dues::timestamptz[],
+                :ends::timestamptz[], :attempts::integer[], :pauseds::boolean[], :states::text[],
+                :reasons::text[], :datas::jsonb[])
+            on conflict (order_id) do update
+            set reservation = excluded.reservation,
+                updated_at = excluded.updated_at,
+                order_version = excluded.order_version,
+                version = excluded.version,
+                due_at = case
+                    when saga.attempts = 1 and excluded.attempts = 1 and excluded.due_at
+                        between saga.due_at and saga.due_at + interval '1 second'
+                    then saga.due_at else excluded.due_at end,
+                ended_at = case
+                    when excluded.ended_at is not null
+                    then coalesce(saga.ended_at, excluded.ended_at) end,
+                attempts = excluded.attempts,
+                paused = excluded.paused,
+                state = excluded.state,
+                reason = excluded.reason,
+                data = excluded.data
+            """;
+
+    /// Removes delivery addresses from the messages, because the log is retained after an account
+    /// is deleted.
+    private static final String APPEND_LOG =
+            """
+            insert into saga_log (
+                order_id, at, kind, state, step, direction, command_id, attempt, reason, note, actor,
+                message_type, message, sent_step, sent_direction, sent_command_id)
+            select order_id, at, kind, state, step, direction, command_id, attempt, reason, note, actor,
+                   message_type, message - 'deliveryAddress' #- '{purchase,deliveryAddress}',
+                   sent_step, sent_direction, sent_command_id
+            from unnest(
+                :logOrders::uuid[], :ats::timestamptz[], :kinds::text[], :logStates::text[],
+                :steps::text[], :directions::text[], :commands::text[], :logAttempts::integer[],
+                :logReasons::text[], :notes::text[], :actors::text[], :messageTypes::text[],
+                :messages::jsonb[], :sentSteps::text[], :sentDirections::text[], :sentCommands::text[])
+                as entry (order_id, at, kind, state, step, direction, command_id, attempt, reason, note,
+                          actor, message_type, message, sent_step, sent_direction, sent_command_id)
+            """;
 
     private final JdbcClient jdbc;
     private final SagaRowMapper sagaRowMapper;
@@ -95,146 +162,76 @@ class JdbcSagaRepository implements SagaRepository {
                 .set();
     }
 
-    /// A saga that was archived while [#lock] waited for it is not started again: the insert fails,
-    /// and the retry finds it.
+    /// The driver sends the statements together, and returns the row count of the first.
     @Override
-    public void insert(Collection<Saga> sagas, Instant now) {
-        if (sagas.isEmpty()) {
+    public void store(
+            Collection<Saga> started, Collection<Saga> changed, List<Logged> entries, Instant now) {
+        List<String> statements = new ArrayList<>();
+        var parameters = new MapSqlParameterSource();
+        if (!started.isEmpty()) {
+            statements.add(INSERT_ORDERS);
+            addOrders(parameters, started);
+        }
+        var sagas = Stream.concat(started.stream(), changed.stream()).toList();
+        if (!sagas.isEmpty()) {
+            statements.add(UPSERT_SAGAS);
+            addSagas(parameters, sagas, now);
+        }
+        if (!entries.isEmpty()) {
+            statements.add(APPEND_LOG);
+            addLog(parameters, SagaLogRow.of(entries));
+        }
+        if (statements.isEmpty()) {
             return;
         }
-        int stored =
-                statement(
-                                """
-                                insert into saga (
-                                    order_id, customer_id, definition_version, state, due_at,
-                                    attempts, reason, paused, order_version, version, order_placed,
-                                    data, ended_at, created_at, updated_at)
-                                select *, :now, :now
-                                from unnest(
-                                    :orders::uuid[], :customers::uuid[], :definitions::integer[],
-                                    :states::text[], :dues::timestamptz[], :attempts::integer[],
-                                    :reasons::text[], :pauseds::boolean[], :orderVersions::bigint[],
-                                    :versions::bigint[], :placeds::jsonb[], :datas::jsonb[],
-                                    :ends::timestamptz[])
-                                    as started (order_id)
-                                where not exists (select from archived_saga where order_id = started.order_id)
-                                on conflict do nothing
-                                """,
-                                sagas,
-                                now)
-                        .param("customers", texts(sagas, saga -> saga.order().customerId()))
-                        .param("definitions", ints(sagas, Saga::definitionVersion))
-                        .param("placeds", texts(sagas, saga -> sagaRowMapper.write(saga.order())))
-                        .param("ends", texts(sagas, saga -> saga.isEnded() ? now : null))
-                        .update();
-        if (stored < sagas.size()) {
+        int stored = jdbc.sql(String.join(";", statements)).paramSource(parameters).update();
+        if (stored < started.size()) {
             throw new ConcurrencyFailureException(
-                    stored + " of " + sagas.size() + " sagas were new");
+                    stored + " of " + started.size() + " sagas were new");
         }
     }
 
-    /// Keeps timestamps that would move by less than a second. With the same `due_at` an update is
-    /// heap-only (HOT), and the first retry is at most that much early. If only the versions
-    /// change, PostgreSQL writes a few bytes of WAL instead of the row.
-    @Override
-    public void update(Collection<Saga> sagas, Instant now) {
-        if (sagas.isEmpty()) {
-            return;
-        }
-        statement(
-                        """
-                        update saga
-                        set state = changed.state,
-                            attempts = changed.attempts,
-                            reason = changed.reason,
-                            paused = changed.paused,
-                            order_version = changed.order_version,
-                            version = changed.version,
-                            data = changed.data,
-                            due_at = case
-                                when saga.attempts = 1 and changed.attempts = 1 and changed.due_at
-                                    between saga.due_at and saga.due_at + interval '1 second'
-                                then saga.due_at else changed.due_at end,
-                            updated_at = case
-                                when changed.ended and saga.state = changed.state and :now
-                                    between saga.updated_at and saga.updated_at + interval '1 second'
-                                then saga.updated_at else :now end,
-                            ended_at = case when changed.ended then coalesce(saga.ended_at, :now) end
-                        from unnest(
-                                 :orders::uuid[], :states::text[], :dues::timestamptz[],
-                                 :attempts::integer[], :reasons::text[], :pauseds::boolean[],
-                                 :orderVersions::bigint[], :versions::bigint[], :datas::jsonb[],
-                                 :ended::boolean[])
-                             as changed (order_id, state, due_at, attempts, reason, paused,
-                                         order_version, version, data, ended)
-                        where saga.order_id = changed.order_id
-                        """,
-                        sagas,
-                        now)
-                .param("ended", booleans(sagas, Saga::isEnded))
-                .update();
+    private void addOrders(MapSqlParameterSource parameters, Collection<Saga> sagas) {
+        parameters
+                .addValue("started", texts(sagas, Saga::orderId))
+                .addValue("placeds", texts(sagas, saga -> sagaRowMapper.write(saga.order())));
     }
 
-    /// Creates a statement and binds the parameters for all columns that can change.
-    private StatementSpec statement(String sql, Collection<Saga> sagas, Instant now) {
-        return jdbc.sql(sql)
-                .param("now", utc(now))
-                .param("orders", texts(sagas, Saga::orderId))
-                .param("states", texts(sagas, Saga::state))
-                .param("dues", texts(sagas, Saga::dueAt))
-                .param("attempts", ints(sagas, JdbcSagaRepository::attempts))
-                .param("reasons", texts(sagas, Saga::cancelReason))
-                .param("pauseds", booleans(sagas, Saga::paused))
-                .param("orderVersions", longs(sagas, Saga::orderVersion))
-                .param("versions", longs(sagas, Saga::version))
-                .param("datas", texts(sagas, sagaRowMapper::data));
+    private void addSagas(MapSqlParameterSource parameters, List<Saga> sagas, Instant now) {
+        parameters
+                .addValue("now", utc(now))
+                .addValue("orders", texts(sagas, Saga::orderId))
+                .addValue("definitions", ints(sagas, Saga::definitionVersion))
+                .addValue("reservations", texts(sagas, sagaRowMapper::reservation))
+                .addValue("orderVersions", longs(sagas, Saga::orderVersion))
+                .addValue("versions", longs(sagas, Saga::version))
+                .addValue("dues", texts(sagas, Saga::dueAt))
+                .addValue("ends", texts(sagas, saga -> saga.isEnded() ? now : null))
+                .addValue("attempts", ints(sagas, JdbcSagaRepository::attempts))
+                .addValue("pauseds", booleans(sagas, Saga::paused))
+                .addValue("states", texts(sagas, Saga::state))
+                .addValue("reasons", texts(sagas, Saga::cancelReason))
+                .addValue("datas", texts(sagas, sagaRowMapper::data));
     }
 
-    /// Removes delivery addresses from the messages, because the log is retained after an account
-    /// is deleted.
-    @Override
-    public void append(List<Logged> entries) {
-        if (entries.isEmpty()) {
-            return;
-        }
-        var rows = SagaLogRow.of(entries);
-        jdbc.sql(
-                        """
-                        insert into saga_log (
-                            order_id, at, kind, state, step, direction, command_id, attempt, reason,
-                            note, actor, message_type, message,
-                            sent_step, sent_direction, sent_command_id)
-                        select order_id, at, kind, state, step, direction, command_id, attempt, reason,
-                               note, actor, message_type,
-                               message - 'deliveryAddress' #- '{purchase,deliveryAddress}',
-                            sent_step, sent_direction, sent_command_id
-                        from unnest(
-                            :orders::uuid[], :ats::timestamptz[], :kinds::text[], :states::text[],
-                            :steps::text[], :directions::text[], :commands::text[],
-                            :attempts::integer[], :reasons::text[], :notes::text[], :actors::text[],
-                            :messageTypes::text[], :messages::jsonb[],
-                            :sentSteps::text[], :sentDirections::text[], :sentCommands::text[])
-                            as entry (order_id, at, kind, state, step, direction, command_id, attempt,
-                                      reason, note, actor, message_type, message,
-                                sent_step, sent_direction, sent_command_id)
-                        """)
-                .param("orders", texts(rows, SagaLogRow::orderId))
-                .param("ats", texts(rows, row -> row.entry().at()))
-                .param("kinds", texts(rows, row -> row.entry().kind()))
-                .param("states", texts(rows, row -> row.entry().state()))
-                .param("steps", texts(rows, row -> row.entry().step()))
-                .param("directions", texts(rows, row -> row.entry().direction()))
-                .param("commands", texts(rows, row -> row.entry().commandId()))
-                .param("attempts", texts(rows, row -> row.entry().attempt()))
-                .param("reasons", texts(rows, row -> row.entry().reason()))
-                .param("notes", texts(rows, row -> row.entry().note()))
-                .param("actors", texts(rows, row -> row.entry().actor()))
-                .param("messageTypes", texts(rows, row -> typeOf(row.entry())))
-                .param("messages", texts(rows, row -> messageOf(row.entry())))
-                .param("sentSteps", texts(rows, row -> row.sent(LogEntry::step)))
-                .param("sentDirections", texts(rows, row -> row.sent(LogEntry::direction)))
-                .param("sentCommands", texts(rows, row -> row.sent(LogEntry::commandId)))
-                .update();
+    private void addLog(MapSqlParameterSource parameters, List<SagaLogRow> rows) {
+        parameters
+                .addValue("logOrders", texts(rows, SagaLogRow::orderId))
+                .addValue("ats", texts(rows, row -> row.entry().at()))
+                .addValue("kinds", texts(rows, row -> row.entry().kind()))
+                .addValue("logStates", texts(rows, row -> row.entry().state()))
+                .addValue("steps", texts(rows, row -> row.entry().step()))
+                .addValue("directions", texts(rows, row -> row.entry().direction()))
+                .addValue("commands", texts(rows, row -> row.entry().commandId()))
+                .addValue("logAttempts", texts(rows, row -> row.entry().attempt()))
+                .addValue("logReasons", texts(rows, row -> row.entry().reason()))
+                .addValue("notes", texts(rows, row -> row.entry().note()))
+                .addValue("actors", texts(rows, row -> row.entry().actor()))
+                .addValue("messageTypes", texts(rows, row -> typeOf(row.entry())))
+                .addValue("messages", texts(rows, row -> messageOf(row.entry())))
+                .addValue("sentSteps", texts(rows, row -> row.sent(LogEntry::step)))
+                .addValue("sentDirections", texts(rows, row -> row.sent(LogEntry::direction)))
+                .addValue("sentCommands", texts(rows, row -> row.sent(LogEntry::commandId)));
     }
 
     private static @Nullable String typeOf(LogEntry entry) {

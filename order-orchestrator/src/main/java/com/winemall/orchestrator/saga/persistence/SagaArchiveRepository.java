@@ -13,8 +13,8 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Archives old finished sagas to keep `saga` and `saga_log` bounded. Each leaves one row in
-/// `archived_saga`, from which it is restored if a message for its order arrives (ADR 70).
+/// Archives old finished sagas to keep `saga`, `saga_order` and `saga_log` bounded. Each leaves one
+/// row in `archived_saga`, from which it is restored if a message for its order arrives (ADR 70).
 @Repository
 class SagaArchiveRepository implements RetentionPolicyProvider {
 
@@ -62,9 +62,12 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                                 order by order_id
                                 limit :max
                                 for update skip locked))
-                            returning order_id, customer_id, definition_version, state, reason,
-                                      order_version, version, order_placed, data, created_at, updated_at,
-                                      ended_at),
+                            returning order_id, definition_version, state, reason, order_version,
+                                      version, reservation, data, created_at, updated_at, ended_at),
+                        orders as (
+                            delete from saga_order
+                            where order_id = any(array(select order_id from old))
+                            returning order_id, order_placed),
                         entries as (
                             delete from saga_log
                             where order_id = any(array(select order_id from old))
@@ -78,12 +81,12 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                             group by order_id),
                         archived as (
                             insert into archived_saga (
-                                order_id, customer_id, definition_version, state, reason, order_version,
-                                version, order_placed, data, created_at, updated_at, ended_at, timeline)
-                            select order_id, customer_id, definition_version, state, reason, order_version,
-                                   version, order_placed, data, created_at, updated_at, ended_at,
+                                order_id, definition_version, state, reason, order_version, version,
+                                order_placed, reservation, data, created_at, updated_at, ended_at, timeline)
+                            select order_id, definition_version, state, reason, order_version, version,
+                                   order_placed, reservation, data, created_at, updated_at, ended_at,
                                    coalesce(timeline, '[]')
-                            from old left join timelines using (order_id))
+                            from old left join orders using (order_id) left join timelines using (order_id))
                         select count(*) from old
                         """)
                 .param("before", utc(before))
@@ -92,7 +95,7 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                 .single();
     }
 
-    /// Moves sagas back into `saga` and `saga_log`, in the caller's transaction. Sagas that another
+    /// Moves sagas back out of the archive, in the caller's transaction. Sagas that another
     /// transaction has restored meanwhile are skipped.
     void restore(Collection<OrderId> orders) {
         jdbc.sql(
@@ -100,9 +103,12 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                         with archived as (
                             delete from archived_saga
                             where order_id = any(:orders::uuid[])
-                            returning order_id, customer_id, definition_version, state, reason,
-                                      order_version, version, order_placed, data, created_at, updated_at,
+                            returning order_id, definition_version, state, reason, order_version,
+                                      version, order_placed, reservation, data, created_at, updated_at,
                                       ended_at, timeline),
+                        orders as (
+                            insert into saga_order (order_id, order_placed)
+                            select order_id, order_placed from archived),
                         entries as (
                             insert into saga_log (order_id, id, at, kind, state, step, reason, message_type, message)
                             overriding system value
@@ -111,10 +117,10 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                                 id bigint, at timestamptz, kind text, state text, step text, reason text,
                                 message_type text, message jsonb))
                         insert into saga (
-                            order_id, customer_id, definition_version, state, reason, order_version, version,
-                            order_placed, data, created_at, updated_at, ended_at, attempts, paused)
-                        select order_id, customer_id, definition_version, state, reason, order_version, version,
-                               order_placed, data, created_at, updated_at, ended_at, 0, false
+                            order_id, definition_version, state, reason, order_version, version,
+                            reservation, data, created_at, updated_at, ended_at, attempts, paused)
+                        select order_id, definition_version, state, reason, order_version, version,
+                               reservation, data, created_at, updated_at, ended_at, 0, false
                         from archived
                         """)
                 .param("orders", texts(orders, OrderId::value))

@@ -18,13 +18,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Maps the rows of `saga`.
+/// Maps the rows of `saga`, joined with `saga_order`.
 @Component
 class SagaRowMapper {
 
-    /// The columns that [#saga] reads. A prepared `select *` would fail after a column is added.
+    /// The columns of `saga` that [#saga] reads besides `order_placed`. A prepared `select *` would
+    /// fail after a column is added.
     static final String COLUMNS =
-            "definition_version, order_placed, state, data, due_at, paused, order_version, version";
+            "definition_version, state, reservation, data, due_at, paused, order_version, version";
 
     private final JsonMapper json = JsonMapper.builder().build();
 
@@ -36,13 +37,17 @@ class SagaRowMapper {
         return json.readValue(text, type);
     }
 
+    @Nullable String reservation(Saga saga) {
+        var reservation = saga.reservation();
+        return reservation == null ? null : write(reservation);
+    }
+
     String data(Saga saga) {
         return write(
                 new Data(
                         saga.startedSteps(),
                         saga.pending(),
                         saga.lastRepliedCommand(),
-                        saga.reservation(),
                         saga.discount(),
                         saga.promoCodeMinimum(),
                         saga.paymentDueAt(),
@@ -51,6 +56,7 @@ class SagaRowMapper {
 
     Saga saga(ResultSet row) throws SQLException {
         var data = read(row.getString("data"), Data.class);
+        var reservation = row.getString("reservation");
         return new Saga(
                 row.getInt("definition_version"),
                 read(row.getString("order_placed"), OrderPlaced.class),
@@ -59,7 +65,7 @@ class SagaRowMapper {
                 data.pending(),
                 instantOrNull(row, "due_at"),
                 data.lastRepliedCommand(),
-                data.reservation(),
+                reservation == null ? null : read(reservation, Reservation.class),
                 data.discount(),
                 data.promoCodeMinimum(),
                 data.paymentDueAt(),
@@ -75,7 +81,6 @@ class SagaRowMapper {
             List<String> startedSteps,
             @Nullable Pending pending,
             @Nullable CommandId lastRepliedCommand,
-            @Nullable Reservation reservation,
             long discount,
             @Nullable Long promoCodeMinimum,
             @Nullable Instant paymentDueAt,

@@ -76,7 +76,7 @@ class PollIT {
     // Statements.
 
     @Test
-    void a_poll_of_many_new_orders_is_one_transaction_of_three_statements() {
+    void a_poll_of_many_new_orders_is_one_transaction_of_two_round_trips() {
         var first = mall.anOrder();
         var orders = Stream.generate(mall::anOrder).limit(ORDER_COUNT).toList();
         var statements = new Statements("saga-events.");
@@ -99,12 +99,12 @@ class PollIT {
         assertThat(transactionsThatWrote("saga", orders)).isLessThanOrEqualTo(polls);
         assertThat(transactionsThatWrote("saga_log", orders)).isLessThanOrEqualTo(polls);
         assertThat(statements.count())
-                .as("locked, inserted, logged: for each poll and for the first record")
-                .isEqualTo(3 * (polls + 1));
+                .as("locked, stored: for each poll and for the first record")
+                .isEqualTo(2 * (polls + 1));
     }
 
     @Test
-    void a_poll_of_many_replies_is_one_transaction_of_three_statements() {
+    void a_poll_of_many_replies_is_one_transaction_of_two_round_trips() {
         var first = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         var orders = Stream.generate(mall::anOrder).limit(ORDER_COUNT).toList();
         orders.parallelStream().forEach(mall::publish);
@@ -127,8 +127,8 @@ class PollIT {
         assertThat(polls).as("polls").isBetween(1L, 8L);
         assertThat(transactionsThatWrote("saga", orders)).isLessThanOrEqualTo(polls);
         assertThat(statements.count())
-                .as("locked, updated, logged: for each poll and for the first record")
-                .isEqualTo(3 * (polls + 1));
+                .as("locked, stored: for each poll and for the first record")
+                .isEqualTo(2 * (polls + 1));
     }
 
     // Redelivery.

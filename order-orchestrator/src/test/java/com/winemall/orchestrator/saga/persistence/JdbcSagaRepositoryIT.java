@@ -1,6 +1,7 @@
 package com.winemall.orchestrator.saga.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
@@ -8,6 +9,8 @@ import com.winemall.orchestrator.saga.SagaHandler;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaMessage.ReplyReceived;
 import com.winemall.orchestrator.saga.SagaQueryRepository;
+import com.winemall.orchestrator.saga.SagaRepository;
+import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 
 @OrchestratorServiceTest
 class JdbcSagaRepositoryIT {
@@ -55,6 +60,23 @@ class JdbcSagaRepositoryIT {
                                 .query(String.class)
                                 .list())
                 .containsExactly("PLACED", "REPLY");
+    }
+
+    @Test
+    void a_saga_that_another_instance_has_started_is_not_overwritten(
+            @Autowired SagaRepository sagas, @Autowired TransactionOperations transaction) {
+        var order = mall.anOrder();
+        var late = handler.handle(List.of(new EventReceived(order))).getFirst().orElseThrow();
+        handler.handle(List.of(new ReplyReceived(mall.reserved(order))));
+        var started = List.of(late.saga());
+
+        assertThatThrownBy(() ->
+                        transaction.executeWithoutResult(
+                                _ -> sagas.store(started, List.of(), List.of(), clock.instant())))
+                .isInstanceOf(ConcurrencyFailureException.class);
+
+        assertThat(queries.find(order.orderId()).orElseThrow().saga().state())
+                .isEqualTo(SagaState.ORDER_COMPLETED);
     }
 
     @ParameterizedTest

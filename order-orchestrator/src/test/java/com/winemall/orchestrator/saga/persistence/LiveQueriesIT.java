@@ -78,10 +78,10 @@ class LiveQueriesIT {
     private void addHistory() {
         jdbc.sql(
                         """
-                        insert into saga (order_id, customer_id, definition_version, state, attempts, reason,
-                            paused, order_version, version, order_placed, data, created_at, updated_at, ended_at)
-                        select gen_random_uuid(), gen_random_uuid(), 1, 'ORDER_CANCELED', 0, 'PROMO_CODE_REJECTED',
-                               false, 1, 4, '{}', '{"lastRepliedCommand": "1/check-stock/compensate"}', at, at, at
+                        insert into saga (order_id, definition_version, state, attempts, reason,
+                            paused, order_version, version, data, created_at, updated_at, ended_at)
+                        select gen_random_uuid(), 1, 'ORDER_CANCELED', 0, 'PROMO_CODE_REJECTED',
+                               false, 1, 4, '{"lastRepliedCommand": "1/check-stock/compensate"}', at, at, at
                         from (select timestamptz '2020-01-01' + (n + (select count(*) from saga)) * interval '1 s' as at
                               from generate_series(1, :sagas) as n) as history
                         """)

@@ -37,6 +37,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
+import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -92,7 +93,7 @@ class SagaArchiveRepositoryIT {
         housekeeping.purge(archive);
         archiveAfter(89);
 
-        assertThat(rows("saga", old) + rows("saga_log", old)).isZero();
+        assertThat(rows("saga", old) + rows("saga_order", old) + rows("saga_log", old)).isZero();
         assertThat(rows("saga", recent) + rows("saga", open)).isEqualTo(2);
         assertThat(timeline(old)).hasSize(7).isEqualTo(timeline);
         assertThat(queries.find(old.orderId()).orElseThrow().saga()).isEqualTo(saga);
@@ -115,12 +116,14 @@ class SagaArchiveRepositoryIT {
 
     @Test
     void a_late_copy_of_the_first_event_does_not_start_the_saga_again(
-            @Autowired SagaRepository sagas) {
+            @Autowired SagaRepository sagas, @Autowired TransactionOperations transaction) {
         var order = paidOrder();
         var saga = queries.find(order.orderId()).orElseThrow().saga();
         archiveAfter(91);
 
-        assertThatThrownBy(() -> sagas.insert(List.of(saga), clock.instant()))
+        assertThatThrownBy(() ->
+                        transaction.executeWithoutResult(_ ->
+                                sagas.store(List.of(saga), List.of(), List.of(), clock.instant())))
                 .isInstanceOf(ConcurrencyFailureException.class);
         var decision = handle(order);
 

@@ -238,11 +238,12 @@ final class OrderHistory {
                 "kind = 'SOLD' and reference like '%s%%'".formatted(originals.order().id()),
                 ALL,
                 Map.of());
+        copy("order-orchestrator", "saga_order", ofOrder, "not " + ARCHIVED, Map.of());
         copy("order-orchestrator", "saga", ofOrder, "not " + ARCHIVED, Map.of());
         copyFrom(
                 "order-orchestrator",
                 "archived_saga",
-                "select * from saga where " + ofOrder,
+                "select * from saga join saga_order using (order_id) where " + ofOrder,
                 ARCHIVED,
                 Map.of("timeline", "'[]'"));
         addCoupons();
