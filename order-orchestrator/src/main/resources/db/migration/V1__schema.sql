@@ -52,25 +52,26 @@ create index saga_updated_at on saga using brin (updated_at)
 -- One row for each thing that happened, for the customer's timeline and the operator's page. It is
 -- written together with its saga, and has no foreign key, which would cost a lookup for each row.
 create table saga_log (
-    id              bigint      generated always as identity,
-    order_id        uuid        not null,
-    at              timestamptz not null,
-    kind            text        not null,
-    state           text        not null,
-    step            text,
-    direction       text,
-    command_id      text,
-    attempt         integer,
-    reason          text,
-    note            text,
-    actor           text,
-    message_type    text,
-    message         jsonb,      -- without addresses, because it is retained after the account is deleted
+    id             bigint      generated always as identity,
+    order_id       uuid        not null,
+    at             timestamptz not null,
+    kind           text        not null,
+    state          text        not null,
+    step           text,
+    direction      text,
+    attempt        integer,
+    reason         text,
+    note           text,
+    actor          text,
+    message_type   text,
+    -- Without its orderId. Also without addresses, because it is retained after the account is deleted.
+    message        jsonb,
 
-    -- The first attempt of a command is logged in the row of the entry that caused it (ADR 115).
-    sent_step       text,
-    sent_direction  text,
-    sent_command_id text,
+    -- The first attempt of a command, and the outcome after a reply, are logged in the row of the entry
+    -- that caused them (ADR 115).
+    sent_step      text,
+    sent_direction text,
+    sent_outcome   boolean     not null,
 
     constraint saga_log_pkey primary key (order_id, id)
 );

@@ -1,5 +1,8 @@
 package com.winemall.orchestrator.saga;
 
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.OrderId;
+
 /// Whether a command executes its step or compensates it.
 public enum Direction {
     FORWARD("/forward"),
@@ -14,5 +17,10 @@ public enum Direction {
     /// Returns how the IDs of these commands end. Sagas store the IDs, so it must never change.
     public String commandIdSuffix() {
         return commandIdSuffix;
+    }
+
+    /// Returns the ID of a step's command in this direction.
+    public CommandId commandId(OrderId order, String step) {
+        return new CommandId(order + "/" + step + commandIdSuffix);
     }
 }

@@ -3,6 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +107,19 @@ public record LogEntry(
     /// @param at the original event time, which precedes the entries added since
     static LogEntry republished(Saga saga, Message event, Instant at) {
         return of(Kind.ORDER, saga, REPUBLISHED, null, event, at);
+    }
+
+    /// The entry for the first attempt of a command that this entry has caused.
+    public LogEntry followingCommand(OrderId order, String sentStep, Direction sentDirection) {
+        var id = sentDirection.commandId(order, sentStep);
+        return new LogEntry(
+                Kind.COMMAND, state, sentStep, sentDirection, id, 1, null, null, null, null, at);
+    }
+
+    /// The entry for an outcome that this entry has caused.
+    public LogEntry followingOutcome() {
+        return new LogEntry(
+                Kind.OUTCOME, state, null, null, null, null, reason, null, null, null, at);
     }
 
     public boolean wasRepublished() {

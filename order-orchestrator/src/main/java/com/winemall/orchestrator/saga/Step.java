@@ -40,7 +40,7 @@ public record Step(
 
     /// Returns a deterministic command ID, which is stable across retries.
     CommandId commandId(OrderId order, Direction direction) {
-        return new CommandId(order + "/" + name + direction.commandIdSuffix());
+        return direction.commandId(order, name);
     }
 
     SagaState state(Direction direction) {

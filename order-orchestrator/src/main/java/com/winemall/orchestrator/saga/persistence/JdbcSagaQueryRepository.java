@@ -5,10 +5,10 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CommandId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
+import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.saga.Direction;
 import com.winemall.orchestrator.saga.LogEntry;
@@ -134,18 +134,22 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
 
     @Override
     public List<LogEntry> log(OrderId orderId) {
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
-                        select at, kind, state, step, direction, command_id, attempt, reason, note,
-                               actor, message_type, message
+                        select at, kind, state, step, direction, attempt, reason, note, actor,
+                               message_type, message, sent_step, sent_direction, sent_outcome
                         from %s
                         where order_id = :id
-                        order by id, kind = 'COMMAND'
+                        order by id
                         """
-                                .formatted(SagaArchiveRepository.LOG_ENTRIES))
+                                .formatted(SagaArchiveRepository.LOG_ROWS))
                 .param("id", orderId.value())
-                .query(this::logEntry)
-                .list();
+                .query((row, _) -> logRow(orderId, row))
+                .list()
+                .stream()
+                .flatMap(row -> row.entries().stream())
+                .toList();
     }
 
     @Override
@@ -158,7 +162,7 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
                         where order_id = any(:ids::uuid[]) and message_type = 'OrderAdjusted'
                         order by order_id, (message ->> 'version')::bigint desc
                         """
-                                .formatted(SagaArchiveRepository.LOG_ENTRIES))
+                                .formatted(SagaArchiveRepository.LOG_ROWS))
                 .param("ids", texts(orders, OrderId::value))
                 .query((row, _) ->
                         sagaRowMapper.read(row.getString("message"), OrderAdjusted.class))
@@ -317,22 +321,39 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
                 sagaRowMapper.saga(row), instant(row, "created_at"), instant(row, "updated_at"));
     }
 
-    private LogEntry logEntry(ResultSet row, int number) throws SQLException {
-        var direction = row.getString("direction");
-        var command = row.getString("command_id");
+    private SagaLogRow logRow(OrderId orderId, ResultSet row) throws SQLException {
+        return new SagaLogRow(
+                orderId,
+                logEntry(orderId, row),
+                row.getString("sent_step"),
+                direction(row, "sent_direction"),
+                row.getBoolean("sent_outcome"));
+    }
+
+    private LogEntry logEntry(OrderId orderId, ResultSet row) throws SQLException {
+        var step = row.getString("step");
+        var direction = direction(row, "direction");
         var reason = row.getString("reason");
+        var message = message(row);
+        var commandOfStep =
+                step == null || direction == null ? null : direction.commandId(orderId, step);
         return new LogEntry(
                 LogEntry.Kind.valueOf(row.getString("kind")),
                 SagaState.valueOf(row.getString("state")),
-                row.getString("step"),
-                direction == null ? null : Direction.valueOf(direction),
-                command == null ? null : new CommandId(command),
+                step,
+                direction,
+                message instanceof SagaReply reply ? reply.commandId() : commandOfStep,
                 row.getObject("attempt", Integer.class),
                 reason == null ? null : CancelReason.valueOf(reason),
                 row.getString("note"),
                 row.getString("actor"),
-                message(row),
+                message,
                 instant(row, "at"));
+    }
+
+    private static @Nullable Direction direction(ResultSet row, String column) throws SQLException {
+        var name = row.getString(column);
+        return name == null ? null : Direction.valueOf(name);
     }
 
     private @Nullable Message message(ResultSet row) throws SQLException {

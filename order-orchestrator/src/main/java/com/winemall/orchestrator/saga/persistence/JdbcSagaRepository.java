@@ -98,18 +98,19 @@ class JdbcSagaRepository implements SagaRepository {
     private static final String APPEND_LOG =
             """
             insert into saga_log (
-                order_id, at, kind, state, step, direction, command_id, attempt, reason, note, actor,
-                message_type, message, sent_step, sent_direction, sent_command_id)
-            select order_id, at, kind, state, step, direction, command_id, attempt, reason, note, actor,
-                   message_type, message - 'deliveryAddress' #- '{purchase,deliveryAddress}',
-                   sent_step, sent_direction, sent_command_id
+                order_id, at, kind, state, step, direction, attempt, reason, note, actor,
+                message_type, message, sent_step, sent_direction, sent_outcome)
+            select order_id, at, kind, state, step, direction, attempt, reason, note, actor,
+                   message_type,
+                   message - 'orderId' - 'deliveryAddress' #- '{purchase,deliveryAddress}',
+                   sent_step, sent_direction, sent_outcome
             from unnest(
                 :logOrders::uuid[], :ats::timestamptz[], :kinds::text[], :logStates::text[],
-                :steps::text[], :directions::text[], :commands::text[], :logAttempts::integer[],
-                :logReasons::text[], :notes::text[], :actors::text[], :messageTypes::text[],
-                :messages::jsonb[], :sentSteps::text[], :sentDirections::text[], :sentCommands::text[])
-                as entry (order_id, at, kind, state, step, direction, command_id, attempt, reason, note,
-                          actor, message_type, message, sent_step, sent_direction, sent_command_id)
+                :steps::text[], :directions::text[], :logAttempts::integer[], :logReasons::text[],
+                :notes::text[], :actors::text[], :messageTypes::text[], :messages::jsonb[],
+                :sentSteps::text[], :sentDirections::text[], :sentOutcomes::boolean[])
+                as entry (order_id, at, kind, state, step, direction, attempt, reason, note, actor,
+                          message_type, message, sent_step, sent_direction, sent_outcome)
             """;
 
     private final JdbcClient jdbc;
@@ -222,16 +223,15 @@ class JdbcSagaRepository implements SagaRepository {
                 .addValue("logStates", texts(rows, row -> row.entry().state()))
                 .addValue("steps", texts(rows, row -> row.entry().step()))
                 .addValue("directions", texts(rows, row -> row.entry().direction()))
-                .addValue("commands", texts(rows, row -> row.entry().commandId()))
                 .addValue("logAttempts", texts(rows, row -> row.entry().attempt()))
                 .addValue("logReasons", texts(rows, row -> row.entry().reason()))
                 .addValue("notes", texts(rows, row -> row.entry().note()))
                 .addValue("actors", texts(rows, row -> row.entry().actor()))
                 .addValue("messageTypes", texts(rows, row -> typeOf(row.entry())))
                 .addValue("messages", texts(rows, row -> messageOf(row.entry())))
-                .addValue("sentSteps", texts(rows, row -> row.sent(LogEntry::step)))
-                .addValue("sentDirections", texts(rows, row -> row.sent(LogEntry::direction)))
-                .addValue("sentCommands", texts(rows, row -> row.sent(LogEntry::commandId)));
+                .addValue("sentSteps", texts(rows, SagaLogRow::sentStep))
+                .addValue("sentDirections", texts(rows, SagaLogRow::sentDirection))
+                .addValue("sentOutcomes", booleans(rows, SagaLogRow::sentOutcome));
     }
 
     private static @Nullable String typeOf(LogEntry entry) {

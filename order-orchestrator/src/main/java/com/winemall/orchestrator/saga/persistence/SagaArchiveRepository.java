@@ -18,22 +18,21 @@ import org.springframework.stereotype.Repository;
 @Repository
 class SagaArchiveRepository implements RetentionPolicyProvider {
 
-    /// The log entries of all sagas, archived or not. It is meant to be filtered by `order_id`.
-    static final String LOG_ENTRIES =
+    /// The [log rows][SagaLogRow] of all sagas, archived or not. It is meant to be filtered by
+    /// `order_id`.
+    static final String LOG_ROWS =
             """
-            (select order_id, id, at, kind, state, step, direction, command_id, attempt, reason, note,
-                    actor, message_type, message
+            (select order_id, id, at, kind, state, step, direction, attempt, reason, note, actor,
+                    message_type, message || jsonb_build_object('orderId', order_id) as message,
+                    sent_step, sent_direction, sent_outcome
              from saga_log
              union all
-             select order_id, id, at, 'COMMAND', state, sent_step, sent_direction, sent_command_id,
-                    1, null, null, null, null, null
-             from saga_log where sent_command_id is not null
-             union all
-             select order_id, id, at, kind, entry.state, step, null, null, null, entry.reason, null,
-                    null, message_type, message
+             select order_id, id, at, kind, entry.state, step, null, null, entry.reason, null, null,
+                    message_type, message || jsonb_build_object('orderId', order_id),
+                    null, null, sent_outcome
              from archived_saga, jsonb_to_recordset(timeline) as entry (
                  id bigint, at timestamptz, kind text, state text, step text, reason text, message_type text,
-                 message jsonb)) as entries
+                 message jsonb, sent_outcome boolean)) as entries
             """;
 
     private static final Duration RETENTION = Duration.ofDays(90);
@@ -71,7 +70,8 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                         entries as (
                             delete from saga_log
                             where order_id = any(array(select order_id from old))
-                            returning order_id, id, at, kind, state, step, reason, message_type, message),
+                            returning order_id, id, at, kind, state, step, reason, message_type, message,
+                                      sent_outcome),
                         timelines as (
                             select order_id,
                                    jsonb_agg(jsonb_strip_nulls(to_jsonb(entries) - 'order_id') order by id)
@@ -110,12 +110,14 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                             insert into saga_order (order_id, order_placed)
                             select order_id, order_placed from archived),
                         entries as (
-                            insert into saga_log (order_id, id, at, kind, state, step, reason, message_type, message)
+                            insert into saga_log (
+                                order_id, id, at, kind, state, step, reason, message_type, message, sent_outcome)
                             overriding system value
-                            select order_id, id, at, kind, entry.state, step, entry.reason, message_type, message
+                            select order_id, id, at, kind, entry.state, step, entry.reason, message_type, message,
+                                   sent_outcome
                             from archived, jsonb_to_recordset(timeline) as entry (
                                 id bigint, at timestamptz, kind text, state text, step text, reason text,
-                                message_type text, message jsonb))
+                                message_type text, message jsonb, sent_outcome boolean))
                         insert into saga (
                             order_id, definition_version, state, reason, order_version, version,
                             reservation, data, created_at, updated_at, ended_at, attempts, paused)

@@ -44,22 +44,28 @@ class JdbcSagaRepositoryIT {
     }
 
     @Test
-    void commands_need_no_log_rows_of_their_own_and_are_read_back_unchanged(
+    void commands_and_outcomes_need_no_log_rows_of_their_own_and_are_read_back_unchanged(
             @Autowired JdbcClient jdbc) {
         var order = mall.anOrderWithCoupon();
 
         var decisions =
                 handler.handle(
-                        List.of(new EventReceived(order), new ReplyReceived(mall.reserved(order))));
+                        List.of(
+                                new EventReceived(order),
+                                new ReplyReceived(mall.reserved(order)),
+                                new ReplyReceived(OtherServices.redeemed(order, 1_000)),
+                                new EventReceived(mall.timedOut(order)),
+                                new ReplyReceived(OtherServices.couponReturned(order)),
+                                new ReplyReceived(OtherServices.released(order))));
 
         var entries = decisions.stream().flatMap(it -> it.orElseThrow().log().stream()).toList();
-        assertThat(queries.log(order.orderId())).hasSize(4).isEqualTo(entries);
+        assertThat(queries.log(order.orderId())).hasSize(12).isEqualTo(entries);
         assertThat(
                         jdbc.sql("select kind from saga_log where order_id = ? order by id")
                                 .param(order.orderId().value())
                                 .query(String.class)
                                 .list())
-                .containsExactly("PLACED", "REPLY");
+                .containsExactly("PLACED", "REPLY", "REPLY", "ORDER", "REPLY", "REPLY");
     }
 
     @Test
