@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,19 +33,20 @@ import org.springframework.stereotype.Repository;
 class JdbcSagaRepository implements SagaRepository {
 
     /// For an archived saga, the result has only the order ID.
+    ///
+    /// The subselect hides the array's length from the planner. Otherwise a plan for one order
+    /// looks cheaper than the generic plan, and PostgreSQL plans each execution anew. The lateral
+    /// joins look up each order by its key, in the order of the array.
     private static final String LOCK =
             """
-            with locked as materialized (
-                select order_id, %1$s
-                from saga
-                where order_id = any(:orders::uuid[])
-                order by order_id
-                for update)
-            select order_id, %1$s,
-                   (select order_placed from saga_order where order_id = locked.order_id)
-            from locked
-            full join (select order_id from archived_saga where order_id = any(:orders::uuid[])) as archived
-                using (order_id)
+            select order_id, order_placed, %1$s
+            from unnest((select :orders::uuid[])) as lookup (order_id)
+            left join lateral (
+                select %1$s from saga where order_id = lookup.order_id for update) as locked on true
+            left join lateral (
+                select order_placed from saga_order where order_id = lookup.order_id offset 0) as placed on true
+            where state is not null
+               or exists (select from archived_saga where order_id = lookup.order_id offset 0)
             """
                     .formatted(SagaRowMapper.COLUMNS);
 
@@ -130,7 +132,7 @@ class JdbcSagaRepository implements SagaRepository {
         Map<OrderId, Saga> locked = new HashMap<>();
         Set<OrderId> archived = new HashSet<>();
         jdbc.sql(LOCK)
-                .param("orders", texts(orders, OrderId::value))
+                .param("orders", texts(new TreeSet<>(orders), OrderId::value))
                 .query(row -> {
                     var id = new OrderId(row.getObject("order_id", UUID.class));
                     if (row.getString("state") == null) {
