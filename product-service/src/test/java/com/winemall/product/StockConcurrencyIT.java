@@ -8,8 +8,10 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.contracts.reply.StockReply.StockCommitRejected;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -95,6 +97,36 @@ class StockConcurrencyIT {
         assertThat(replyWhenOvertaken(reserve, reserve)).isInstanceOf(StockReserved.class);
         assertThat(replyWhenOvertaken(commit, commit)).isInstanceOf(StockCommitted.class);
         assertThat(wines.stock(wine)).isEqualTo(new Wines.Stock(wine, 96, 0, 0, 96, 0, 96, 0));
+    }
+
+    @Test
+    void a_winner_whose_hold_is_released_meanwhile_is_not_sold_its_units() {
+        var wine = wines.add(10);
+        var line = new OrderLine(wine, 2);
+        var sale = new SaleId(UUID.randomUUID());
+        var paying = anOrder();
+        var leaving = anOrder();
+        handler.handle(List.of(StockCommands.allot(sale, wine, 6, null, 1)));
+        handler.handle(
+                List.of(
+                        StockCommands.reserve(paying, sale, line),
+                        StockCommands.reserve(leaving, sale, line)));
+        var commit = StockCommands.commit(paying, line);
+
+        assertThat(replyWhenOvertaken(commit, commit)).isInstanceOf(StockCommitted.class);
+        assertThat(
+                        replyWhenOvertaken(
+                                StockCommands.commit(leaving, line),
+                                StockCommands.release(leaving, line)))
+                .isInstanceOf(StockCommitRejected.class);
+
+        assertThat(
+                        jdbc.sql("select remaining from stock_allotment where sale_id = ?")
+                                .param(sale.value())
+                                .query(Integer.class)
+                                .single())
+                .isEqualTo(4);
+        assertThat(wines.stock(wine).onHand()).isEqualTo(8);
     }
 
     @Test

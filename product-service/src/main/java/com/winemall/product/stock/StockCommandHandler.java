@@ -13,6 +13,7 @@ import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
+import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.starter.messaging.Outgoing;
 import java.time.Clock;
@@ -62,10 +63,16 @@ public class StockCommandHandler {
             return Optional.empty();
         }
         return stocks.snapshot(scope.products(), scope.orders(), now)
+                .filter(snapshot -> !snapshot.hasHoldsOfSales() || onlyCommits(commands))
                 .flatMap(snapshot -> {
                     var replies = decide(commands, snapshot.batch());
                     return changes.tryStore(snapshot) ? Optional.of(replies) : Optional.empty();
                 });
+    }
+
+    /// Committing a hold neither reads nor changes the allotment that it was drawn from.
+    private static boolean onlyCommits(List<? extends ProductCommand> commands) {
+        return commands.stream().allMatch(CommitStock.class::isInstance);
     }
 
     private List<Outgoing> handleLocked(

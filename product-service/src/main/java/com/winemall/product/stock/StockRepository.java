@@ -38,13 +38,18 @@ public interface StockRepository {
 
     /// Reads the stock of these products and the holds of these orders without locks (ADR 114).
     ///
-    /// @return empty if the commands could affect a sale or other orders, and so need [#load]
+    /// @return empty if the commands could affect other orders or a planned sale, and so need
+    ///   [#load]
     Optional<Snapshot> snapshot(Set<ProductId> products, Set<OrderId> orders, Instant now);
 
     /// A batch under optimistic concurrency control.
     interface Snapshot {
 
+        /// The batch has no allotments.
         StockBatch batch();
+
+        /// Whether any of the orders has units from a sale's allotment.
+        boolean hasHoldsOfSales();
 
         /// Locks the stock, validates the batch's decisions and stores them, in one round trip.
         ///

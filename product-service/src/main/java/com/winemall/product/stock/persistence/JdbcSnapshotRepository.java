@@ -87,9 +87,6 @@ class JdbcSnapshotRepository {
                         "select xmin::text as revision, " + HoldRow.COLUMNS + HOLDS,
                         scope,
                         versioned(HoldRow::read));
-        if (holds.stream().anyMatch(hold -> hold.value().saleId() != null)) {
-            return Optional.empty();
-        }
         var stocks = jdbc.query(READ_STOCKS, scope, versioned(StockRow::read));
         if (stocks.stream().anyMatch(stock -> stock.revision() == null)) {
             return Optional.empty();
@@ -117,6 +114,11 @@ class JdbcSnapshotRepository {
             List<Versioned<Stock>> stocks,
             List<Versioned<Hold>> holds)
             implements Snapshot {
+
+        @Override
+        public boolean hasHoldsOfSales() {
+            return holds.stream().anyMatch(hold -> hold.value().saleId() != null);
+        }
 
         @Override
         public boolean tryStore() {
