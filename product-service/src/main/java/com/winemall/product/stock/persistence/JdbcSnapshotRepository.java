@@ -13,7 +13,9 @@ import com.winemall.product.stock.StockRepository.Snapshot;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,10 @@ class JdbcSnapshotRepository {
     private static final String HOLDS =
             " from stock_hold where order_id = any(:readOrders::uuid[]) order by order_id, product_id";
 
+    /// The driver sends both statements together.
+    private static final String READ =
+            "select xmin::text as revision, " + HoldRow.COLUMNS + HOLDS + ";" + READ_STOCKS;
+
     private static final String IS_STILL_VALID =
             """
             array(select xmin::text %s) = :holdRevisions::text[]
@@ -82,12 +88,16 @@ class JdbcSnapshotRepository {
                 new MapSqlParameterSource("now", utc(now))
                         .addValue("readProducts", texts(products, ProductId::value))
                         .addValue("readOrders", texts(orders, OrderId::value));
-        var holds =
-                jdbc.query(
-                        "select xmin::text as revision, " + HoldRow.COLUMNS + HOLDS,
-                        scope,
-                        versioned(HoldRow::read));
-        var stocks = jdbc.query(READ_STOCKS, scope, versioned(StockRow::read));
+        return Objects.requireNonNull(
+                jdbc.execute(READ, scope, statements -> snapshot(statements, orders, now)));
+    }
+
+    private Optional<Snapshot> snapshot(
+            PreparedStatement statements, Set<OrderId> orders, Instant now) throws SQLException {
+        statements.execute();
+        var holds = versioned(statements, HoldRow::read);
+        statements.getMoreResults();
+        var stocks = versioned(statements, StockRow::read);
         if (stocks.stream().anyMatch(stock -> stock.revision() == null)) {
             return Optional.empty();
         }
@@ -96,9 +106,17 @@ class JdbcSnapshotRepository {
         return Optional.of(new JdbcSnapshot(jdbc, batch, orders, stocks, holds));
     }
 
-    private static <T> RowMapper<Versioned<T>> versioned(RowMapper<T> mapper) {
-        return (row, number) ->
-                new Versioned<>(mapper.mapRow(row, number), row.getString("revision"));
+    private static <T> List<Versioned<T>> versioned(
+            PreparedStatement statements, RowMapper<T> mapper) throws SQLException {
+        List<Versioned<T>> rows = new ArrayList<>();
+        try (var row = statements.getResultSet()) {
+            while (row.next()) {
+                rows.add(
+                        new Versioned<>(
+                                mapper.mapRow(row, rows.size()), row.getString("revision")));
+            }
+        }
+        return rows;
     }
 
     private static <T> List<T> values(List<Versioned<T>> rows) {
