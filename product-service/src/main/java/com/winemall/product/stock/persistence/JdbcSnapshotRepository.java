@@ -26,6 +26,9 @@ import org.springframework.stereotype.Repository;
 
 /// Optimistic concurrency control for stock commands (ADR 114). A row's `xmin` serves as its
 /// revision, because PostgreSQL changes it with every update.
+///
+/// The subselects in `unnest` hide the arrays' lengths from the planner, so that PostgreSQL reuses
+/// the generic plans (ADR 115). The lateral joins keep those plans on the primary keys.
 @Repository
 class JdbcSnapshotRepository {
 
@@ -43,31 +46,47 @@ class JdbcSnapshotRepository {
 
     private static final String READ_STOCKS =
             """
-            select %s, %s as revision
-            from stock s
-            join product p on p.id = s.product_id
-            where s.product_id = any(:readProducts::uuid[])
-            order by s.product_id
+            select found.*
+            from unnest((select :readProducts::uuid[])) as lookup (id)
+            cross join lateral (
+                select %s, %s as revision
+                from stock s
+                join product p on p.id = s.product_id
+                where s.product_id = lookup.id
+                offset 0) as found
+            order by product_id
             """
                     .formatted(StockRow.COLUMNS, STOCK_REVISION);
 
     private static final String HOLDS =
-            " from stock_hold where order_id = any(:readOrders::uuid[]) order by order_id, product_id";
+            """
+            from unnest((select :readOrders::uuid[])) as lookup (id)
+            cross join lateral (
+                select xmin::text as revision, %s
+                from stock_hold
+                where order_id = lookup.id
+                offset 0) as found
+            order by order_id, product_id
+            """
+                    .formatted(HoldRow.COLUMNS);
 
     /// The driver sends both statements together.
-    private static final String READ =
-            "select xmin::text as revision, " + HoldRow.COLUMNS + HOLDS + ";" + READ_STOCKS;
+    private static final String READ = "select found.* " + HOLDS + ";" + READ_STOCKS;
 
     private static final String IS_STILL_VALID =
             """
-            array(select xmin::text %s) = :holdRevisions::text[]
-            and array(select %s
-                      from unnest(:readProducts::uuid[], :freeMins::bigint[], :freeMaxes::bigint[])
-                           as tolerance (product_id, free_min, free_max)
-                      join stock s using (product_id)
-                      join product p on p.id = s.product_id
-                      where s.on_hand - s.held between free_min and free_max
-                      order by s.product_id) = :stockRevisions::text[]
+            array(select revision %s) = :holdRevisions::text[]
+            and array(select revision
+                      from unnest((select :readProducts::uuid[]), :freeMins::bigint[], :freeMaxes::bigint[])
+                           as tolerance (id, free_min, free_max)
+                      cross join lateral (
+                          select %s as revision
+                          from stock s
+                          join product p on p.id = s.product_id
+                          where s.product_id = tolerance.id
+                            and s.on_hand - s.held between free_min and free_max
+                          offset 0) as found
+                      order by tolerance.id) = :stockRevisions::text[]
             """
                     .formatted(HOLDS, STOCK_REVISION);
 

@@ -12,7 +12,8 @@ import java.util.List;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /// The statement that writes a batch's holds, counters and movements: all of them or none. The
-/// stock must be locked before it starts.
+/// stock must be locked before it starts. The subselect in `unnest` lets PostgreSQL reuse the
+/// generic plan (ADR 115).
 final class StockBatchStatement {
 
     private static final String SQL =
@@ -52,7 +53,7 @@ final class StockBatchStatement {
                     for_sale = changed.for_sale,
                     backorder_seq = changed.backorder_seq,
                     version = changed.version
-                from unnest(:stocks::uuid[], :onHandChanges::integer[], :heldChanges::integer[],
+                from unnest((select :stocks::uuid[]), :onHandChanges::integer[], :heldChanges::integer[],
                             :waitings::integer[], :openUnits::integer[],
                             :forSales::boolean[],
                             :lastSequences::bigint[], :versions::bigint[])
