@@ -36,7 +36,8 @@ import org.springframework.stereotype.Repository;
 
 /// Redemptions in PostgreSQL: three statements for a batch of any size, and a few more for each
 /// discount code. The lateral joins force an index lookup for each key; for `= any(:keys)` the
-/// planner scans the whole table while it is small.
+/// planner scans the whole table while it is small. The subselects in `unnest` let PostgreSQL reuse
+/// the generic plans (ADR 115).
 @Repository
 class RedemptionRepository {
 
@@ -90,7 +91,7 @@ class RedemptionRepository {
                                campaign.minimum_subtotal, campaign.valid_from,
                                case when campaign.revoked_at is null then campaign.valid_until
                                    else 'epoch' end as valid_until
-                        from unnest(:codes::text[]) as lookup (code)
+                        from unnest((select :codes::text[])) as lookup (code)
                         cross join lateral (
                             select code, customer_id, campaign_id
                             from coupon
@@ -113,7 +114,7 @@ class RedemptionRepository {
                                (select minimum_subtotal
                                 from discount_code
                                 where id = redemption.discount_code_id) as minimum_subtotal
-                        from unnest(:orders::uuid[]) as lookup (order_id)
+                        from unnest((select :orders::uuid[])) as lookup (order_id)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at,
                                    discount_code_id, redeemed_by
@@ -124,7 +125,7 @@ class RedemptionRepository {
                         select redemption.order_id, redemption.coupon_code, redemption.state,
                                redemption.discount, redemption.problem, redemption.redeemed_at,
                                null, null, null
-                        from unnest(:codes::text[]) as lookup (code)
+                        from unnest((select :codes::text[])) as lookup (code)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at
                             from redemption
