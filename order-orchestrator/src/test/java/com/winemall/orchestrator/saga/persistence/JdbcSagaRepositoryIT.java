@@ -14,6 +14,7 @@ import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,35 @@ class JdbcSagaRepositoryIT {
 
         assertThat(queries.find(order.orderId()).orElseThrow().saga().state())
                 .isEqualTo(SagaState.ORDER_COMPLETED);
+    }
+
+    @Test
+    void locking_one_saga_reuses_the_generic_plan(
+            @Autowired SagaRepository sagas,
+            @Autowired TransactionOperations transaction,
+            @Autowired JdbcClient jdbc) {
+        var order = mall.anOrder();
+        handler.handle(List.of(new EventReceived(order)));
+        var reused =
+                jdbc.sql(
+                                "select sum(generic_plans)::bigint from pg_prepared_statements where strpos(statement, ?) > 0")
+                        .param("for update) as locked")
+                        .query(Long.class);
+
+        transaction.executeWithoutResult(_ -> {
+            // Forgets the costs of the plans that earlier tests made for smaller tables.
+            jdbc.sql("deallocate all").update();
+            // The driver prepares a statement at its third execution, and PostgreSQL then makes
+            // five custom plans.
+            for (int i = 0; i < 10; i++) {
+                sagas.lock(Set.of(order.orderId()));
+            }
+            long before = reused.single();
+
+            sagas.lock(Set.of(order.orderId()));
+
+            assertThat(reused.single()).isEqualTo(before + 1);
+        });
     }
 
     @ParameterizedTest
