@@ -29,7 +29,8 @@ import org.springframework.transaction.support.TransactionOperations;
 /// has its own thread and container, and shares the partitions as another instance would (ADR 115).
 public final class PollConsumerRegistry implements SmartLifecycle {
 
-    private static final Duration OFFSET_COMMIT_INTERVAL = Duration.ofMillis(250);
+    private static final Duration OFFSET_COMMIT_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration IMMEDIATE_POLL_TIMEOUT = Duration.ofMillis(250);
     private static final Duration AUTH_RETRY_INTERVAL = Duration.ofSeconds(3);
 
     /// A record or a shutdown ends a poll at once. Empty polls should be rare, because Spring wakes
@@ -209,10 +210,12 @@ public final class PollConsumerRegistry implements SmartLifecycle {
         switch (mode) {
             case IMMEDIATE -> {
                 // Polls can follow each other quickly, so their offsets are committed at an
-                // interval. The last ones are committed when a poll returns empty.
-                settings.setAckMode(AckMode.TIME);
+                // interval. The count is never reached, but only a mode with a count also commits
+                // as soon as a poll returns empty.
+                settings.setAckMode(AckMode.COUNT_TIME);
+                settings.setAckCount(Integer.MAX_VALUE);
                 settings.setAckTime(OFFSET_COMMIT_INTERVAL.toMillis());
-                settings.setPollTimeout(OFFSET_COMMIT_INTERVAL.toMillis());
+                settings.setPollTimeout(IMMEDIATE_POLL_TIMEOUT.toMillis());
             }
             // Each poll commits its own offsets, so an idle consumer need not wake up for them.
             case BATCHED -> {

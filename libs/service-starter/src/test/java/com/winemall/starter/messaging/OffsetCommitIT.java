@@ -36,7 +36,7 @@ import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 
 @NeedsBackends
 @Timeout(120)
-class RebalanceIT {
+class OffsetCommitIT {
 
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -78,7 +78,7 @@ class RebalanceIT {
     private long sent;
 
     @BeforeEach
-    void start() throws ExecutionException, InterruptedException {
+    void setUp() throws ExecutionException, InterruptedException {
         admin.createTopics(
                         List.of(
                                 new NewTopic(topic, 1, (short) 1),
@@ -89,7 +89,6 @@ class RebalanceIT {
                 .getContainerProperties()
                 .setCommitCallback(
                         (_, failure) -> commitFailures.add(Optional.ofNullable(failure)));
-        container.start();
     }
 
     @AfterEach
@@ -100,8 +99,35 @@ class RebalanceIT {
     }
 
     @Test
+    void the_last_record_is_committed_before_the_commit_interval_has_passed()
+            throws ExecutionException, InterruptedException {
+        container.getContainerProperties().setAckTime(Duration.ofDays(1).toMillis());
+        container.start();
+
+        assertThat(sendAndAwaitCommit()).isEmpty();
+
+        assertThat(committed()).isEqualTo(sent);
+    }
+
+    @Test
+    void records_are_committed_at_the_interval_if_no_poll_returns_empty()
+            throws ExecutionException, InterruptedException {
+        container.getContainerProperties().setPollTimeout(Duration.ofDays(1).toMillis());
+        container.start();
+
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> {
+                    producer.send(new ProducerRecord<>(topic, new byte[0])).get();
+                    return !commitFailures.isEmpty();
+                });
+
+        assertThat(committed()).isPositive();
+    }
+
+    @Test
     void a_record_that_was_handled_during_a_rebalance_is_committed_without_a_later_record()
             throws ExecutionException, InterruptedException {
+        container.start();
         assertThat(sendAndAwaitCommit()).isEmpty();
 
         try (var joining = member();
