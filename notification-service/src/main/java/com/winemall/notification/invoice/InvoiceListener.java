@@ -13,6 +13,7 @@ import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailRetention;
 import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.notification.webhook.InvoiceWebhookPublisher;
+import com.winemall.starter.messaging.PollMode;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +47,13 @@ class InvoiceListener extends EmailListener<InvoiceIssued> {
         this.clock = clock;
         this.webhooks = webhooks;
         this.locks = locks;
+    }
+
+    /// An invoice is enclosed only if its confirmation is queued already, so this listener must not
+    /// poll more often than the listener of order events.
+    @Override
+    public PollMode pollMode() {
+        return PollMode.BACKGROUND;
     }
 
     @Override

@@ -14,6 +14,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.starter.messaging.BatchListener;
+import com.winemall.starter.messaging.PollMode;
 import com.winemall.tokens.Grade;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
@@ -52,6 +53,11 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
         this.orders = orders;
         this.events = events;
         this.clock = clock;
+    }
+
+    @Override
+    public PollMode pollMode() {
+        return PollMode.BACKGROUND;
     }
 
     @Override

@@ -218,7 +218,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
                 settings.setPollTimeout(IMMEDIATE_POLL_TIMEOUT.toMillis());
             }
             // Each poll commits its own offsets, so an idle consumer need not wake up for them.
-            case BATCHED -> {
+            case BATCHED, BACKGROUND -> {
                 settings.setAckMode(AckMode.BATCH);
                 settings.setPollTimeout(BATCHED_POLL_TIMEOUT.toMillis());
             }

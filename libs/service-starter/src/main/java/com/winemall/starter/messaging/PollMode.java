@@ -7,16 +7,25 @@ import java.time.Duration;
 public enum PollMode {
 
     /// For records that a customer or another service waits for.
-    IMMEDIATE(Duration.ZERO, Duration.ofSeconds(1)),
+    IMMEDIATE(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1)),
 
     /// For records that are not urgent: waiting a moment brings more of them in one transaction.
-    BATCHED(Duration.ofMillis(200), Duration.ofSeconds(3));
+    BATCHED(Duration.ofMillis(200), Duration.ofMillis(200), Duration.ofSeconds(3)),
 
-    private final Duration pause;
+    /// For a busy topic whose records may be two seconds late. Under steady traffic the consumer
+    /// wakes up once a second; otherwise it behaves like [#BATCHED].
+    BACKGROUND(Duration.ofMillis(200), Duration.ofSeconds(1), Duration.ofSeconds(3));
+
+    /// Above ten records a second, each pause collects enough records for a longer one.
+    private static final Duration PAUSE_PER_RECORD = Duration.ofMillis(100);
+
+    private final Duration pauseMin;
+    private final Duration pauseMax;
     private final Duration fetchWait;
 
-    PollMode(Duration pause, Duration fetchWait) {
-        this.pause = pause;
+    PollMode(Duration pauseMin, Duration pauseMax, Duration fetchWait) {
+        this.pauseMin = pauseMin;
+        this.pauseMax = pauseMax;
         this.fetchWait = fetchWait;
     }
 
@@ -27,8 +36,9 @@ public enum PollMode {
         return fetchWait;
     }
 
-    /// How long the consumer waits between two polls, unless it has a backlog.
-    Duration pause() {
-        return pause;
+    /// How long the consumer waits after a poll of this size, unless it has a backlog.
+    Duration pauseAfter(int records) {
+        long millis = records * PAUSE_PER_RECORD.toMillis();
+        return Duration.ofMillis(Math.clamp(millis, pauseMin.toMillis(), pauseMax.toMillis()));
     }
 }

@@ -18,7 +18,7 @@ record PollThrottle(PollMode mode, ContainerProperties settings)
         // The lag comes with the fetched records, so reading it costs no request.
         boolean hasBacklog =
                 poll.partitions().stream().anyMatch(it -> consumer.currentLag(it).orElse(0) > 0);
-        settings.setIdleBetweenPolls(hasBacklog ? 0 : mode.pause().toMillis());
+        settings.setIdleBetweenPolls(hasBacklog ? 0 : mode.pauseAfter(poll.count()).toMillis());
         return poll;
     }
 }

@@ -12,6 +12,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.OpenOrderRepository.Progress;
 import com.winemall.starter.messaging.BatchListener;
+import com.winemall.starter.messaging.PollMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,11 @@ class ShipmentListener extends BatchListener<OrderEvent> {
     ShipmentListener(OpenOrderRepository orders) {
         super(Topics.ORDER_EVENTS, "shipments");
         this.orders = orders;
+    }
+
+    @Override
+    public PollMode pollMode() {
+        return PollMode.BACKGROUND;
     }
 
     @Override
