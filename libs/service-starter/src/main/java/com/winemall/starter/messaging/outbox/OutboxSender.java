@@ -26,8 +26,8 @@ final class OutboxSender extends Worker {
     private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
     private static final long POLL_MILLIS = 200;
 
-    /// Sent rows are deleted after this delay.
-    private static final Duration DELETION_DELAY = Duration.ofMillis(200);
+    /// Sent rows are deleted at this interval, or as soon as a poll of the queue returns nothing.
+    private static final Duration DELETION_INTERVAL = Duration.ofSeconds(1);
 
     private final OutboxRepository outboxRepository;
     private final MessagePublisher publisher;
@@ -116,7 +116,7 @@ final class OutboxSender extends Worker {
                     committed.drainTo(batch, limits.batchMax() - batch.size());
                     send(batch, sentRows::addAll);
                 }
-                if (isTimeToDelete()) {
+                if (first == null || isTimeToDelete()) {
                     deleteSent();
                 }
             } catch (RuntimeException e) {
@@ -142,7 +142,7 @@ final class OutboxSender extends Worker {
     private boolean isTimeToDelete() {
         return sentRows.size() >= limits.batchMax()
                 || !isRunning()
-                || System.nanoTime() - lastDeletion > DELETION_DELAY.toNanos();
+                || System.nanoTime() - lastDeletion > DELETION_INTERVAL.toNanos();
     }
 
     private void deleteSent() {

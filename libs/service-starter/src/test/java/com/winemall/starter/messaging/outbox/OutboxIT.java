@@ -82,6 +82,22 @@ class OutboxIT {
     }
 
     @Test
+    void sent_rows_are_deleted_while_further_messages_keep_arriving() {
+        var first = aMessage();
+        transaction.executeWithoutResult(_ -> outbox.add(outgoing(first)));
+
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(20))
+                .untilAsserted(() -> {
+                    transaction.executeWithoutResult(_ -> outbox.add(outgoing(aMessage())));
+                    var keys = jdbc.sql("select message_key from outbox").query(String.class);
+                    assertThat(keys.list()).doesNotContain(first.key());
+                });
+
+        events.await(first::equals);
+    }
+
+    @Test
     void the_record_contains_the_message_and_its_headers() {
         var message = aMessage();
         var traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-00";
