@@ -38,7 +38,8 @@ class OrderChangePublisher implements ChannelListener {
             return;
         }
         List<Order> orders = List.copyOf(changed);
-        notifications.sendAfterCommit(CHANNEL, orders.stream().map(this::payloadOf).toList());
+        notifications.sendToPeersAfterCommit(
+                CHANNEL, orders.stream().map(this::payloadOf).toList());
         AfterCommit.run(() -> listeners.forEach(listener -> listener.changed(orders)));
     }
 

@@ -35,6 +35,9 @@ class ChannelPublisher extends Worker {
     /// The most commits whose notifications may wait.
     static final int QUEUE_MAX = 2_000;
 
+    /// The most commits whose notifications are deferred to the next statement.
+    private static final int DEFERRED_MAX = 200;
+
     /// The commits of this time after a statement share the next one.
     private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -45,6 +48,7 @@ class ChannelPublisher extends Worker {
     private final JdbcClient jdbc;
     private final String instance;
     private final BlockingQueue<Queued> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
+    private final BlockingQueue<Queued> deferred = new ArrayBlockingQueue<>(DEFERRED_MAX);
     private final AtomicBoolean hasDropped = new AtomicBoolean();
 
     ChannelPublisher(JdbcClient jdbc, IdGenerator ids) {
@@ -61,6 +65,14 @@ class ChannelPublisher extends Worker {
     void enqueue(String channel, Collection<String> notifications) {
         if (!queue.offer(new Queued(channel, notifications))) {
             hasDropped.set(true);
+        }
+    }
+
+    /// Like [#enqueue], but causes no statement: the notifications are sent with the next one,
+    /// which is the next heartbeat at the latest.
+    void defer(String channel, Collection<String> notifications) {
+        if (!deferred.offer(new Queued(channel, notifications))) {
+            enqueue(channel, notifications);
         }
     }
 
@@ -89,6 +101,7 @@ class ChannelPublisher extends Worker {
     }
 
     private void sendWithQueued(List<Queued> batch) throws InterruptedException {
+        deferred.drainTo(batch);
         queue.drainTo(batch);
         if (hasDropped.getAndSet(false)) {
             batch.add(heartbeat(Beat.DROPPED));

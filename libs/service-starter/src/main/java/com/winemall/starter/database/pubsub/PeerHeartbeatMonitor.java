@@ -20,11 +20,13 @@ final class PeerHeartbeatMonitor implements ChannelListener {
     private final Map<String, Long> lastSeenNanos = new HashMap<>();
     private boolean hasLoss;
     private long reportedNanos;
+    private long aloneSinceNanos;
 
     PeerHeartbeatMonitor(String self, LongSupplier nanoTime) {
         this.self = self;
         this.nanoTime = nanoTime;
         this.reportedNanos = nanoTime.getAsLong() - SILENCE_MAX.toNanos();
+        this.aloneSinceNanos = nanoTime.getAsLong();
     }
 
     @Override
@@ -41,6 +43,20 @@ final class PeerHeartbeatMonitor implements ChannelListener {
             case DROPPED -> hasLoss = true;
         }
         lastSeenNanos.remove(self);
+        if (!words[1].equals(self)) {
+            aloneSinceNanos = nanoTime.getAsLong();
+        }
+    }
+
+    /// Heartbeats may have been missed.
+    @Override
+    public void resync() {
+        aloneSinceNanos = nanoTime.getAsLong();
+    }
+
+    /// Returns whether no other instance has sent a heartbeat for some seconds.
+    boolean isAlone() {
+        return nanoTime.getAsLong() - aloneSinceNanos > SILENCE_MAX.toNanos();
     }
 
     /// Returns true once for all losses so far, and not again for some seconds. Reading the state

@@ -39,6 +39,7 @@ public class PostgresPubSub extends Worker {
     private final DataSource database;
     private final ObjectProvider<ChannelListener> listeners;
     private final LongSupplier nanoTime;
+    private volatile boolean isAlone;
 
     @Autowired
     PostgresPubSub(
@@ -81,6 +82,17 @@ public class PostgresPubSub extends Worker {
         }
     }
 
+    /// Like [#sendAfterCommit], for notifications that this instance does not need itself. While it
+    /// knows of no other instance, they wait for its next heartbeat, so they cost no statement and
+    /// still reach an instance that has just started.
+    public void sendToPeersAfterCommit(String channel, Collection<String> notifications) {
+        if (isAlone && !notifications.isEmpty()) {
+            AfterCommit.run(() -> channelPublisher.defer(channel, notifications));
+        } else {
+            sendAfterCommit(channel, notifications);
+        }
+    }
+
     @Override
     protected void work() {
         var heartbeats = new PeerHeartbeatMonitor(channelPublisher.instance(), nanoTime);
@@ -91,6 +103,7 @@ public class PostgresPubSub extends Worker {
             try {
                 listen(byChannel, heartbeats);
             } catch (SQLException | RuntimeException e) {
+                isAlone = false;
                 log.atWarn().setCause(e).log("LISTEN connection lost; reconnecting");
                 LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
             }
@@ -118,6 +131,7 @@ public class PostgresPubSub extends Worker {
                     log.info("notifications may have been lost; reading the current state");
                     byChannel.values().forEach(ChannelListener::resync);
                 }
+                isAlone = heartbeats.isAlone();
                 if (received.length > 0) {
                     quietSince = System.nanoTime();
                 } else if (System.nanoTime() - quietSince > QUIET_MAX.toNanos()) {

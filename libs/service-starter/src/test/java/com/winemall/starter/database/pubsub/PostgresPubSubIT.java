@@ -111,6 +111,13 @@ class PostgresPubSubIT {
     }
 
     @Test
+    void a_deferred_notification_arrives_with_the_next_heartbeat() {
+        sender.defer(CHANNEL, List.of("deferred"));
+
+        awaitReceived("deferred");
+    }
+
+    @Test
     void the_others_resync_when_the_queue_overflows() {
         sender.stop();
         for (int i = 0; i <= ChannelPublisher.QUEUE_MAX; i++) {
