@@ -55,11 +55,9 @@ public class AdmissionSettlementService {
     ///
     /// @param remaining the units that each admission keeps, by its reference and its item's ID
     public void reduce(Map<UUID, Map<UUID, Integer>> remaining) {
-        var poolIds = admissions.poolsOf(remaining.keySet());
-        if (poolIds.isEmpty()) {
+        if (!admissions.lockPoolsOf(remaining.keySet())) {
             return;
         }
-        pools.lock(poolIds);
         admissions
                 .reduce(remaining)
                 .forEach((item, units) -> {
@@ -73,11 +71,9 @@ public class AdmissionSettlementService {
             List<AdmissionState> from,
             AdmissionState to,
             String code) {
-        var poolIds = admissions.poolsOf(references);
-        if (poolIds.isEmpty()) {
+        if (!admissions.lockPoolsOf(references)) {
             return;
         }
-        pools.lock(poolIds);
         Map<ItemKey, Long> units = new HashMap<>();
         for (var end : admissions.end(references, from, to, code, clock.instant())) {
             units.merge(

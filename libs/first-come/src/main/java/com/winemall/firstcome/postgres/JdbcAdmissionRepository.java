@@ -196,14 +196,22 @@ public class JdbcAdmissionRepository {
                 .list();
     }
 
-    public List<UUID> poolsOf(Collection<UUID> references) {
-        return jdbc.sql(
+    /// Locks the pools of these admissions, in ID order like [JdbcPoolRepository#lock].
+    ///
+    /// @return whether any of the references is known
+    public boolean lockPoolsOf(Collection<UUID> references) {
+        return !jdbc.sql(
                         """
-                        select distinct pool_id from admission where reference = any(:references::uuid[])
+                        select pool_id from pool
+                        where pool_id = any(array(select pool_id from admission
+                                                  where reference = any(:references::uuid[])))
+                        order by pool_id
+                        for update
                         """)
                 .param("references", texts(references, reference -> reference))
                 .query((row, _) -> row.getObject("pool_id", UUID.class))
-                .list();
+                .list()
+                .isEmpty();
     }
 
     public List<Admission> ofReference(UUID reference) {
