@@ -2,6 +2,7 @@ package com.winemall.firstcome.admission;
 
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.ItemKey;
+import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.starter.database.commit.AfterCommit;
@@ -37,14 +38,21 @@ public class AdmissionSettlementService {
     ///
     /// @param code the statistics code, such as `timedOut`
     public void release(Collection<UUID> references, String code) {
-        end(
-                references,
-                List.of(AdmissionState.ADMITTED, AdmissionState.SOLD),
-                AdmissionState.RELEASED,
-                code);
+        var from = List.of(AdmissionState.ADMITTED, AdmissionState.SOLD);
+        Map<ItemKey, Long> units = new HashMap<>();
+        for (var end : end(references, from, AdmissionState.RELEASED, code)) {
+            units.merge(
+                    new ItemKey(end.poolId(), end.item()),
+                    (long) end.quantity() - end.releasedUnits(),
+                    Long::sum);
+        }
+        units.forEach(this::returnToPool);
     }
 
     /// Marks the units as sold, once they are paid. They can still be released later.
+    ///
+    /// A sale frees no unit, so it does not wake the reconciler. The next periodic reconciliation
+    /// applies all new sales in Redis together.
     public void sell(Collection<UUID> references, String code) {
         end(references, List.of(AdmissionState.ADMITTED), AdmissionState.SOLD, code);
     }
@@ -55,37 +63,23 @@ public class AdmissionSettlementService {
     ///
     /// @param remaining the units that each admission keeps, by its reference and its item's ID
     public void reduce(Map<UUID, Map<UUID, Integer>> remaining) {
-        if (!admissions.lockPoolsOf(remaining.keySet())) {
-            return;
+        if (admissions.lockPoolsOf(remaining.keySet())) {
+            admissions.reduce(remaining).forEach(this::returnToPool);
         }
-        admissions
-                .reduce(remaining)
-                .forEach((item, units) -> {
-                    pools.take(item, -units);
-                    AfterCommit.run(() -> dirtyPools.add(item.poolId()));
-                });
     }
 
-    private void end(
+    private List<UnsyncedEnd> end(
             Collection<UUID> references,
             List<AdmissionState> from,
             AdmissionState to,
             String code) {
-        if (!admissions.lockPoolsOf(references)) {
-            return;
-        }
-        Map<ItemKey, Long> units = new HashMap<>();
-        for (var end : admissions.end(references, from, to, code, clock.instant())) {
-            units.merge(
-                    new ItemKey(end.poolId(), end.item()),
-                    (long) end.quantity() - end.releasedUnits(),
-                    Long::sum);
-        }
-        units.forEach((item, ended) -> {
-            if (to == AdmissionState.RELEASED) {
-                pools.take(item, -ended);
-            }
-            AfterCommit.run(() -> dirtyPools.add(item.poolId()));
-        });
+        return admissions.lockPoolsOf(references)
+                ? admissions.end(references, from, to, code, clock.instant())
+                : List.of();
+    }
+
+    private void returnToPool(ItemKey item, long units) {
+        pools.take(item, -units);
+        AfterCommit.run(() -> dirtyPools.add(item.poolId()));
     }
 }
