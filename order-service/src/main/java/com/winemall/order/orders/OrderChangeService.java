@@ -2,6 +2,7 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.topic.Topics;
+import com.winemall.order.orders.OrderRepository.Locked;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PaymentExtension;
@@ -103,7 +104,7 @@ public class OrderChangeService {
     /// Inserts new orders and their `OrderPlaced` events in one transaction (transactional outbox).
     /// `OutboxSender` publishes the events after the commit.
     public void insertWithOutboxEvents(Collection<Order> placed) {
-        var batch = batchOf(List.of());
+        var batch = batchOf(new Locked(List.of(), orders::lockPayments));
         placed.forEach(batch::place);
         orders.insert(batch.placedOrders());
         outbox.add(messages(batch));
@@ -157,14 +158,14 @@ public class OrderChangeService {
     public List<Order> handleDue(Instant resendsDueBy, int max) {
         var due = orders.lockDue(clock.instant(), resendsDueBy, max);
         return decide(
-                due,
+                new Locked(due, orders::lockPayments),
                 batch -> {
                     batch.all().forEach(LockedOrder::handleDue);
                     return due;
                 });
     }
 
-    private <R> R decide(List<Order> locked, Function<OrderBatch, R> rules) {
+    private <R> R decide(Locked locked, Function<OrderBatch, R> rules) {
         var batch = batchOf(locked);
         var result = rules.apply(batch);
         batch.finish();
@@ -172,10 +173,10 @@ public class OrderChangeService {
         return result;
     }
 
-    private OrderBatch batchOf(List<Order> locked) {
+    private OrderBatch batchOf(Locked locked) {
         var sources =
                 new OrderBatch.Sources(
-                        orders::lockPayments,
+                        locked.payments(),
                         extensions,
                         adjustments,
                         refunds,
@@ -188,7 +189,7 @@ public class OrderChangeService {
                         calendar.publicHolidays(),
                         shippingGate::isShippingStopped,
                         transfers::withUndecidedTransfer);
-        return new OrderBatch(clock.instant(), settings.get(), ids::next, locked, sources);
+        return new OrderBatch(clock.instant(), settings.get(), ids::next, locked.orders(), sources);
     }
 
     private void store(OrderBatch batch) {

@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -21,9 +22,9 @@ public interface OrderRepository {
 
     void insert(Collection<Order> orders);
 
-    /// Locks orders, and returns them ordered by id. Unknown ids are left out. The other orders in
-    /// their boxes are locked with them, but are not returned.
-    List<Order> lock(Set<OrderId> ids);
+    /// Locks orders. Unknown ids are left out. The other orders in their boxes are locked with
+    /// them, but are not returned.
+    Locked lock(Set<OrderId> ids);
 
     /// Locks the orders in these boxes, ordered by id.
     List<Order> lockBoxes(Set<OrderId> boxIds);
@@ -89,6 +90,10 @@ public interface OrderRepository {
     ///
     /// @param max the number of orders for each customer; the newest are chosen
     List<CurrentStatus> currentStatuses(Collection<CustomerId> customers, Instant since, int max);
+
+    /// @param orders the locked orders, ordered by id
+    /// @param payments [#lockPayments], without a query if they were locked with the orders
+    record Locked(List<Order> orders, OrderBatch.Source<Payment> payments) {}
 
     /// @param position the 1-based position in the backorder queue
     record CurrentStatus(

@@ -32,16 +32,19 @@ import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.IntentStatus;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.InMemoryPaymentProvider.Books;
 import com.winemall.starter.messaging.outbox.ResendWatermark;
+import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
 import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +54,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -161,6 +165,31 @@ class PaymentIT {
             assertThat(payment(order)).isEqualTo("CAPTURING");
             assertThat(samePageUpdatesWithIndexEntries()).isEqualTo(before);
         });
+    }
+
+    @Test
+    void a_lock_that_has_waited_returns_the_payment_that_was_started_meanwhile(
+            @Autowired OrderChangeService orderChanges,
+            @Autowired OrderRepository orders,
+            @Autowired TransactionOperations transactions) {
+        var order = shop.paymentRequested();
+        var ids = Set.of(order);
+        var token = new PaymentToken("tok_ok");
+        Supplier<Collection<Payment>> lockPayments =
+                () -> transactions.execute(_ -> orders.lock(ids).payments().of(ids));
+
+        var waiting = transactions.execute(_ -> {
+            orderChanges.change(order, it -> it.payment().start(token));
+            int holder = jdbc.sql("select pg_backend_pid()").query(Integer.class).single();
+            var payments = inBackground(lockPayments::get);
+            await().until(() -> LockWaits.existFor(jdbc, holder));
+            return payments;
+        });
+
+        assertThat(waiting.join()).extracting(Payment::orderId).containsExactly(order);
+        // Ends the attempt, which the payment job would resume during another test.
+        var payment = waiting.join().iterator().next();
+        orderChanges.change(order, it -> it.payment().applyResponse(payment, new Declined("no")));
     }
 
     private long samePageUpdatesWithIndexEntries() {

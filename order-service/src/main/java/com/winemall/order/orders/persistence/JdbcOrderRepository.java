@@ -13,6 +13,8 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,8 +25,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -37,6 +42,16 @@ class JdbcOrderRepository implements OrderRepository {
     private static final String UPDATE_WITH_PAYMENTS =
             "with orders as (" + UPDATE + ") " + PaymentRowMapper.TABLE.upsert();
 
+    private static final String WITHOUT_BOX = "id = any(:ids::uuid[]) and box_id is null";
+
+    /// The driver sends both statements in one round trip. They cannot be a join, which after
+    /// waiting for an order's lock would return the payment as it was before the wait.
+    private static final String LOCK_WITH_PAYMENTS =
+            lockOrdersSql(WITHOUT_BOX)
+                    + ";"
+                    + lockPaymentsSql(
+                            "array(select id from customer_order where " + WITHOUT_BOX + ")");
+
     private static final String WITH_THEIR_BOXES =
             """
             id = any(:ids::uuid[])
@@ -47,9 +62,11 @@ class JdbcOrderRepository implements OrderRepository {
             RecordMapper.of(CurrentStatus.class);
 
     private final JdbcClient jdbc;
+    private final NamedParameterJdbcOperations statements;
 
-    JdbcOrderRepository(JdbcClient jdbc) {
+    JdbcOrderRepository(JdbcClient jdbc, NamedParameterJdbcOperations statements) {
         this.jdbc = jdbc;
+        this.statements = statements;
     }
 
     @Override
@@ -60,19 +77,55 @@ class JdbcOrderRepository implements OrderRepository {
     }
 
     /// All transactions lock in the same sequence: first the orders without a box, then whole
-    /// boxes, each ordered by id. Most batches need only the first statement.
+    /// boxes, each ordered by id. A payment is locked after its order. Most batches need only the
+    /// first round trip.
     @Override
-    public List<Order> lock(Set<OrderId> ids) {
+    public Locked lock(Set<OrderId> ids) {
         if (ids.isEmpty()) {
-            return List.of();
+            return new Locked(List.of(), this::lockPayments);
         }
-        var alone = lockWhere("id = any(:ids::uuid[]) and box_id is null", ids);
-        if (alone.size() == ids.size()) {
+        var alone =
+                Objects.requireNonNull(
+                        statements.execute(
+                                LOCK_WITH_PAYMENTS,
+                                new MapSqlParameterSource("ids", texts(ids, OrderId::value)),
+                                this::readOrdersAndPayments));
+        if (alone.orders().size() == ids.size()) {
             return alone;
         }
-        return lockWhere(WITH_THEIR_BOXES, ids).stream()
-                .filter(it -> ids.contains(it.id()))
-                .toList();
+        var boxes = lockWhere(WITH_THEIR_BOXES, ids);
+        return new Locked(
+                boxes.stream().filter(it -> ids.contains(it.id())).toList(), this::lockPayments);
+    }
+
+    private Locked readOrdersAndPayments(PreparedStatement statement) throws SQLException {
+        statement.execute();
+        List<Order> orders = readResult(statement, OrderRowMapper::order);
+        statement.getMoreResults();
+        List<Payment> payments = readResult(statement, PaymentRowMapper::payment);
+        var ids = orders.stream().map(Order::id).collect(Collectors.toSet());
+        return new Locked(
+                orders, wanted -> ids.containsAll(wanted) ? payments : lockPayments(wanted));
+    }
+
+    private static <T> List<T> readResult(PreparedStatement statement, RowMapper<T> mapper)
+            throws SQLException {
+        List<T> rows = new ArrayList<>();
+        try (var result = statement.getResultSet()) {
+            while (result.next()) {
+                rows.add(mapper.mapRow(result, rows.size()));
+            }
+        }
+        return rows;
+    }
+
+    private static String lockOrdersSql(String condition) {
+        return SELECT + "where " + condition + " order by id for update";
+    }
+
+    private static String lockPaymentsSql(String orderIds) {
+        return "select %s from payment where order_id = any(%s) order by order_id for update"
+                .formatted(PaymentRowMapper.COLUMNS, orderIds);
     }
 
     @Override
@@ -81,7 +134,7 @@ class JdbcOrderRepository implements OrderRepository {
     }
 
     private List<Order> lockWhere(String condition, Set<OrderId> ids) {
-        return jdbc.sql(SELECT + "where " + condition + " order by id for update")
+        return jdbc.sql(lockOrdersSql(condition))
                 .param("ids", texts(ids, OrderId::value))
                 .query(OrderRowMapper::order)
                 .list();
@@ -113,19 +166,9 @@ class JdbcOrderRepository implements OrderRepository {
                 .list();
     }
 
-    /// Reads the payments in a separate statement instead of a join. A join that has waited for an
-    /// order's lock would return the payment as it was before the wait.
     @Override
     public List<Payment> lockPayments(Set<OrderId> ids) {
-        return jdbc.sql(
-                        """
-                        select %s
-                        from payment
-                        where order_id = any(:ids::uuid[])
-                        order by order_id
-                        for update
-                        """
-                                .formatted(PaymentRowMapper.COLUMNS))
+        return jdbc.sql(lockPaymentsSql(":ids::uuid[]"))
                 .param("ids", texts(ids, OrderId::value))
                 .query(PaymentRowMapper::payment)
                 .list();
