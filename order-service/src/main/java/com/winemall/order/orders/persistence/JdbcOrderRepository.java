@@ -13,6 +13,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -38,9 +39,8 @@ import org.springframework.stereotype.Repository;
 class JdbcOrderRepository implements OrderRepository {
 
     private static final String INSERT = OrderRowMapper.PLACED.insert();
-    private static final String UPDATE = OrderRowMapper.CHANGED.update();
-    private static final String UPDATE_WITH_PAYMENTS =
-            "with orders as (" + UPDATE + ") " + PaymentRowMapper.TABLE.upsert();
+    private static final Update UPDATE_ALL = Update.of(OrderRowMapper.CHANGED);
+    private static final Update UPDATE_PROGRESS = Update.of(OrderRowMapper.PROGRESSED);
 
     private static final String WITHOUT_BOX = "id = any(:ids::uuid[]) and box_id is null";
 
@@ -176,13 +176,15 @@ class JdbcOrderRepository implements OrderRepository {
 
     @Override
     public void update(List<Order> orders, List<Payment> payments) {
+        var update =
+                orders.stream().anyMatch(Order::hasChangedDetails) ? UPDATE_ALL : UPDATE_PROGRESS;
         if (orders.isEmpty()) {
             PaymentRowMapper.TABLE.store(jdbc, payments);
         } else if (payments.isEmpty()) {
-            jdbc.sql(UPDATE).params(OrderRowMapper.CHANGED.parameters(orders)).update();
+            jdbc.sql(update.sql()).params(update.table().parameters(orders)).update();
         } else {
-            jdbc.sql(UPDATE_WITH_PAYMENTS)
-                    .params(OrderRowMapper.CHANGED.parameters(orders))
+            jdbc.sql(update.sqlWithPayments())
+                    .params(update.table().parameters(orders))
                     .params(PaymentRowMapper.TABLE.parameters(payments))
                     .update();
         }
@@ -369,5 +371,14 @@ class JdbcOrderRepository implements OrderRepository {
                 .param("status", Objects.toString(status, null))
                 .query(Long.class)
                 .single();
+    }
+
+    private record Update(SqlTable<Order> table, String sql, String sqlWithPayments) {
+
+        static Update of(SqlTable<Order> table) {
+            var sql = table.update();
+            return new Update(
+                    table, sql, "with orders as (" + sql + ") " + PaymentRowMapper.TABLE.upsert());
+        }
     }
 }

@@ -196,6 +196,19 @@ final class OrderRowMapper {
                             column("version", "bigint", Order::version),
                             column("updated_at", "timestamptz", Order::updatedAt)));
 
+    /// The columns that `OrderRevision.editProgress` may change, and those derived from the status.
+    static final SqlTable<Order> PROGRESSED =
+            CHANGED.only(
+                    "status",
+                    "due_at",
+                    "saga_version",
+                    "is_customer_at_provider",
+                    "hold",
+                    "version",
+                    "updated_at",
+                    "money_balance",
+                    "refunded");
+
     /// Names all columns that are written. `select *` would fail when a newer version adds a column
     /// during a rolling update.
     static final String SELECT =

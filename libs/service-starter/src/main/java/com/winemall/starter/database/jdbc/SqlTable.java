@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -44,6 +45,19 @@ public final class SqlTable<T> {
     public static <T> Column<T> column(
             String name, String type, Function<T, @Nullable Object> value) {
         return new Column<>(name, type, value);
+    }
+
+    /// Returns a mapping of the key and these columns, for an update that leaves the others alone.
+    public SqlTable<T> only(String... kept) {
+        var all = (key + ", " + String.join(", ", kept)).split(", ", -1);
+        return new SqlTable<>(table, key, Stream.of(all).map(this::columnNamed).toList());
+    }
+
+    private Column<T> columnNamed(String name) {
+        return columns.stream()
+                .filter(it -> it.name.equals(name))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException(table + " has no column " + name));
     }
 
     /// Returns the names of the columns, separated by commas, for a `select` or `returning`.

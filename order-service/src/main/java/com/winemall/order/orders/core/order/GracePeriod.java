@@ -28,7 +28,7 @@ public final class GracePeriod {
 
     @Internal
     public void setCustomerAtProvider(boolean isCustomerAtProvider) {
-        order.revision().edit(Change.INTERNAL).isCustomerAtProvider = isCustomerAtProvider;
+        order.revision().editProgress(Change.INTERNAL).isCustomerAtProvider = isCustomerAtProvider;
     }
 
     /// Returns null until the grace period starts. It is never cleared, which prevents a renewal.

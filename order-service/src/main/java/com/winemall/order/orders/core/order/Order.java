@@ -150,12 +150,12 @@ public final class Order {
     /// Records the version of the saga's outcome.
     @Internal
     public void outcomeApplied(long outcomeVersion) {
-        revision.edit(Change.INTERNAL).sagaVersion = outcomeVersion;
+        revision.editProgress(Change.INTERNAL).sagaVersion = outcomeVersion;
     }
 
     @Internal
     public void setDueAt(@Nullable Instant next) {
-        revision.edit(Change.INTERNAL).dueAt = next;
+        revision.editProgress(Change.INTERNAL).dueAt = next;
     }
 
     @Internal
@@ -216,7 +216,7 @@ public final class Order {
     @Internal
     public void startPaying() {
         changeStatus(OrderTransition.START_PAYMENT, Change.TRANSIENT);
-        revision.edit(Change.TRANSIENT).dueAt = null;
+        revision.editProgress(Change.TRANSIENT).dueAt = null;
     }
 
     @Internal
@@ -231,7 +231,8 @@ public final class Order {
 
     @Internal
     public void markPaid(boolean byTestPayment) {
-        revision.edit().hold = byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.hold;
+        revision.editProgress(Change.VISIBLE).hold =
+                byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.hold;
         move(OrderTransition.CAPTURE_PAYMENT, null);
     }
 
@@ -318,12 +319,17 @@ public final class Order {
                     "%s is not allowed for order %s in status %s"
                             .formatted(transition, id(), state.status));
         }
-        revision.edit(change).status = transition.target();
+        revision.editProgress(change).status = transition.target();
     }
 
     private void reschedule(@Nullable Instant due) {
-        revision.edit().dueAt = due;
+        revision.editProgress(Change.VISIBLE).dueAt = due;
         scheduleNowIfDecided();
+    }
+
+    /// Returns whether more than its status, timer and versions have to be stored.
+    public boolean hasChangedDetails() {
+        return revision.hasChangedDetails();
     }
 
     /// Returns the status that the order had when it was loaded.

@@ -15,6 +15,7 @@ public final class OrderRevision {
     private final OrderState state;
     private @Nullable Instant now;
     private boolean isChanged;
+    private boolean hasChangedDetails;
     private boolean needsNotification;
     private boolean hasUnpublishedVersion;
 
@@ -41,6 +42,13 @@ public final class OrderRevision {
     }
 
     OrderState edit(Change change) {
+        hasChangedDetails = true;
+        return editProgress(change);
+    }
+
+    /// Like [#edit(Change)], for the few fields that the steps of a payment change. Use it only for
+    /// those in `OrderRowMapper.PROGRESSED`, because the others may not be stored.
+    OrderState editProgress(Change change) {
         var time = now();
         isChanged = true;
         if (change == Change.INTERNAL) {
@@ -74,6 +82,11 @@ public final class OrderRevision {
 
     public boolean isChanged() {
         return isChanged;
+    }
+
+    /// Returns whether the order has changed in any other way than by [#editProgress].
+    boolean hasChangedDetails() {
+        return hasChangedDetails;
     }
 
     /// Returns whether waiting requests and connected clients have to be notified.
