@@ -42,7 +42,9 @@ class JdbcOrderRepository implements OrderRepository {
     private static final Update UPDATE_ALL = Update.of(OrderRowMapper.CHANGED);
     private static final Update UPDATE_PROGRESS = Update.of(OrderRowMapper.PROGRESSED);
 
-    private static final String WITHOUT_BOX = "id = any(:ids::uuid[]) and box_id is null";
+    /// The subquery lets PostgreSQL reuse the plan, as in [SqlTable#update].
+    private static final String WITHOUT_BOX =
+            "id = any(array(select unnest(:ids::uuid[]))) and box_id is null";
 
     /// The driver sends both statements in one round trip. They cannot be a join, which after
     /// waiting for an order's lock would return the payment as it was before the wait.

@@ -74,9 +74,12 @@ public final class SqlTable<T> {
         return "%s on conflict (%s) do update set %s".formatted(insert(), key, assignments);
     }
 
+    /// The subquery hides the number of rows from the planner. Otherwise a custom plan for few rows
+    /// looks cheaper than the generic plan, and PostgreSQL plans each execution again.
     public String update() {
+        var hidden = arrays.replaceFirst("[^,]+", "(select $0)");
         return "update %1$s set %2$s from unnest(%3$s) as excluded (%4$s) where (%5$s) = (%6$s)"
-                .formatted(table, assignments, arrays, names, keyOf(table), keyOf("excluded"));
+                .formatted(table, assignments, hidden, names, keyOf(table), keyOf("excluded"));
     }
 
     private String keyOf(String relation) {
