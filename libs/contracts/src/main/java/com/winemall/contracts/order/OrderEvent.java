@@ -77,8 +77,8 @@ public sealed interface OrderEvent extends Message {
     record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt, Instant heldUntil)
             implements OrderEvent {}
 
-    /// The customer has gone to the payment provider's page. The order keeps its status, and the
-    /// saga does not read this event.
+    /// The customer has gone to the payment provider's page, 15 seconds or more after ordering. The
+    /// order keeps its status, and the saga does not read this event.
     ///
     /// @param paymentDueAt the payment deadline
     record PaymentPageOpened(OrderId orderId, long version, Instant openedAt, Instant paymentDueAt)

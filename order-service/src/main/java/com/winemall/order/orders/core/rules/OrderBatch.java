@@ -146,10 +146,8 @@ public final class OrderBatch {
     void publish(OrderEvent event) {
         order(event.orderId()).revision().published();
         events.add(event);
-        // The other events have a webhook, or begin a step whose result has one.
-        if (!(event instanceof OrderEvent.PaymentPageOpened)) {
-            ordersWithEvent.add(event.orderId());
-        }
+        // Each event has a webhook, or begins a step whose result has one.
+        ordersWithEvent.add(event.orderId());
     }
 
     /// Publishes the events derived from the batch's net changes. Call it once, after the last

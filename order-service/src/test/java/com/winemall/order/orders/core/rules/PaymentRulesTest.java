@@ -104,7 +104,7 @@ class PaymentRulesTest {
 
     @Test
     void a_checkout_sets_the_address_and_the_terms_and_reports_that_the_customer_is_paying() {
-        var it = anOrder().paymentRequested();
+        var it = anOrder().paymentRequested().at(NOON.plusSeconds(15));
         it.fulfilment =
                 new FulfilmentSettings(
                         false, true, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
@@ -116,7 +116,20 @@ class PaymentRulesTest {
         assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
         assertThat(it.order.total()).isEqualTo(TOTAL + 3_000);
         assertThat(it.order.checkout().termsVersion()).isEqualTo("v1");
-        assertThat(it.batch.events()).containsExactly(new PaymentPageOpened(ID, 3, NOON, DUE));
+        assertThat(it.batch.events()).containsExactly(new PaymentPageOpened(ID, 3, it.now, DUE));
+    }
+
+    @Test
+    void a_prompt_checkout_sends_no_message() {
+        var it = anOrder().paymentRequested().at(NOON.plusSeconds(14));
+        var pickup = Fulfilment.pickup(STORE.id());
+
+        it.change(order -> order.payment().checkOut(pickup, "v1", 18));
+
+        assertThat(it.order.fulfilment()).isEqualTo(pickup);
+        assertThat(it.batch.ordersToNotifyAbout()).containsExactly(it.order);
+        assertThat(it.batch.events()).isEmpty();
+        assertThat(it.batch.orderUpdatedEvents()).isEmpty();
     }
 
     @Test
