@@ -168,6 +168,34 @@ class PaymentIT {
     }
 
     @Test
+    void a_payment_step_scans_no_table_however_small(
+            @Autowired OrderChangeService orderChanges,
+            @Autowired TransactionOperations transactions) {
+        var order = shop.paymentRequested();
+
+        transactions.executeWithoutResult(transaction -> {
+            transaction.setRollbackOnly();
+            // Other statements may have cached the update's plan for this connection.
+            jdbc.sql("discard plans").update();
+            long before = sequentialScans();
+
+            orderChanges.change(order, it -> it.payment().start(new PaymentToken("tok_ok")));
+
+            assertThat(sequentialScans()).isEqualTo(before);
+        });
+    }
+
+    private long sequentialScans() {
+        return jdbc.sql(
+                        """
+                        select sum(seq_scan) from pg_stat_xact_user_tables
+                        where relname in ('customer_order', 'payment')
+                        """)
+                .query(Long.class)
+                .single();
+    }
+
+    @Test
     void a_lock_that_has_waited_returns_the_payment_that_was_started_meanwhile(
             @Autowired OrderChangeService orderChanges,
             @Autowired OrderRepository orders,

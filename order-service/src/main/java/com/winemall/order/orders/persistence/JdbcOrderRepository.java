@@ -46,10 +46,15 @@ class JdbcOrderRepository implements OrderRepository {
     private static final String WITHOUT_BOX =
             "id = any(array(select unnest(:ids::uuid[]))) and box_id is null";
 
-    /// The driver sends both statements in one round trip. They cannot be a join, which after
-    /// waiting for an order's lock would return the payment as it was before the wait.
+    /// PostgreSQL keeps a plan that it made for a small table until the next `analyze`, so a new
+    /// shop's first sale would scan all orders for each step. This lasts for the transaction.
+    private static final String USE_INDEXES = "select set_config('enable_seqscan', 'off', true);";
+
+    /// The driver sends the statements in one round trip. The locks cannot be a join, which after
+    /// waiting for an order would return its payment as it was before the wait.
     private static final String LOCK_WITH_PAYMENTS =
-            lockOrdersSql(WITHOUT_BOX)
+            USE_INDEXES
+                    + lockOrdersSql(WITHOUT_BOX)
                     + ";"
                     + lockPaymentsSql(
                             "array(select id from customer_order where " + WITHOUT_BOX + ")");
@@ -102,6 +107,7 @@ class JdbcOrderRepository implements OrderRepository {
 
     private Locked readOrdersAndPayments(PreparedStatement statement) throws SQLException {
         statement.execute();
+        statement.getMoreResults();
         List<Order> orders = readResult(statement, OrderRowMapper::order);
         statement.getMoreResults();
         List<Payment> payments = readResult(statement, PaymentRowMapper::payment);
@@ -377,8 +383,12 @@ class JdbcOrderRepository implements OrderRepository {
 
     private record Update(SqlTable<Order> table, String sql, String sqlWithPayments) {
 
+        /// Repeats the join condition, so that no plan reads the whole primary key index.
+        private static final String AMONG_IDS =
+                " and customer_order.id = any(array(select unnest(:customer_order_id::uuid[])))";
+
         static Update of(SqlTable<Order> table) {
-            var sql = table.update();
+            var sql = table.update() + AMONG_IDS;
             return new Update(
                     table, sql, "with orders as (" + sql + ") " + PaymentRowMapper.TABLE.upsert());
         }
