@@ -12,8 +12,9 @@ public enum EmailPriority {
     RELEASE_REMINDER(1),
     /// The customer's address is not known to be confirmed. Such accounts cost nothing to make.
     UNCONFIRMED(2),
-    /// Announcements, invoices, the invitations to a group, and the emails that all entrants of a
-    /// ballot get.
+    /// Announcements, invoices, the invitations to a group, the emails that all entrants of a
+    /// ballot get, and the [throttled][Email.Schedule#ofWaitlistPosition] confirmations of a long
+    /// waitlist.
     ANNOUNCEMENT(3),
     /// The customer has had [#SHARE_PER_HOUR] emails within the last hour.
     BEYOND_SHARE(4);
@@ -32,8 +33,10 @@ public enum EmailPriority {
         this.rank = rank;
     }
 
-    static EmailPriority of(EmailKind kind) {
+    static EmailPriority of(Email email) {
+        var kind = email.kind();
         if (kind == EmailKind.ANNOUNCEMENT
+                || (kind == EmailKind.WAIT_STARTED && email.schedule() != null)
                 || kind == EmailKind.INVOICE_ISSUED
                 || kind == EmailKind.ACCOUNT_INVITATION
                 || kind == EmailKind.BALLOT_ENTERED

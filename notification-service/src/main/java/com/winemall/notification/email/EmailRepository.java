@@ -124,7 +124,7 @@ public class EmailRepository {
                 .param("contents", texts(emails, email -> json.writeValueAsString(email.content())))
                 .param("dues", ofSchedule(emails, Email.Schedule::dueAt))
                 .param("expiries", ofSchedule(emails, Email.Schedule::expiresAt))
-                .param("priorities", texts(emails, email -> EmailPriority.of(email.kind()).rank))
+                .param("priorities", texts(emails, email -> EmailPriority.of(email).rank))
                 .param("neverOutdated", texts(EmailKind.NEVER_OUTDATED, EmailKind::name))
                 .param("hourlyQuota", EmailPriority.SHARE_PER_HOUR)
                 .param("overQuota", EmailPriority.BEYOND_SHARE.rank)

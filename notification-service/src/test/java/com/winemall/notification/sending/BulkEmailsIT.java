@@ -12,6 +12,7 @@ import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
@@ -101,6 +102,19 @@ class BulkEmailsIT {
                         EmailKind.PAYMENT_REQUEST,
                         EmailKind.RELEASE_REMINDER,
                         EmailKind.ANNOUNCEMENT);
+    }
+
+    @Test
+    void an_email_about_an_order_overtakes_the_confirmations_of_a_long_waitlist() {
+        var front = waitlistConfirmation(50);
+        var back = waitlistConfirmation(51);
+        var order = SomeEmails.emailTo(database.customer("en"));
+        database.write(List.of(front, back));
+        database.write(List.of(order));
+
+        assertThat(Stream.of(claim(1), claim(1), claim(1)).flatMap(List::stream))
+                .extracting(ClaimedEmail::id)
+                .containsExactly(front.id(), order.id(), back.id());
     }
 
     @Test
@@ -215,6 +229,16 @@ class BulkEmailsIT {
                 .params(email, customer.value())
                 .update();
         return customer;
+    }
+
+    private Email waitlistConfirmation(int position) {
+        return new Email(
+                database.emails.newId(),
+                "sale/notice/" + position,
+                null,
+                new Addressee.Customer(database.customer("en")),
+                new OfferEmail.WaitStarted("Noon", position, "/sales/1", false, null),
+                Email.Schedule.ofWaitlistPosition(TestClock.now().minusSeconds(60), position));
     }
 
     private void writeEmails(CustomerId to, int count) {
