@@ -30,4 +30,9 @@ public record ClaimedEmail(
         return new ClaimedEmail(
                 id, claim, kind, cause, customer, recipient, other, attempts, sendIn);
     }
+
+    ClaimedEmail withSendIn(Duration other) {
+        return new ClaimedEmail(
+                id, claim, kind, cause, customer, recipient, content, attempts, other);
+    }
 }

@@ -11,7 +11,13 @@ import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +42,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
     private static final Logger log = LoggerFactory.getLogger(EmailDeliveryJob.class);
 
-    /// Requests start at multiples of this, so that several share a group commit.
+    /// The emails whose slots are in the same period of this length are sent together.
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final EmailClaimRepository emails;
@@ -101,7 +107,28 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
     @Override
     protected List<ClaimedEmail> lease(Instant now, Instant until, int max) {
-        return emails.claim(max);
+        return batched(emails.claim(max));
+    }
+
+    /// Delays each email until the last slot of its tick, so that the emails of a tick share their
+    /// group commits. An address's further emails follow a tick later than its first one.
+    ///
+    /// @param claimed the emails of one claim, in the order of their slots
+    static List<ClaimedEmail> batched(List<ClaimedEmail> claimed) {
+        Map<Long, Duration> lastSlots = new HashMap<>();
+        claimed.forEach(email -> lastSlots.put(tickOf(email), email.sendIn()));
+        Set<String> addresses = new HashSet<>();
+        List<ClaimedEmail> batched = new ArrayList<>();
+        for (var email : claimed) {
+            var slot = Objects.requireNonNull(lastSlots.get(tickOf(email)));
+            boolean isFirst = addresses.add(email.recipient().address());
+            batched.add(email.withSendIn(isFirst ? slot : slot.plus(TICK)));
+        }
+        return batched;
+    }
+
+    private static long tickOf(ClaimedEmail email) {
+        return email.sendIn().dividedBy(TICK);
     }
 
     /// The lease uses the database's clock, so [EmailClaimRepository#startSending] checks it.
@@ -118,7 +145,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
     @Override
     protected void call(ClaimedEmail email) {
         try {
-            Thread.sleep(TICK.multipliedBy(Math.ceilDiv(email.sendIn().toNanos(), TICK.toNanos())));
+            Thread.sleep(email.sendIn());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return;
