@@ -146,7 +146,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 from due
                 where m.id = due.id
                 returning m.id, m.claim, m.kind, m.cause, m.customer_id, m.content,
-                          m.attempts, m.status, due.name, due.unconfirmed,
+                          m.attempts, m.status, m.priority, due.name, due.unconfirmed,
                           coalesce(m.address, due.email) as address,
                           due.unsubscribe_token, due.unclaimed,
                           coalesce(due.locale, m.language) as language),
@@ -159,7 +159,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             select id, claim, kind, cause, customer_id, attempts, address, language,
                    case when unconfirmed then %s else content end as content,
                    case when not unconfirmed then name end as name,
-                   unsubscribe_token, unclaimed, wait_nanos
+                   unsubscribe_token, unclaimed, wait_nanos,
+                   (unconfirmed or priority = :beyondShare) as has_quota
             from claimed, slot
             where status = 'SENDING'
             """
@@ -235,20 +236,25 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         .addValue(
                                 "needingConsent", EmailKind.NEEDING_CONSENT.toArray(String[]::new))
                         .addValue("offers", texts(EmailKind.OFFERS, kind -> kind))
+                        .addValue("beyondShare", EmailPriority.BEYOND_SHARE.rank)
                         .addValue("now", utc(clock.instant()))
                         .addValue("max", max)
                         .addValue("aheadNanos", SLOTS_AHEAD.toNanos())
                         .addValue("slotNanos", slotLength.toNanos())
                         .addValue("lease", settings.lease().toMillis());
-        var emails = statements.execute(BEGIN_CLAIM + CLAIM, parameters, this::readClaimed);
-        return quotas.withdrawExcess(Objects.requireNonNull(emails));
+        var rows =
+                Objects.requireNonNull(
+                        statements.execute(BEGIN_CLAIM + CLAIM, parameters, this::readClaimed));
+        var emails = rows.stream().map(ClaimedRow::email).toList();
+        boolean hasQuota = rows.stream().anyMatch(ClaimedRow::hasQuota);
+        return hasQuota ? quotas.withdrawExcess(emails) : emails;
     }
 
-    private List<ClaimedEmail> readClaimed(PreparedStatement statement) throws SQLException {
+    private List<ClaimedRow> readClaimed(PreparedStatement statement) throws SQLException {
         statement.execute();
         statement.getMoreResults();
         try (var rows = statement.getResultSet()) {
-            return new RowMapperResultSetExtractor<>(this::claimed).extractData(rows);
+            return new RowMapperResultSetExtractor<>(this::claimedRow).extractData(rows);
         }
     }
 
@@ -386,6 +392,10 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 .set();
     }
 
+    private ClaimedRow claimedRow(ResultSet row, int slot) throws SQLException {
+        return new ClaimedRow(claimed(row, slot), row.getBoolean("has_quota"));
+    }
+
     private ClaimedEmail claimed(ResultSet row, int slot) throws SQLException {
         var customer = row.getObject("customer_id", UUID.class);
         var language = row.getString("language");
@@ -407,6 +417,9 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 row.getInt("attempts"),
                 slotLength.multipliedBy(slot).plusNanos(row.getLong("wait_nanos")));
     }
+
+    /// @param hasQuota whether [EmailQuotaLimiter] may have to count the email
+    private record ClaimedRow(ClaimedEmail email, boolean hasQuota) {}
 
     record InDoubt(EmailId id, String kind) {}
 

@@ -46,9 +46,6 @@ final class EmailQuotaLimiter {
     /// @param claimed the emails that this instance has just claimed
     /// @return the emails that may be sent
     List<ClaimedEmail> withdrawExcess(List<ClaimedEmail> claimed) {
-        if (claimed.isEmpty()) {
-            return claimed;
-        }
         var limited = limitedOf(claimed);
         Map<String, Integer> emails = new HashMap<>();
         limited.forEach(email -> emails.merge(email.holder(), 1, Integer::sum));
