@@ -42,8 +42,10 @@ import org.springframework.stereotype.Repository;
 @Repository
 class EmailClaimRepository implements RetentionPolicyProvider {
 
-    /// Claims are made every 250 ms (see [EmailDeliveryJob]). Slots are assigned far enough ahead
-    /// to last until the next claim.
+    /// Each claim costs at least three commits, however few emails it has.
+    static final Duration CLAIM_INTERVAL = Duration.ofMillis(400);
+
+    /// A claim gets the slots that begin within this time, which last until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
     /// The SQL expression for the `content` of an email to an unconfirmed address.
@@ -129,7 +131,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 where next_slot_at = (select next_slot_at from email_rate_limit where id)),
             due as materialized (
                 select * from (%s) as candidate
-                limit coalesce((select greatest(1, (:aheadNanos - wait_nanos) / :slotNanos)
+                limit coalesce((select 1 + (:aheadNanos - wait_nanos - 1) / :slotNanos
                                 from slot
                                 where wait_nanos < :aheadNanos), 0)),
             claimed as (

@@ -101,6 +101,11 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
     }
 
     @Override
+    public Duration interval() {
+        return EmailClaimRepository.CLAIM_INTERVAL;
+    }
+
+    @Override
     public boolean isTransactional() {
         return false;
     }

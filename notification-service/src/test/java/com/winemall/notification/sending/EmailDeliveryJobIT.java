@@ -73,6 +73,15 @@ class EmailDeliveryJobIT {
     }
 
     @Test
+    void the_slots_of_a_claim_last_until_the_next_claim() {
+        database.write(emails(3));
+
+        assertThat(claim(settings(Map.of("per-second", "3")), 3))
+                .extracting(email -> email.sendIn().toMillis())
+                .containsExactly(0L, 333L);
+    }
+
+    @Test
     void a_slot_that_is_longer_than_half_a_second_is_assigned_once() {
         var settings = settings(Map.of("per-second", "0.1"));
         database.write(emails(3));
