@@ -1,5 +1,8 @@
 package com.winemall.notification.content;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Units;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A line of an order.
 ///
 /// @param packSize the bottles in one unit; absent for single bottles
+@JsonInclude(NON_NULL)
 public record Line(
         LocalizedText title, Amount unitPrice, int quantity, @Nullable Integer packSize) {
 

@@ -1,5 +1,8 @@
 package com.winemall.notification.content;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -17,6 +20,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Emails to a customer about placing an order, paying for it, and refunds.
+@JsonInclude(NON_NULL)
 public sealed interface OrderEmail extends EmailContent.AboutOrder {
 
     /// @param paymentDueAt the last moment to pay
@@ -260,6 +264,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
         /// @param replaces the order whose bottles this one replaces at no charge
         /// @param withdrawalDays the return period, in days
         /// @param vat the included VAT; null if no rate was set
+        @JsonInclude(NON_NULL)
         public record Contract(
                 List<Line> lines,
                 Amount discount,

@@ -97,6 +97,17 @@ class EmailRepositoryIT {
     }
 
     @Test
+    void an_email_about_an_order_is_stored_without_its_absent_fields() {
+        database.write(List.of(emailTo(database.customer("ko"))));
+
+        assertThat(database.jdbc.sql("select content::text from email").query(String.class).list())
+                .singleElement()
+                .asString()
+                .contains("paymentDueAt")
+                .doesNotContain("null");
+    }
+
+    @Test
     void an_older_version_that_arrives_late_is_left_out() {
         var to = new Customer(database.customer("ko"));
         var canceled = SomeEmails.canceled(CancelReason.OVERDUE);
