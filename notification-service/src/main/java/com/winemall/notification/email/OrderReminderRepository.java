@@ -92,9 +92,10 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     }
 
     /// Returns the SQL condition that an email is obsolete because its cause is settled. The first
-    /// part spares most kinds of email the lookup.
+    /// part spares most kinds of email the lookup, and `offset 0` keeps PostgreSQL from hashing all
+    /// settled causes instead.
     public static String isSettled(String email, String sentCount) {
-        return "%s and exists (select 1 from settled_cause s where s.cause = %s.cause)"
+        return "%s and exists (select 1 from settled_cause s where s.cause = %s.cause offset 0)"
                 .formatted(endsWithCause(email, sentCount), email);
     }
 

@@ -63,6 +63,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// after the other, and see each other's claims.
     ///
     /// The first condition on `due_at` follows from the second, which cannot limit an index scan.
+    /// `offset 0` keeps each `exists` a lookup for one email. If PostgreSQL expects many due emails,
+    /// it would otherwise hash the subquery, and join the whole table with itself for each claim.
     private static final String DUE =
             """
             select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,
@@ -73,7 +75,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                               or m.kind = 'PAYMENT_REQUEST' and not m.awaited)
                              and exists (select 1
                                          from email earlier, email later
-                                         where earlier.id = m.id and %1$s)
+                                         where earlier.id = m.id and %1$s
+                                         offset 0)
                         then 'WITHDRAWN'
                         when m.kind = any(:needingConsent::text[]) and c.id is not null
                              and c.marketing_consent_at is null then 'WITHDRAWN'
@@ -98,7 +101,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                    or not exists (select 1
                                   from email earlier, email later
                                   where later.id = m.id
-                                    and earlier.status = 'SENDING' and %1$s))
+                                    and earlier.status = 'SENDING' and %1$s
+                                  offset 0))
             order by m.priority, m.due_at
             limit :max
             for update of m skip locked

@@ -106,8 +106,8 @@ class BulkEmailsIT {
 
     @Test
     void an_email_about_an_order_overtakes_the_confirmations_of_a_long_waitlist() {
-        var front = waitlistConfirmation(50);
-        var back = waitlistConfirmation(51);
+        var front = waitlistConfirmation(database.customer("en"), 50);
+        var back = waitlistConfirmation(database.customer("en"), 51);
         var order = SomeEmails.emailTo(database.customer("en"));
         database.write(List.of(front, back));
         database.write(List.of(order));
@@ -115,6 +115,20 @@ class BulkEmailsIT {
         assertThat(Stream.of(claim(1), claim(1), claim(1)).flatMap(List::stream))
                 .extracting(ClaimedEmail::id)
                 .containsExactly(front.id(), order.id(), back.id());
+    }
+
+    @Test
+    void a_claim_does_not_read_the_emails_of_the_whole_waitlist() {
+        database.write(subscribers(3_000).stream().map(it -> waitlistConfirmation(it, 1)).toList());
+        database.jdbc.sql("analyze email, customer").update();
+
+        database.transaction.executeWithoutResult(_ -> {
+            long before = emailRowsRead();
+
+            assertThat(claim(5)).hasSize(5);
+
+            assertThat(emailRowsRead() - before).isBetween(5L, 500L);
+        });
     }
 
     @Test
@@ -231,12 +245,12 @@ class BulkEmailsIT {
         return customer;
     }
 
-    private Email waitlistConfirmation(int position) {
+    private Email waitlistConfirmation(CustomerId to, int position) {
         return new Email(
                 database.emails.newId(),
                 "sale/notice/" + position,
                 null,
-                new Addressee.Customer(database.customer("en")),
+                new Addressee.Customer(to),
                 new OfferEmail.WaitStarted("Noon", position, "/sales/1", false, null),
                 Email.Schedule.ofWaitlistPosition(TestClock.now().minusSeconds(60), position));
     }
@@ -246,21 +260,35 @@ class BulkEmailsIT {
     }
 
     private List<CustomerId> announceTo(int count) {
-        var customers =
-                database.jdbc
-                        .sql(
-                                """
-                                insert into customer (id, version, email, name, locale, deleted,
-                                                      marketing_consent_at, unsubscribe_token)
-                                select gen_random_uuid(), 1, n || '@example.com', 'Jane', 'en', false, now(), n
-                                from generate_series(1, :count) as n
-                                returning id
-                                """)
-                        .param("count", count)
-                        .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
-                        .list();
+        var customers = subscribers(count);
         database.write(customers.stream().map(it -> email(it, ANNOUNCEMENT)).toList());
         return customers;
+    }
+
+    private List<CustomerId> subscribers(int count) {
+        return database.jdbc
+                .sql(
+                        """
+                        insert into customer (id, version, email, name, locale, deleted,
+                                              marketing_consent_at, unsubscribe_token)
+                        select gen_random_uuid(), 1, n || '@example.com', 'Jane', 'en', false, now(), n
+                        from generate_series(1, :count) as n
+                        returning id
+                        """)
+                .param("count", count)
+                .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
+                .list();
+    }
+
+    private long emailRowsRead() {
+        return database.jdbc
+                .sql(
+                        """
+                        select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables
+                        where relname = 'email'
+                        """)
+                .query(Long.class)
+                .single();
     }
 
     private Email email(CustomerId to, EmailContent content) {
