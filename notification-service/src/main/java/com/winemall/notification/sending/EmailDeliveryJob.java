@@ -89,13 +89,17 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
                                 .build());
     }
 
+    /// The time limits the index scan, because statistics lag behind a flash sale. With a plain
+    /// `min(due_at)`, PostgreSQL then reads all emails that are scheduled for later.
     @Override
     public String dueCondition() {
         return """
         exists (select from unnest(array[%s]) as known (priority)
-                where (select min(due_at) from email
-                       where status in ('PENDING', 'SENDING') and priority = known.priority)
-                      <= greatest(:now, now()))
+                where (select due_at from email
+                       where status in ('PENDING', 'SENDING') and priority = known.priority
+                         and due_at <= greatest(:now, now())
+                       order by due_at
+                       limit 1) is not null)
         """
                 .formatted(EmailPriority.RANKS);
     }
