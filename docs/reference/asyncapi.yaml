@@ -81,12 +81,10 @@ channels:
   order.notices:
     address: order.notices
     summary: "Places on the waitlists of sales, and on the lists of allocations."
-    description: "Key: customerId. From order-service to notification-service."
+    description: "Key: customerId (SaleCancelled, WaitlistClosed, AllocationOffered, AllocationEnding, AllocationWithdrawn, BallotEntered, BallotEntryWithdrawn, BallotListed, BallotLost, BallotWinReduced, BallotEntryExcluded, BallotEntryReadmitted, AllocationRequestNotGranted), saleId (WaitlistJoined). From order-service to notification-service."
     messages:
       SaleCancelled:
         $ref: "#/components/messages/SaleCancelled"
-      WaitlistJoined:
-        $ref: "#/components/messages/WaitlistJoined"
       WaitlistClosed:
         $ref: "#/components/messages/WaitlistClosed"
       AllocationOffered:
@@ -111,6 +109,8 @@ channels:
         $ref: "#/components/messages/BallotEntryReadmitted"
       AllocationRequestNotGranted:
         $ref: "#/components/messages/AllocationRequestNotGranted"
+      WaitlistJoined:
+        $ref: "#/components/messages/WaitlistJoined"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -930,7 +930,7 @@ components:
             heldUntil: "2026-01-02T03:30:00Z"
     PaymentPageOpened:
       name: PaymentPageOpened
-      description: "The customer has gone to the payment provider's page. The order keeps its status, and the saga does not read this event."
+      description: "The customer has gone to the payment provider's page, 15 seconds or more after ordering. The order keeps its status, and the saga does not read this event."
       headers:
         type: object
         properties:
@@ -2919,72 +2919,6 @@ components:
             wine:
               en: Château Margaux 2015
               ko: 샤또 마고 2015
-    WaitlistJoined:
-      name: WaitlistJoined
-      description: The customer joined the waitlist.
-      headers:
-        type: object
-        properties:
-          ce_type:
-            const: WaitlistJoined
-      traits:
-        - $ref: "#/components/messageTraits/cloudEvent"
-      payload:
-        title: WaitlistJoined
-        type: object
-        required:
-          - saleId
-          - customerId
-          - ticket
-          - saleName
-          - position
-          - at
-        properties:
-          saleId:
-            $ref: "#/components/schemas/SaleId"
-          customerId:
-            $ref: "#/components/schemas/CustomerId"
-          ticket:
-            type: integer
-            format: int64
-          saleName:
-            type: string
-          position:
-            type: integer
-            format: int64
-            description: the 1-based waitlist position
-          at:
-            type: string
-            format: date-time
-          wine:
-            $ref: "#/components/schemas/LocalizedText"
-      bindings:
-        kafka:
-          bindingVersion: "0.5.0"
-          key:
-            type: string
-            format: uuid
-            description: The customerId.
-      examples:
-        - name: full
-          payload:
-            saleId: "0199a0b0-0000-7000-8000-000000000005"
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            ticket: 61
-            saleName: "12월 선착순"
-            position: 9
-            at: "2026-01-02T03:04:05.006007Z"
-        - name: titled
-          payload:
-            saleId: "0199a0b0-0000-7000-8000-000000000005"
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            ticket: 61
-            saleName: "12월 선착순"
-            position: 9
-            at: "2026-01-02T03:04:05.006007Z"
-            wine:
-              en: Château Margaux 2015
-              ko: 샤또 마고 2015
     WaitlistClosed:
       name: WaitlistClosed
       description: "The customer gets no units: the sale closed, or fewer are left than the customer wanted."
@@ -3808,6 +3742,71 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             saleName: "12월 배정"
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
+    WaitlistJoined:
+      name: WaitlistJoined
+      description: "Customers joined the waitlist of a release. Thousands do so in the first second, so one message lists all whose positions were committed together."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: WaitlistJoined
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: WaitlistJoined
+        type: object
+        required:
+          - saleId
+          - saleName
+          - positions
+          - at
+        properties:
+          saleId:
+            $ref: "#/components/schemas/SaleId"
+          saleName:
+            type: string
+          positions:
+            type: array
+            items:
+              $ref: "#/components/schemas/Position"
+            description: the customers' positions; never empty
+          at:
+            type: string
+            format: date-time
+          wine:
+            title: LocalizedText
+            allOf:
+              - $ref: "#/components/schemas/LocalizedText"
+            description: the title of the wine; absent if it is not known
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The saleId.
+      examples:
+        - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            saleName: "12월 선착순"
+            positions:
+              - customerId: "0199a0b0-0000-7000-8000-000000000002"
+                ticket: 61
+                position: 9
+            at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            saleName: "12월 선착순"
+            positions:
+              - customerId: "0199a0b0-0000-7000-8000-000000000002"
+                ticket: 61
+                position: 9
             at: "2026-01-02T03:04:05.006007Z"
             wine:
               en: Château Margaux 2015
@@ -7739,6 +7738,25 @@ components:
         - AT_PICKUP
         - TRANSFER
       description: The payment method of an order.
+    Position:
+      title: Position
+      type: object
+      required:
+        - customerId
+        - ticket
+        - position
+      properties:
+        customerId:
+          $ref: "#/components/schemas/CustomerId"
+        ticket:
+          type: integer
+          format: int64
+          description: "the number with which the customer joined, as in [SaleNotice#ticket]"
+        position:
+          type: integer
+          format: int64
+          description: the 1-based waitlist position
+      description: One customer on the waitlist.
     PricedLine:
       title: PricedLine
       type: object

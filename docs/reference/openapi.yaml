@@ -69,7 +69,7 @@ paths:
   /api/addresses:
     get:
       description: |-
-        Returns the last 10 distinct delivery addresses from the caller's orders.
+        Returns the last 10 distinct delivery addresses from the caller's last 100 orders.
 
         **Roles:** `CUSTOMER`.
       operationId: addressRecent
@@ -4948,6 +4948,27 @@ paths:
       - OrderDiagnostics
       x-roles:
       - ADMIN
+  /api/orders/saved-choices:
+    get:
+      description: |-
+        Returns the choices of the caller's recent orders, to preselect in a new order.
+
+        **Roles:** `CUSTOMER`.
+      operationId: orderFindSavedChoices
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SavedChoices"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve your saved choices
+      tags:
+      - Order
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}:
     get:
       description: |-
@@ -5275,6 +5296,39 @@ paths:
       - CELLAR
       - SUPPORT
       - ADMIN
+  /api/orders/{id}/checkout:
+    get:
+      description: |-
+        Returns the payment methods and the saved choices for an order that awaits payment. A WebSocket client gets the same as `checkout` in the order's `NOTPAYED` frame.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
+      operationId: orderFindCheckout
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderCheckout"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve an order's checkout
+      tags:
+      - Order
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/clearance:
     post:
       description: |-
@@ -16858,6 +16912,29 @@ components:
           pattern: ^\s*\S
       required:
       - q
+    AddressQuote:
+      type: object
+      description: "A delivery quote, with the destination and subtotal for which\
+        \ it is valid."
+      properties:
+        country:
+          type: string
+          description: The destination's ISO 3166-1 alpha-2 code.
+        postalCode:
+          type: string
+          description: The destination's postal code; empty if it has none.
+        quote:
+          $ref: "#/components/schemas/DeliveryQuote"
+          description: The delivery quote.
+        subtotal:
+          type: integer
+          format: int64
+          description: "The order's subtotal, in minor units of the shop's currency."
+      required:
+      - country
+      - postalCode
+      - quote
+      - subtotal
     AddressRules:
       type: object
       description: The shop's rules for delivery addresses.
@@ -24500,6 +24577,29 @@ components:
           description: Whether the merchant has opened the shop.
       required:
       - open
+    OrderCheckout:
+      type: object
+      description: What a client needs to offer the payment of an order without further
+        requests.
+      properties:
+        addressQuote:
+          $ref: "#/components/schemas/AddressQuote"
+          description: The delivery cost for the newest saved address; present if
+            delivery is preselected and the shop delivers there.
+        addressRules:
+          $ref: "#/components/schemas/AddressRules"
+          description: The rules for the address fields; present if delivery is preselected.
+        methods:
+          type: array
+          description: The payment methods available to the customer.
+          items:
+            $ref: "#/components/schemas/OrderPaymentMethod"
+        saved:
+          $ref: "#/components/schemas/SavedChoices"
+          description: The choices to preselect; absent if the order already has its
+            `fulfilment`.
+      required:
+      - methods
     OrderInvoices:
       type: object
       description: An order's invoices and billing address.
@@ -29138,6 +29238,43 @@ components:
       - sales
       - total
       - wines
+    SavedChoices:
+      type: object
+      description: "The choices of a customer's last 100 orders, which every checkout\
+        \ preselects."
+      properties:
+        addresses:
+          type: array
+          description: "The last 10 distinct delivery addresses, newest first."
+          items:
+            $ref: "#/components/schemas/RecentAddress"
+        confirmedAge:
+          type: integer
+          format: int32
+          description: "The highest minimum age that the customer confirmed, in years."
+        fulfilmentType:
+          type: string
+          description: The fulfilment method of the last order that has one.
+          enum:
+          - PICKUP
+          - DELIVERY
+        method:
+          type: string
+          description: The offline payment method of that order.
+          enum:
+          - PROVIDER
+          - AT_PICKUP
+          - TRANSFER
+        storeId:
+          type: string
+          format: uuid
+          description: The pick-up store of that order.
+        unpaidOrderId:
+          type: string
+          format: uuid
+          description: "The last order that is pending, or awaits an online payment."
+      required:
+      - addresses
     Score:
       type: object
       description: A critic's rating of a wine.

@@ -2856,17 +2856,17 @@ export interface components {
         OpeningForm: {
             open: boolean;
         };
-        OrderInvoices: {
-            addressChangeable: boolean;
-            billingAddress?: components["schemas"]["BillingAddress"];
-            invoices: components["schemas"]["InvoiceView"][];
-            pending: boolean;
-        };
         OrderCheckout: {
             addressQuote?: components["schemas"]["AddressQuote"];
             addressRules?: components["schemas"]["AddressRules"];
             methods: components["schemas"]["OrderPaymentMethod"][];
             saved?: components["schemas"]["SavedChoices"];
+        };
+        OrderInvoices: {
+            addressChangeable: boolean;
+            billingAddress?: components["schemas"]["BillingAddress"];
+            invoices: components["schemas"]["InvoiceView"][];
+            pending: boolean;
         };
         OrderPaymentMethod: {
             method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
@@ -3575,14 +3575,6 @@ export interface components {
             id: string;
             note?: string;
         };
-        SavedChoices: {
-            addresses: components["schemas"]["RecentAddress"][];
-            confirmedAge?: number;
-            fulfilmentType?: "PICKUP" | "DELIVERY";
-            method?: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
-            storeId?: string;
-            unpaidOrderId?: string;
-        };
         Recipients: {
             addresses: string[];
         };
@@ -3903,6 +3895,14 @@ export interface components {
             total: components["schemas"]["SalesFigures"];
             until?: string;
             wines: components["schemas"]["WineSales"][];
+        };
+        SavedChoices: {
+            addresses: components["schemas"]["RecentAddress"][];
+            confirmedAge?: number;
+            fulfilmentType?: "PICKUP" | "DELIVERY";
+            method?: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            storeId?: string;
+            unpaidOrderId?: string;
         };
         Score: {
             critic: string;
@@ -6469,6 +6469,16 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    orderFindSavedChoices: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SavedChoices"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     orderFind: {
         parameters: {
             path: {
@@ -6592,6 +6602,21 @@ export interface operations {
             202: {
                 content: {
                     "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderFindCheckout: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderCheckout"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6855,31 +6880,6 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["OrderView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    orderFindCheckout: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["OrderCheckout"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    orderFindSavedChoices: {
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SavedChoices"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -10,7 +10,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
-import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.Notice;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -98,11 +98,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                     on(
                             Topics.ORDER_NOTICES,
                             "Places on the waitlists of sales, and on the lists of allocations.",
-                            sends("order-service", "Sends the events.", SaleNotice.class),
+                            sends("order-service", "Sends the events.", Notice.class),
                             receives(
                                     "notification-service",
                                     "Sends emails about joining a waitlist, and about its end.",
-                                    SaleNotice.class)),
+                                    Notice.class)),
                     on(
                             Topics.ORDER_INVOICES,
                             "Invoices and credit notes.",

@@ -59,12 +59,10 @@ public record ScriptReply(UUID poolId, List<?> items) {
             return List.of(this);
         }
         var range = entry(1);
-        List<ScriptReply> replies = new ArrayList<>();
-        for (var change : range.changes()) {
-            var part = new StreamEntry.Together(poolId, range.id(), range.epoch(), List.of(change));
-            replies.add(new ScriptReply(poolId, List.of("JOINED", part, "")));
-        }
-        return replies;
+        return range.changes().stream()
+                .map(it -> new StreamEntry.Together(poolId, range.id(), range.epoch(), List.of(it)))
+                .map(part -> new ScriptReply(poolId, List.of("JOINED", part, "")))
+                .toList();
     }
 
     public List<StreamEntry> entries(int i) {

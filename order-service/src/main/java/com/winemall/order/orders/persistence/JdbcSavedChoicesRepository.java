@@ -2,6 +2,7 @@ package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
+import java.util.stream.Collectors;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
@@ -66,9 +67,8 @@ class JdbcSavedChoicesRepository implements SavedChoicesRepository {
                     var customer = new CustomerId(row.getObject("customer", UUID.class));
                     Objects.requireNonNull(histories.get(customer)).addOlder(row);
                 });
-        Map<CustomerId, SavedChoices> choices = new HashMap<>();
-        histories.forEach((customer, history) -> choices.put(customer, history.choices()));
-        return choices;
+        return histories.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, it -> it.getValue().choices()));
     }
 
     /// The foreign key locks each order, and all transactions lock orders in the order of their
