@@ -1113,6 +1113,30 @@ class AdmissionServiceIT {
     }
 
     @Test
+    void joining_a_waitlist_needs_a_slot_of_the_entry_queue_only_while_others_have_one() {
+        var opensAt = TestClock.now().minusSeconds(60);
+        var pool = open(new PoolTerms(UUID.randomUUID(), 1, 1, true, 1, opensAt, null));
+        var queueing = open(new PoolTerms(UUID.randomUUID(), 2, 1, true, 1, opensAt, null));
+        await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
+        await().atMost(TIMEOUT).until(() -> scripts.read(queueing).state(), "OPEN"::equals);
+
+        assertThat(repliesToNewcomers(pool, 4))
+                .containsExactly("ADMITTED", "JOINED", "JOINED", "JOINED");
+        assertThat(repliesToNewcomers(queueing, 30)).startsWith("ADMITTED").endsWith("QUEUED");
+        assertNoDrift(queueing);
+        assertThat(pools.shrink(queueing, 1)).isTrue();
+        await().atMost(TIMEOUT).until(() -> scripts.read(queueing).item(0).free() == 0);
+        assertThat(repliesToNewcomers(queueing, 2)).containsExactly("QUEUED", "QUEUED");
+    }
+
+    private List<String> repliesToNewcomers(UUID pool, int people) {
+        var clicks = TestPools.people(people).stream().map(TestPools::arrival).toList();
+        return scripts.enter(pool, clicks, null, UUID::toString, () -> "seed").replies().stream()
+                .map(it -> it.text(0))
+                .toList();
+    }
+
+    @Test
     void the_entry_queue_is_empty_without_a_spike() {
         var terms = terms(100);
         var pool = open(new PoolTerms(terms.poolId(), 100, 1, false, 50, terms.opensAt(), null));

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 @Component
 class FirstComePoolService implements ReleasePoolService {
 
-    /// The number of entries that a release handles in a second, unless its plan sets a rate.
+    /// The number of entries that a release admits in a second, unless its plan sets a rate.
     /// Further entries wait in the entry queue.
     private static final int ARRIVALS_PER_SECOND = 2_000;
 

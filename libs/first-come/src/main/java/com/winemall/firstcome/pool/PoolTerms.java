@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param item the item's 0-based position in the pool
 /// @param perPerson how many units of the item one person may have
 /// @param hasWaitlist whether people may wait for released units
-/// @param rate the rate limit in arrivals per second, above which arrivals get an entry queue
+/// @param rate the rate limit in admissions per second, above which arrivals get an entry queue
 ///   ticket; 0 disables the entry queue
 /// @param opensAt the opening time by the Redis clock
 /// @param closesAt the closing time by the Redis clock; null if only `PoolService.close` closes the

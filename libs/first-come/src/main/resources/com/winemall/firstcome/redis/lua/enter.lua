@@ -226,9 +226,14 @@ local function reply_below_minimum(arrival, existing, at)
   return counted < minimum and counted_reply(arrival, nil, 'BELOW_MINIMUM', minimum)
 end
 
--- The entry queue admits one arrival every 1/rate seconds, and up to `rate` at once after a pause.
--- While others have a slot, a new arrival gets a later one. Returns nothing for a person who may go on.
-local function reply_of_entry_queue(arrival)
+local function is_entry_queue_empty()
+  return number('lastTurn') <= clock
+end
+
+-- The entry queue admits one arrival every 1/rate seconds, and up to `rate` at once after a pause. It protects the
+-- orders, so an arrival that gets no units only must not overtake it. While others have a slot, a new arrival gets a
+-- later one. Returns nothing for a person who may go on.
+local function reply_of_entry_queue(arrival, gets_units)
   local person, ticket = arrival.person, arrival.ticket
   local slot = rate ~= '0' and slot_of(person)
   if ticket ~= '' and (not slot or ticket ~= slot.ticket) then
@@ -237,7 +242,7 @@ local function reply_of_entry_queue(arrival)
   if rate == '0' then
     return nil
   end
-  if not slot then
+  if not slot and (gets_units or not is_entry_queue_empty()) then
     local due = math.max(number('nextDue'), clock - 1000000) + 1000000 / tonumber(rate)
     set('nextDue', digits(due))
     local too_many = due > clock
@@ -393,7 +398,7 @@ local function decide_lines(arrival, requested, existing)
       or counted_reply(arrival, 'soldOut', 'SOLD_OUT')
   end
   return #granted > 0 and reply_below_minimum(arrival, existing, now)
-    or not arrival.is_drawn and reply_of_entry_queue(arrival)
+    or not arrival.is_drawn and reply_of_entry_queue(arrival, #granted > 0)
     or admit_or_waitlist(arrival, existing, granted, to_waitlist)
 end
 
@@ -519,11 +524,12 @@ end
 -- join it, too. Joining changes nothing but the waitlist's length, and here no rule depends on the time any more.
 local function line_of_range(arrival)
   local requested = filter(arrival.lines, is_requested)
-  return #requested == 1 and rate == '0' and not next_lot and not select(2, holdback_at(requested[1], now)) and requested[1]
+  return #requested == 1 and arrival.ticket == '' and is_entry_queue_empty() and not next_lot
+    and not select(2, holdback_at(requested[1], now)) and requested[1]
 end
 
 -- Gives the next positions on the waitlist of `line` to the newcomers from arrivals[first] on who have the same terms
--- as the one before. They share three commands, and one entry with a line for each.
+-- as the one before. They share their commands, and one entry with a line for each.
 -- Returns the reply for all of them, and their number.
 local function join_in_range(arrivals, first, line)
   local item, leader, ends = line.item, arrivals[first - 1], tonumber(closes) or math.huge
@@ -550,6 +556,7 @@ local function join_in_range(arrivals, first, line)
   end
   add('tickets', #people)
   redis.call('SREM', UNREPORTED, unpack(people))
+  redis.call('HDEL', ENTRY_QUEUE, unpack(people))
   redis.call('HSET', PEOPLE, unpack(admissions))
   waitlist_lengths[item] = length + redis.call('ZADD', WAITLIST, unpack(scores))
   counts.requests, counts.waiting = counts.requests + #people, counts.waiting + #people
