@@ -38,7 +38,7 @@ public class AdmissionQueue {
 
     /// Refreshes are timed for at least this rate, so that visitors return before they are due even
     /// if a throttled rate recovers.
-    private static final int ASSUMED_RATE_MIN = 150;
+    private static final int ASSUMED_RATE_MIN = 350;
 
     /// Stretches the refresh interval while the refreshes themselves overload the gateway.
     private static final int BACKPRESSURE_FACTOR = 3;
@@ -200,11 +200,11 @@ public class AdmissionQueue {
         return new Admission.Waiting(ahead, Math.max(0, percent), refreshSeconds);
     }
 
-    /// A visitor near the head returns early, because the next request is held.
+    /// A visitor returns at about half of the wait. An early request is held, but a late one leaves
+    /// the shop idle.
     private int refreshSeconds(int ahead) {
-        double seconds = ahead / Math.max(ASSUMED_RATE_MIN, 1.5 * rate);
-        int interval =
-                Math.clamp((long) (ahead < HEAD ? seconds / 2 : seconds), 1, REFRESH_SECONDS_MAX);
+        double seconds = ahead / Math.max(ASSUMED_RATE_MIN, 2 * rate);
+        int interval = Math.clamp((long) seconds, 1, REFRESH_SECONDS_MAX);
         return isBackpressured ? BACKPRESSURE_FACTOR * interval : interval;
     }
 

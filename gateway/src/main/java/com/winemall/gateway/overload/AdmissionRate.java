@@ -15,7 +15,7 @@ final class AdmissionRate {
     static final double MAX = 2_000;
 
     /// Saturation shows only after its cause, so a faster increase would overshoot.
-    private static final double DOUBLINGS_PER_SECOND_MAX = 2;
+    private static final double DOUBLINGS_PER_SECOND_MAX = 3;
 
     /// Limits the decrease, so that a single slow sample costs little throughput.
     private static final double HALVINGS_PER_SECOND_MAX = 5;
