@@ -2,8 +2,8 @@ package com.winemall.notification;
 
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.InvoiceIssued;
-import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.Notice;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.topic.Topics;

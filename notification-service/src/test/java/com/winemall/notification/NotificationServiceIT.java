@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.order.WaitlistJoined.Position;
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CancelReason;
@@ -46,6 +45,7 @@ import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.WaitlistJoined;
+import com.winemall.contracts.order.WaitlistJoined.Position;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -1082,9 +1082,15 @@ class NotificationServiceIT {
         NOTICES.send(new SaleCancelled(cancelledSale, customer, 0, "Night", "Corked.", DUE, null));
         sending.await().until(() -> SES.emailsTo(address).size() == 2);
 
-        NOTICES.send(new WaitlistJoined(event, "Noon", List.of(new Position(customer, 7, 5)), DUE, null));
-        NOTICES.send(new WaitlistJoined(cancelledSale, "Night", List.of(new Position(customer, 3, 5)), DUE, null));
-        NOTICES.send(new WaitlistJoined(event, "Evening", List.of(new Position(customer, 8, 5)), DUE, null));
+        NOTICES.send(
+                new WaitlistJoined(
+                        event, "Noon", List.of(new Position(customer, 7, 5)), DUE, null));
+        NOTICES.send(
+                new WaitlistJoined(
+                        cancelledSale, "Night", List.of(new Position(customer, 3, 5)), DUE, null));
+        NOTICES.send(
+                new WaitlistJoined(
+                        event, "Evening", List.of(new Position(customer, 8, 5)), DUE, null));
 
         sending.await()
                 .until(() ->
@@ -1108,8 +1114,12 @@ class NotificationServiceIT {
         OUTCOMES.send(
                 new OrderBackordered(
                         order, 2, customer, newProduct(), LocalizedText.of("Barolo"), 2, DUE));
-        NOTICES.send(new WaitlistJoined(event, "Noon", List.of(new Position(customer, 7, 5)), now, null));
-        NOTICES.send(new WaitlistJoined(event, "Noon", List.of(new Position(customer, 7, 5)), now, null));
+        NOTICES.send(
+                new WaitlistJoined(
+                        event, "Noon", List.of(new Position(customer, 7, 5)), now, null));
+        NOTICES.send(
+                new WaitlistJoined(
+                        event, "Noon", List.of(new Position(customer, 7, 5)), now, null));
         COUPONS.send(new CouponWaitlisted(campaign, customer, 8, 9, "Spring", now));
         COUPONS.send(new CouponWaitlisted(campaign, customer, 9, 8, null, now));
         COUPONS.send(new CouponWaitlistLeft(campaign, customer, 10, "Spring", false, now));

@@ -25,7 +25,8 @@ import reactor.netty.http.HttpResources;
 import reactor.netty.resources.LoopResources;
 
 /// Detects overload from three signals: event loop lag, queued entries and in-flight read requests.
-/// The [WaitingRoom] also reacts to CPU load, token refresh latency and upstream queueing. Thread-safe.
+/// The [WaitingRoom] also reacts to CPU load, token refresh latency and upstream queueing.
+/// Thread-safe.
 @Component
 public class LoadMonitor implements SmartLifecycle {
 

@@ -40,9 +40,9 @@ import com.winemall.contracts.order.SaleNotice.BallotLost;
 import com.winemall.contracts.order.SaleNotice.BallotWinReduced;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
-import com.winemall.contracts.order.WaitlistJoined;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.order.TransferAccount;
+import com.winemall.contracts.order.WaitlistJoined;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -523,7 +523,14 @@ final class Samples {
         add(
                 Topics.ORDER_NOTICES,
                 new SaleCancelled(SALE, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
-        add(Topics.ORDER_NOTICES, new WaitlistJoined(SALE, "12월 선착순", List.of(new WaitlistJoined.Position(CUSTOMER, 61, 9)), AT, null));
+        add(
+                Topics.ORDER_NOTICES,
+                new WaitlistJoined(
+                        SALE,
+                        "12월 선착순",
+                        List.of(new WaitlistJoined.Position(CUSTOMER, 61, 9)),
+                        AT,
+                        null));
         add(Topics.ORDER_NOTICES, new WaitlistClosed(SALE, CUSTOMER, 61, "12월 선착순", AT, null));
         add(
                 Topics.ORDER_NOTICES,
@@ -842,7 +849,12 @@ final class Samples {
         add(
                 Topics.ORDER_NOTICES,
                 "titled",
-                new WaitlistJoined(SALE, "12월 선착순", List.of(new WaitlistJoined.Position(CUSTOMER, 61, 9)), AT, TITLE));
+                new WaitlistJoined(
+                        SALE,
+                        "12월 선착순",
+                        List.of(new WaitlistJoined.Position(CUSTOMER, 61, 9)),
+                        AT,
+                        TITLE));
         add(
                 Topics.ORDER_NOTICES,
                 "titled",

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import java.util.stream.IntStream;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -82,6 +81,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -413,8 +413,7 @@ class AdmissionServiceIT {
     @Test
     void a_range_of_waitlist_positions_ends_when_its_pool_closes() {
         var end = TestClock.now().minusSeconds(5).truncatedTo(ChronoUnit.MICROS);
-        var pool =
-                open(new PoolTerms(UUID.randomUUID(), 1, 1, true, 0, end.minusSeconds(60), end));
+        var pool = open(new PoolTerms(UUID.randomUUID(), 1, 1, true, 0, end.minusSeconds(60), end));
         await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
         var clicks =
                 IntStream.rangeClosed(-4, 1)

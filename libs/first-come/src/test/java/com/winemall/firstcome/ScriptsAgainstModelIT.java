@@ -116,7 +116,9 @@ class ScriptsAgainstModelIT {
 
         games.parallelStream().forEach(Game::play);
 
-        assertThat(games).anyMatch(it -> it.rejectedInBulk > 0).anyMatch(it -> it.joinedInRange > 0);
+        assertThat(games)
+                .anyMatch(it -> it.rejectedInBulk > 0)
+                .anyMatch(it -> it.joinedInRange > 0);
     }
 
     private static final class Game {

@@ -63,8 +63,9 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// after the other, and see each other's claims.
     ///
     /// The first condition on `due_at` follows from the second, which cannot limit an index scan.
-    /// `offset 0` keeps each `exists` a lookup for one email. If PostgreSQL expects many due emails,
-    /// it would otherwise hash the subquery, and join the whole table with itself for each claim.
+    /// `offset 0` keeps each `exists` a lookup for one email. If PostgreSQL expects many due
+    /// emails, it would otherwise hash the subquery, and join the whole table with itself for each
+    /// claim.
     private static final String DUE =
             """
             select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,

@@ -1,11 +1,10 @@
 package com.winemall.notification.waitlist;
 
 import com.winemall.contracts.SaleId;
-import java.util.stream.Stream;
-import com.winemall.contracts.order.WaitlistJoined;
-import com.winemall.contracts.order.Notice;
 import com.winemall.contracts.Units;
+import com.winemall.contracts.order.Notice;
 import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.WaitlistJoined;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.OfferEmail;
@@ -16,6 +15,7 @@ import com.winemall.notification.email.EmailListener;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailRetention;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

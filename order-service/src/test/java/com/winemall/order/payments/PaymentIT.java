@@ -206,13 +206,14 @@ class PaymentIT {
         Supplier<Collection<Payment>> lockPayments =
                 () -> transactions.execute(_ -> orders.lock(ids).payments().of(ids));
 
-        var waiting = transactions.execute(_ -> {
-            orderChanges.change(order, it -> it.payment().start(token));
-            int holder = jdbc.sql("select pg_backend_pid()").query(Integer.class).single();
-            var payments = inBackground(lockPayments::get);
-            await().until(() -> LockWaits.existFor(jdbc, holder));
-            return payments;
-        });
+        var waiting =
+                transactions.execute(_ -> {
+                    orderChanges.change(order, it -> it.payment().start(token));
+                    int holder = jdbc.sql("select pg_backend_pid()").query(Integer.class).single();
+                    var payments = inBackground(lockPayments::get);
+                    await().until(() -> LockWaits.existFor(jdbc, holder));
+                    return payments;
+                });
 
         assertThat(waiting.join()).extracting(Payment::orderId).containsExactly(order);
         // Ends the attempt, which the payment job would resume during another test.

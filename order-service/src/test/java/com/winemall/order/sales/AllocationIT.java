@@ -74,7 +74,11 @@ class AllocationIT {
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_NOTICES, SaleNotice.class);
+
+    @AutoClose
+    private final TestTopic<SaleNotice> notices =
+            TestTopic.open(Topics.ORDER_NOTICES, SaleNotice.class);
+
     private final Warehouse warehouse;
     private final Client admin;
     private final User kim;

@@ -51,7 +51,10 @@ class BallotIT {
     private final BallotRepository ballots;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_NOTICES, SaleNotice.class);
+
+    @AutoClose
+    private final TestTopic<SaleNotice> notices =
+            TestTopic.open(Topics.ORDER_NOTICES, SaleNotice.class);
 
     BallotIT(
             @LocalServerPort int port,

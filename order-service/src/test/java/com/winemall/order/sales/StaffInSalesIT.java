@@ -44,7 +44,10 @@ class StaffInSalesIT {
 
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_NOTICES, SaleNotice.class);
+
+    @AutoClose
+    private final TestTopic<SaleNotice> notices =
+            TestTopic.open(Topics.ORDER_NOTICES, SaleNotice.class);
 
     StaffInSalesIT(@LocalServerPort int port, JdbcClient jdbc) {
         shop = new Shop(port);

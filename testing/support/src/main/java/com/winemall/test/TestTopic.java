@@ -3,12 +3,12 @@ package com.winemall.test;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 
-import java.util.HashMap;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.topic.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -105,11 +105,12 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
     /// Reads the messages of this type that are sent from now on.
     public static <M extends Message> TestTopic<M> open(Topic<? super M> topic, Class<M> family) {
         Map<String, Class<? extends M>> types = new HashMap<>();
-        topic.types().forEach((name, type) -> {
-            if (family.isAssignableFrom(type)) {
-                types.put(name, type.asSubclass(family));
-            }
-        });
+        topic.types()
+                .forEach((name, type) -> {
+                    if (family.isAssignableFrom(type)) {
+                        types.put(name, type.asSubclass(family));
+                    }
+                });
         return new TestTopic<>(topic.name(), new Topic<>(topic.name(), family, types));
     }
 

@@ -3,8 +3,8 @@ package com.winemall.contracts.topic;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.InvoiceIssued;
-import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.Notice;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.product.ProductCommand;
@@ -21,8 +21,7 @@ import java.util.List;
 public final class Topics {
 
     public static final Topic<OrderEvent> ORDER_EVENTS = Topic.of("order.events", OrderEvent.class);
-    public static final Topic<Notice> ORDER_NOTICES =
-            Topic.of("order.notices", Notice.class);
+    public static final Topic<Notice> ORDER_NOTICES = Topic.of("order.notices", Notice.class);
     public static final Topic<InvoiceIssued> ORDER_INVOICES =
             Topic.of("order.invoices", InvoiceIssued.class);
     public static final Topic<SettingsChanged> ORDER_SETTINGS =

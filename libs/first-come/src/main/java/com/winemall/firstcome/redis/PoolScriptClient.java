@@ -474,8 +474,7 @@ public class PoolScriptClient {
     /// @param entries all entries that the scripts have made
     /// @param hasDrawn whether some of them are those of a draw that was due
     /// @param replies one reply per arrival
-    public record Entered(
-            List<StreamEntry> entries, boolean hasDrawn, List<ScriptReply> replies) {}
+    public record Entered(List<StreamEntry> entries, boolean hasDrawn, List<ScriptReply> replies) {}
 
     /// The counters of the last seconds.
     ///

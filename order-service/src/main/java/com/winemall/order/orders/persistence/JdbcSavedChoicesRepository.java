@@ -2,7 +2,6 @@ package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
-import java.util.stream.Collectors;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -68,7 +68,9 @@ class JdbcSavedChoicesRepository implements SavedChoicesRepository {
                     Objects.requireNonNull(histories.get(customer)).addOlder(row);
                 });
         return histories.entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, it -> it.getValue().choices()));
+                .collect(
+                        Collectors.toUnmodifiableMap(
+                                Map.Entry::getKey, it -> it.getValue().choices()));
     }
 
     /// The foreign key locks each order, and all transactions lock orders in the order of their

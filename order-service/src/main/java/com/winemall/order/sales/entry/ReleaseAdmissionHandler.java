@@ -1,10 +1,5 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.starter.messaging.Outgoing;
-import com.winemall.contracts.topic.Topics;
-import java.util.stream.Gatherers;
-import java.util.Collection;
-import java.util.ArrayList;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -12,6 +7,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.WaitlistJoined;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
@@ -32,15 +28,19 @@ import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Messages;
 import com.winemall.starter.database.commit.AfterCommit;
+import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -188,8 +188,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         best.forEach(it -> byItem.computeIfAbsent(it.itemKey(), _ -> new ArrayList<>()).add(it));
         outbox.addAfterSpike(
                 byItem.values().stream()
-                        .flatMap(
-                                it -> it.stream().gather(Gatherers.windowFixed(POSITIONS_MAX)))
+                        .flatMap(it -> it.stream().gather(Gatherers.windowFixed(POSITIONS_MAX)))
                         .map(it -> waitlistJoined(it, now))
                         .toList());
     }
