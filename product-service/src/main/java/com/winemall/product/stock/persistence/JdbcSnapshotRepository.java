@@ -46,15 +46,11 @@ class JdbcSnapshotRepository {
 
     private static final String READ_STOCKS =
             """
-            select found.*
-            from unnest((select :readProducts::uuid[])) as lookup (id)
-            cross join lateral (
-                select %s, %s as revision
-                from stock s
-                join product p on p.id = s.product_id
-                where s.product_id = lookup.id
-                offset 0) as found
-            order by product_id
+            select %s, %s as revision
+            from stock s
+            join product p on p.id = s.product_id
+            where s.product_id = any(array(select unnest(:readProducts::uuid[])))
+            order by s.product_id
             """
                     .formatted(StockRow.COLUMNS, STOCK_REVISION);
 
@@ -71,7 +67,7 @@ class JdbcSnapshotRepository {
                     .formatted(HoldRow.COLUMNS);
 
     /// The driver sends both statements together.
-    private static final String READ = "select found.* " + HOLDS + ";" + READ_STOCKS;
+    private static final String READ = "select revision, " + HoldRow.COLUMNS + HOLDS + ";" + READ_STOCKS;
 
     private static final String IS_STILL_VALID =
             """
