@@ -106,7 +106,7 @@ class ScriptsAgainstModelIT {
                 new PoolScriptClient(failing, UUID::randomUUID, FirstComeLimits.DEFAULT)
                         .enter(new Game(0).poolId, clicks, null, UUID::toString, () -> "seed");
 
-        assertThat(entered.entries()).hasSize(PoolScriptClient.CHUNK);
+        assertThat(entered.entries()).flatMap(StreamEntry::changes).hasSize(PoolScriptClient.CHUNK);
         assertThat(entered.replies().subList(PoolScriptClient.CHUNK, clicks.size()))
                 .allMatch(it -> it.text(0).equals("NOT_READY"));
     }
