@@ -23,9 +23,6 @@ public class AdmissionJob implements SmartLifecycle {
     /// winners' sagas, which the gateway cannot see.
     private static final double BUYER_BACKLOG_HALF_LIFE_SECONDS = 1;
 
-    /// A smaller backlog is ignored, which spares a quiet shop the sampling of its CPU load.
-    private static final double BACKLOG_MIN = 0.25;
-
     private final AdmissionQueue queue;
     private final LoadMonitor load;
     private final PageLoadTracker pageLoads;
@@ -84,7 +81,7 @@ public class AdmissionJob implements SmartLifecycle {
         double halfLives = elapsed.toMillis() / 1000.0 / BUYER_BACKLOG_HALF_LIFE_SECONDS;
         buyerBacklog = Math.max(load.buyerBacklog(), buyerBacklog / Math.pow(2, halfLives));
         double backlog = Math.max(buyerBacklog, pageLoads.backlog());
-        return backlog >= BACKLOG_MIN && load.isSaturated()
+        return backlog >= 1 && load.isSaturated()
                 ? AdmissionRate.whileSaturated(pageLoads.throughput(), backlog)
                 : AdmissionRate.MAX;
     }

@@ -4,9 +4,9 @@ import java.time.Duration;
 
 /// The admission rate of the [WaitingRoom], in visitors per second.
 ///
-/// A shop with spare capacity admits everyone. A saturated shop admits visitors as fast as their
-/// pages finish loading: faster while its backlog is below the target, and slower above it. The
-/// backlog therefore settles at the target, and keeps the processors busy on any hardware.
+/// A shop with spare capacity or a short backlog admits everyone. Otherwise it admits visitors as
+/// fast as their pages finish loading, and slower as the backlog grows beyond its target. The
+/// backlog therefore stays near the target, and keeps the processors busy on any hardware.
 final class AdmissionRate {
 
     /// The minimum keeps the queue moving.
@@ -28,7 +28,7 @@ final class AdmissionRate {
     /// Returns the rate to aim for while the shop is saturated; zero or less admits the minimum.
     ///
     /// @param throughput the page loads that finish per second
-    /// @param backlog the admitted work that waits, as a multiple of its target
+    /// @param backlog the admitted work that waits, as a multiple of its target; at least 1
     static double whileSaturated(double throughput, double backlog) {
         return throughput * (2 - backlog);
     }

@@ -22,7 +22,7 @@ public class PageLoadTracker {
     private static final double THROUGHPUT_MIN = 25;
 
     /// The time constant of the throughput's moving average.
-    private static final double AVERAGING_SECONDS = 2;
+    private static final double AVERAGING_SECONDS = 1;
 
     private final SequencedMap<String, Long> deadlines = new LinkedHashMap<>();
     private long nowMillis;

@@ -11,8 +11,8 @@ class AdmissionRateTest {
 
     @Test
     void a_saturated_shop_admits_its_throughput_once_the_backlog_has_reached_its_target() {
-        assertThat(AdmissionRate.whileSaturated(200, 0)).isEqualTo(400);
         assertThat(AdmissionRate.whileSaturated(200, 1)).isEqualTo(200);
+        assertThat(AdmissionRate.whileSaturated(200, 1.5)).isEqualTo(100);
         assertThat(AdmissionRate.whileSaturated(200, 2)).isZero();
     }
 
