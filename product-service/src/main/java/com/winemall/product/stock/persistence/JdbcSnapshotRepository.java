@@ -67,7 +67,8 @@ class JdbcSnapshotRepository {
                     .formatted(HoldRow.COLUMNS);
 
     /// The driver sends both statements together.
-    private static final String READ = "select revision, " + HoldRow.COLUMNS + HOLDS + ";" + READ_STOCKS;
+    private static final String READ =
+            "select revision, " + HoldRow.COLUMNS + HOLDS + ";" + READ_STOCKS;
 
     private static final String IS_STILL_VALID =
             """

@@ -230,9 +230,9 @@ local function is_entry_queue_empty()
   return number('lastTurn') <= clock
 end
 
--- The entry queue admits one arrival every 1/rate seconds, and up to `rate` at once after a pause. It protects the
--- orders, so an arrival that gets no units only must not overtake it. While others have a slot, a new arrival gets a
--- later one. Returns nothing for a person who may go on.
+-- The entry queue admits one arrival every 1/rate seconds, and up to `rate` at once after a pause. An arrival
+-- that gets no units skips it while it is empty. While others have a slot, a new arrival gets a later one. Returns
+-- nothing for a person who may go on.
 local function reply_of_entry_queue(arrival, gets_units)
   local person, ticket = arrival.person, arrival.ticket
   local slot = rate ~= '0' and slot_of(person)
