@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -118,13 +119,9 @@ class JdbcOrderRepository implements OrderRepository {
 
     private static <T> List<T> readResult(PreparedStatement statement, RowMapper<T> mapper)
             throws SQLException {
-        List<T> rows = new ArrayList<>();
-        try (var result = statement.getResultSet()) {
-            while (result.next()) {
-                rows.add(mapper.mapRow(result, rows.size()));
-            }
+        try (var rows = statement.getResultSet()) {
+            return new RowMapperResultSetExtractor<>(mapper).extractData(rows);
         }
-        return rows;
     }
 
     private static String lockOrdersSql(String condition) {

@@ -13,13 +13,13 @@ import com.winemall.product.stock.StockRepository.Snapshot;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.stereotype.Repository;
@@ -124,15 +124,12 @@ class JdbcSnapshotRepository {
 
     private static <T> List<Versioned<T>> versioned(
             PreparedStatement statements, RowMapper<T> mapper) throws SQLException {
-        List<Versioned<T>> rows = new ArrayList<>();
-        try (var row = statements.getResultSet()) {
-            while (row.next()) {
-                rows.add(
-                        new Versioned<>(
-                                mapper.mapRow(row, rows.size()), row.getString("revision")));
-            }
+        RowMapper<Versioned<T>> withRevision =
+                (row, number) ->
+                        new Versioned<>(mapper.mapRow(row, number), row.getString("revision"));
+        try (var rows = statements.getResultSet()) {
+            return new RowMapperResultSetExtractor<>(withRevision).extractData(rows);
         }
-        return rows;
     }
 
     private static <T> List<T> values(List<Versioned<T>> rows) {
