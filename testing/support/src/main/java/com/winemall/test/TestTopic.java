@@ -8,7 +8,6 @@ import com.winemall.contracts.topic.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,15 +57,17 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
     private static final Map<String, List<TopicPartition>> PARTITIONS = new ConcurrentHashMap<>();
 
     private final String name;
-    private final Topic<M> topic;
+    private final Topic<? super M> topic;
+    private final Class<M> family;
     private final Map<TopicPartition, Long> starts;
     private final List<ConsumerRecord<String, byte[]>> read = new ArrayList<>();
-    private final List<M> decoded = new ArrayList<>();
+    private final List<Message> decoded = new ArrayList<>();
     private volatile @Nullable KafkaConsumer<String, byte[]> consumer;
 
-    private TestTopic(String name, Topic<M> topic) {
+    private TestTopic(String name, Topic<? super M> topic, Class<M> family) {
         this.name = name;
         this.topic = topic;
+        this.family = family;
         this.starts = endOffsets(name);
     }
 
@@ -99,25 +100,18 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
 
     /// Reads messages sent from now on.
     public static <M extends Message> TestTopic<M> open(Topic<M> topic) {
-        return new TestTopic<>(topic.name(), topic);
+        return open(topic, topic.family());
     }
 
     /// Reads the messages of this type that are sent from now on.
     public static <M extends Message> TestTopic<M> open(Topic<? super M> topic, Class<M> family) {
-        Map<String, Class<? extends M>> types = new HashMap<>();
-        topic.types()
-                .forEach((name, type) -> {
-                    if (family.isAssignableFrom(type)) {
-                        types.put(name, type.asSubclass(family));
-                    }
-                });
-        return new TestTopic<>(topic.name(), new Topic<>(topic.name(), family, types));
+        return new TestTopic<>(topic.name(), topic, family);
     }
 
     /// Reads the dead letters of a consumer, from now on.
     public static <M extends Message> TestTopic<M> openDeadLetters(
             Topic<M> topic, String consumer) {
-        return new TestTopic<>(topic.name() + "." + consumer + ".dlt", topic);
+        return new TestTopic<>(topic.name() + "." + consumer + ".dlt", topic, topic.family());
     }
 
     public void send(M message) {
@@ -194,12 +188,8 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
 
     /// All messages read so far.
     public List<M> messages() {
-        records().stream()
-                .filter(record -> topic.types().containsKey(header(record, "ce_type")))
-                .skip(decoded.size())
-                .map(this::decode)
-                .forEach(decoded::add);
-        return List.copyOf(decoded);
+        records().stream().skip(decoded.size()).map(this::decode).forEach(decoded::add);
+        return decoded.stream().filter(family::isInstance).map(family::cast).toList();
     }
 
     /// All records read so far. The first call reads up to the present end, so that a test which
@@ -264,7 +254,7 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
         }
     }
 
-    private M decode(ConsumerRecord<String, byte[]> record) {
+    private Message decode(ConsumerRecord<String, byte[]> record) {
         var type = Objects.requireNonNull(topic.types().get(header(record, "ce_type")));
         return JSON.readValue(record.value(), type);
     }
