@@ -20,6 +20,10 @@ channels:
     messages:
       OrderPlaced:
         $ref: "#/components/messages/OrderPlaced"
+      OrderClaimed:
+        $ref: "#/components/messages/OrderClaimed"
+      OrderEmailCorrected:
+        $ref: "#/components/messages/OrderEmailCorrected"
       PaymentExtended:
         $ref: "#/components/messages/PaymentExtended"
       PaymentPageOpened:
@@ -324,6 +328,8 @@ channels:
         $ref: "#/components/messages/CustomerRegistered"
       CustomerChanged:
         $ref: "#/components/messages/CustomerChanged"
+      GuestEmailCorrected:
+        $ref: "#/components/messages/GuestEmailCorrected"
       CustomerBecameVip:
         $ref: "#/components/messages/CustomerBecameVip"
       CustomerDeleted:
@@ -785,6 +791,9 @@ components:
               $ref: "#/components/schemas/OrderLine"
           promoCode:
             $ref: "#/components/schemas/PromoCode"
+          mailbox:
+            type: string
+            description: "the keyed hash of the customer's confirmed mailbox, by which a discount code counts its uses per customer; absent without a promo code or a confirmed address"
           whenOutOfStock:
             $ref: "#/components/schemas/WhenOutOfStock"
           saleId:
@@ -834,6 +843,7 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             promoCode: K7QW-3MXP-9TRE
+            mailbox: kX3vQ9tLm2Zr
             whenOutOfStock: BACKORDER
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             paymentWindow: PT5M
@@ -882,6 +892,101 @@ components:
               prices:
                 - cost: 3000
             zone: Asia/Seoul
+    OrderClaimed:
+      name: OrderClaimed
+      description: The owner of a guest's email address added the guest's order to their account. This happens to an order at most once.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: OrderClaimed
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: OrderClaimed
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - claimedAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            title: CustomerId
+            allOf:
+              - $ref: "#/components/schemas/CustomerId"
+            description: the account that owns the order from now on
+          claimedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            claimedAt: "2026-01-02T03:04:05.006007Z"
+    OrderEmailCorrected:
+      name: OrderEmailCorrected
+      description: "The email address of the order's guest was corrected. If the order is ready for pick-up, an `OrderReady` with a new code follows. The saga does not read this event."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: OrderEmailCorrected
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: OrderEmailCorrected
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - customerVersion
+          - correctedAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          customerVersion:
+            type: integer
+            format: int64
+            description: the version of the guest that has the new address
+          correctedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            customerVersion: 2
+            correctedAt: "2026-01-02T03:04:05.006007Z"
     PaymentExtended:
       name: PaymentExtended
       description: The payment deadline was extended.
@@ -5862,6 +5967,9 @@ components:
             $ref: "#/components/schemas/OrderId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
+          mailbox:
+            type: string
+            description: the keyed hash of the customer's mailbox; absent if it is unconfirmed
           promoCode:
             $ref: "#/components/schemas/PromoCode"
       bindings:
@@ -5877,6 +5985,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/check-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
+            mailbox: kX3vQ9tLm2Zr
             promoCode: K7QW-3MXP-9TRE
     RedeemCoupon:
       name: RedeemCoupon
@@ -5904,6 +6013,9 @@ components:
             $ref: "#/components/schemas/OrderId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
+          mailbox:
+            type: string
+            description: the keyed hash of the customer's mailbox; absent if it is unconfirmed
           promoCode:
             $ref: "#/components/schemas/PromoCode"
           subtotal:
@@ -5923,6 +6035,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
+            mailbox: kX3vQ9tLm2Zr
             promoCode: K7QW-3MXP-9TRE
             subtotal: 989000
     ReturnCoupon:
@@ -6837,7 +6950,7 @@ components:
               groups: []
               unclaimed: false
               unconfirmed: false
-              blocked: true
+              blockedMailbox: kX3vQ9tLm2Zr
         - name: byStaff
           payload:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
@@ -6851,6 +6964,63 @@ components:
               unclaimed: false
               unconfirmed: false
             byStaff: true
+        - name: guest
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 2
+            email: sommelier@example.com
+            name: Kim Sommelier
+            locale: en
+            at: "2026-01-02T03:04:05.006007Z"
+            accountState:
+              groups: []
+              unclaimed: false
+              unconfirmed: true
+              guest: true
+    GuestEmailCorrected:
+      name: GuestEmailCorrected
+      description: A guest or staff corrected the guest's email address. The `CustomerChanged` with the same version has the new address.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: GuestEmailCorrected
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: GuestEmailCorrected
+        type: object
+        required:
+          - customerId
+          - version
+          - mailbox
+          - at
+        properties:
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          version:
+            type: integer
+            format: int64
+          mailbox:
+            type: string
+            description: "the keyed hash of the new mailbox, as in the JWT claim `mailbox`"
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 2
+            mailbox: kX3vQ9tLm2Zr
+            at: "2026-01-02T03:04:05.006007Z"
     CustomerBecameVip:
       name: CustomerBecameVip
       description: A user became a VIP by a paid order of 100 bottles or more.
@@ -7027,7 +7197,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     PasswordResetRequested:
       name: PasswordResetRequested
-      description: A user requested a password reset.
+      description: A user requested a link that sets a password.
       headers:
         type: object
         properties:
@@ -7044,6 +7214,7 @@ components:
           - email
           - locale
           - token
+          - first
           - at
         properties:
           customerId:
@@ -7058,6 +7229,9 @@ components:
           token:
             type: string
             description: the encrypted token for the link `/reset?token=`
+          first:
+            type: boolean
+            description: true if the user has no password yet
           at:
             type: string
             format: date-time
@@ -7076,10 +7250,11 @@ components:
             email: sommelier@example.com
             locale: en
             token: oneTimeToken
+            first: false
             at: "2026-01-02T03:04:05.006007Z"
     LoginLinkRequested:
       name: LoginLinkRequested
-      description: "A customer without a password has checked out, or has requested a login link."
+      description: A visitor requested a login link.
       headers:
         type: object
         properties:
@@ -7099,7 +7274,10 @@ components:
           - at
         properties:
           customerId:
-            $ref: "#/components/schemas/CustomerId"
+            title: CustomerId
+            allOf:
+              - $ref: "#/components/schemas/CustomerId"
+            description: "the user, or an unused ID if the address has no account yet"
           version:
             type: integer
             format: int64
@@ -7460,9 +7638,12 @@ components:
         minor:
           type: boolean
           description: true if the age check has found a minor and has not been passed since; otherwise absent
-        blocked:
+        blockedMailbox:
+          type: string
+          description: "the keyed hash of the user's mailbox, as in the JWT claim `mailbox`, if staff have blocked the account; otherwise absent"
+        guest:
           type: boolean
-          description: true if staff have blocked the account; otherwise absent
+          description: true if the address is only the contact for a guest's orders; otherwise absent
       description: The account state that determines which emails a user receives and whether they can log in.
     AdjustedLine:
       title: AdjustedLine
@@ -7801,6 +7982,7 @@ components:
         - EXPIRED
         - NOT_YET_VALID
         - BELOW_MINIMUM
+        - EMAIL_NOT_CONFIRMED
       description: Why a promo code was rejected.
     Purchase:
       title: Purchase

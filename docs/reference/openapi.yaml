@@ -1250,7 +1250,7 @@ paths:
   /api/auth/login-links:
     post:
       description: |-
-        Returns 202 for any address. Emails a single-use `/login-link?token=` link, valid for one day, to a guest or an unclaimed account. Any other account gets a password reset link.
+        Returns 202 for any address. Emails a single-use `/login-link?token=` link, valid for one day, unless the address has an account with a password, a login provider or a staff role. Such an account gets a password reset link.
 
         **Roles:** none; no authentication is required.
       operationId: sessionRequestLoginLink
@@ -1315,7 +1315,9 @@ paths:
       - ResetPassword
     put:
       description: |-
-        Confirms the email address with the reset token, and revokes all sessions.
+        Sets a new or a first password, confirms the email address and revokes all sessions. Returns the profile, whose `email` a client needs to log in.
+
+        An unconfirmed customer account may be a stranger's, so the address gets a new account instead. The earlier one becomes a guest, whose orders can be claimed.
 
         **Roles:** none; no authentication is required.
 
@@ -1328,8 +1330,12 @@ paths:
               $ref: "#/components/schemas/Reset"
         required: true
       responses:
-        "204":
-          description: No Content
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: OK
         default:
           $ref: "#/components/responses/Problem"
       security: []
@@ -2834,6 +2840,13 @@ paths:
         schema:
           type: string
           format: uuid
+      - description: "True to return all claims, for a data export."
+        in: query
+        name: all
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
         "200":
           content:
@@ -3025,6 +3038,14 @@ paths:
         schema:
           type: string
           format: uuid
+      - description: "True to return all sales instead of the newest 20, for a data\
+          \ export."
+        in: query
+        name: all
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
         "200":
           content:
@@ -3039,6 +3060,70 @@ paths:
       summary: List a customer's sale activity
       tags:
       - Customer
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/customers/{id}/release-reminders:
+    get:
+      description: |-
+        For a data export by staff.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+      operationId: releaseReminderListOfCustomer
+      parameters:
+      - description: The customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/RemindedRelease"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a customer's release reminders
+      tags:
+      - ReleaseReminder
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/customers/{id}/restock-subscriptions:
+    get:
+      description: |-
+        For a data export by staff.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+      operationId: restockSubscriptionListOfCustomer
+      parameters:
+      - description: The customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/SubscribedProduct"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a customer's back-in-stock subscriptions
+      tags:
+      - RestockSubscription
       x-roles:
       - SUPPORT
       - ADMIN
@@ -3494,13 +3579,13 @@ paths:
   /api/discount-codes/quotes:
     post:
       description: |-
-        Returns the terms of a usable discount code, without reserving a use. The per-customer limit is checked only for an authenticated caller.
+        Returns the terms of a usable discount code, without reserving a use. A code with a limit per customer returns `EMAIL_NOT_CONFIRMED` unless the caller has a confirmed email address.
 
         Returns 429, even for a valid code, after 10 unknown codes per account (including those in orders) or 100 per IP address within 10 minutes.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 404 `DISCOUNT_CODE_NOT_FOUND`; 409 `DISCOUNT_CODE_ALREADY_USED`, `DISCOUNT_CODE_EXPIRED`, `DISCOUNT_CODE_NOT_YET_VALID`, `DISCOUNT_CODE_USED_UP`.
+        **Problem codes:** 403 `EMAIL_NOT_CONFIRMED`; 404 `DISCOUNT_CODE_NOT_FOUND`; 409 `DISCOUNT_CODE_ALREADY_USED`, `DISCOUNT_CODE_EXPIRED`, `DISCOUNT_CODE_NOT_YET_VALID`, `DISCOUNT_CODE_USED_UP`.
       operationId: discountCodeQuote
       requestBody:
         content:
@@ -3524,6 +3609,7 @@ paths:
       tags:
       - DiscountCode
       x-problem-codes:
+      - 403 EMAIL_NOT_CONFIRMED
       - 404 DISCOUNT_CODE_NOT_FOUND
       - 409 DISCOUNT_CODE_ALREADY_USED
       - 409 DISCOUNT_CODE_EXPIRED
@@ -3582,6 +3668,97 @@ paths:
       summary: Retrieve fulfilment options
       tags:
       - Fulfilment
+  /api/guest-orders:
+    get:
+      description: |-
+        Returns up to 100 orders that guests placed with exactly your confirmed address, ignoring case, newest first. Omits orders that you have declined, and those that ended unpaid. Returns 503 if user-service is unavailable.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `EMAIL_NOT_CONFIRMED`.
+      operationId: orderList_1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List guest orders with your email address
+      tags:
+      - Order
+      x-problem-codes:
+      - 403 EMAIL_NOT_CONFIRMED
+      x-roles:
+      - CUSTOMER
+  /api/guest-orders/{id}:
+    delete:
+      description: |-
+        Removes the order from your list. The guest keeps it, and it is still fulfilled. This endpoint is idempotent.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`.
+      operationId: orderDecline
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Decline a guest order
+      tags:
+      - Order
+      x-problem-codes:
+      - 403 EMAIL_NOT_CONFIRMED
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+  /api/guest-orders/{id}/claim:
+    post:
+      description: |-
+        Moves the order to your account with its invoices, returns and refunds. Its replacements and the orders in its box move too. The guest's session loses access. This endpoint is idempotent.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`.
+      operationId: orderClaim
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Claim a guest order
+      tags:
+      - Order
+      x-problem-codes:
+      - 403 EMAIL_NOT_CONFIRMED
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/holiday:
     delete:
       description: |-
@@ -4068,6 +4245,15 @@ paths:
           type:
           - string
           - "null"
+      - description: The customer ID to filter by.
+        in: query
+        name: customerId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
       - description: The delivery status to filter by.
         in: query
         name: status
@@ -4784,11 +4970,12 @@ paths:
         - `BACKORDER_LIMIT_REACHED` (with `max` and `backordered`): the customer would exceed the backorder limit for the wine, 12 bottles or cases by default.
         - `UNPAID_LIMIT_REACHED` (with `unpaid` and `limit`): the customer would exceed the limit on unpaid bottles.
         - `ORDERING_PAUSED` (with `until`): several of the customer's orders ended unpaid.
+        - `NETWORK_LIMIT_REACHED`: the customer's email address is unconfirmed, and such customers at this IP address have too many unpaid or lapsed orders. Confirming the address lifts this limit.
         - `FULFILMENT_NOT_POSSIBLE`: the shop does not offer the fulfilment method.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `SHOP_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `NETWORK_LIMIT_REACHED`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `SHOP_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: orderPlace
       parameters:
       - description: "The time to wait for the order's outcome, in seconds, such as\
@@ -4870,6 +5057,7 @@ paths:
       - 409 BACKORDER_LIMIT_REACHED
       - 409 COUNTRY_NOT_SERVED
       - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 NETWORK_LIMIT_REACHED
       - 409 ORDERING_PAUSED
       - 409 REQUEST_IN_PROGRESS
       - 409 SHOP_NOT_OPEN
@@ -5332,7 +5520,7 @@ paths:
   /api/orders/{id}/clearance:
     post:
       description: |-
-        Releases the `REVIEW` hold; other holds remain. The request is idempotent. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
+        Releases a `REVIEW` or `BLOCKED_MAILBOX` hold; other holds remain. The request is idempotent. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
@@ -5364,7 +5552,7 @@ paths:
   /api/orders/{id}/collection:
     post:
       description: |-
-        Sets the order to `COLLECTED` and records the staff member who handed it over. After 5 incorrect codes, returns 429 for 10 minutes.
+        Sets the order to `COLLECTED` and records the staff member who handed it over. After 5 incorrect codes, returns 429 for 10 minutes. For a customer who has no code, send `withoutCode: true` instead, which the order records.
 
         For an order payable at pick-up, include `payment`; the order need not be `READY`. An incorrect code or amount records nothing. Hand over the bottles only after a 200 response. After a 503, the payment may have been recorded, so retry the request. `STOCK_LOST` means that the order ended after its payment was recorded.
 
@@ -13127,11 +13315,11 @@ paths:
   /api/session/guest:
     post:
       description: |-
-        Creates an account without a password, logs the browser in and emails a login link. Returns `EMAIL_TAKEN` if any account has the address, also on a retry. Proof of work applies as for `POST /api/users`.
+        Creates a guest for this browser, and logs it in. Any address is accepted, and the response is the same whether or not it has an account. The address only receives the emails about the guest's orders. Proof of work applies as for `POST /api/users`.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `PROOF_REQUIRED`; 409 `EMAIL_TAKEN`.
+        **Problem codes:** 403 `PROOF_REQUIRED`.
       operationId: sessionSignUpAsGuest
       requestBody:
         content:
@@ -13150,7 +13338,6 @@ paths:
       - Session
       x-problem-codes:
       - 403 PROOF_REQUIRED
-      - 409 EMAIL_TAKEN
   /api/session/link:
     post:
       description: |-
@@ -13184,11 +13371,11 @@ paths:
   /api/session/login-link:
     post:
       description: |-
-        Logs the browser in, confirms the email address, and revokes the account's other sessions and links. Claims an imported account, or returns `EMAIL_TAKEN` if another account has confirmed its mailbox.
+        Logs the browser in, and revokes the account's other links. Claims an imported account. If the address has no account, returns `SIGN_UP_REQUIRED` with its `email` and keeps the link valid: repeat the request with `signUp` to create a confirmed account. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 400 `INVALID_LINK`; 403 `ACCOUNT_BLOCKED`; 409 `EMAIL_TAKEN`.
+        **Problem codes:** 400 `INVALID_LINK`; 403 `ACCOUNT_BLOCKED`, `PROOF_REQUIRED`; 409 `EMAIL_TAKEN`; 422 `SIGN_UP_REQUIRED`.
       operationId: sessionLogInWithLink
       requestBody:
         content:
@@ -13208,7 +13395,9 @@ paths:
       x-problem-codes:
       - 400 INVALID_LINK
       - 403 ACCOUNT_BLOCKED
+      - 403 PROOF_REQUIRED
       - 409 EMAIL_TAKEN
+      - 422 SIGN_UP_REQUIRED
   /api/session/passkey:
     post:
       description: |-
@@ -15113,7 +15302,7 @@ paths:
   /api/users/me/confirmations:
     post:
       description: |-
-        Returns 429 after five requests in a day, or after ten links were sent to unconfirmed addresses of the same mailbox.
+        A guest gets what `POST /api/auth/login-links` sends, and always 202. For an account, returns 429 after five requests in a day, or after the client has requested ten links to unconfirmed addresses of the same mailbox.
 
         **Roles:** `CUSTOMER`.
       operationId: userResendConfirmation
@@ -15181,7 +15370,7 @@ paths:
       - CUSTOMER
     post:
       description: |-
-        Marks the user as `adult`. Until then, orders are rejected with `ADULT_CHECK_REQUIRED`, unless `age.adultCheck` is `OFF`. If a person has several accounts, only one is eligible for each sale and campaign; the others receive `INELIGIBLE`.
+        Marks the user as `adult`. Until then, orders are rejected with `ADULT_CHECK_REQUIRED`, unless `age.adultCheck` is `OFF`. If a person has several accounts, only one is eligible for each sale and campaign; the others receive `INELIGIBLE`. A guest's verification covers only that session.
 
         `UNDER_AGE` also withdraws marketing consent. `IDENTIFICATION_INCOMPLETE` means that the certificate has no connecting information (CI); another certificate may work.
 
@@ -15863,6 +16052,80 @@ paths:
       - 409 CUSTOMER_IN_SALE
       x-roles:
       - ADMIN
+  /api/users/{id}/guest-email:
+    put:
+      description: |-
+        Available to the guest, three times, and to `SUPPORT`. The new address applies to all of the guest's unclaimed orders: their confirmations and invoices are sent again, and their pick-up codes are replaced. Any address is accepted. Sending the current address changes nothing, so a retry is safe.
+
+        **Roles:** `CUSTOMER`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `CORRECTION_LIMIT_REACHED`, `NOT_A_GUEST`.
+      operationId: userCorrect
+      parameters:
+      - description: The guest's customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/GuestEmail"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Correct a guest's email address
+      tags:
+      - User
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 CORRECTION_LIMIT_REACHED
+      - 409 NOT_A_GUEST
+      x-roles:
+      - CUSTOMER
+      - SUPPORT
+      - ADMIN
+  /api/users/{id}/logins:
+    get:
+      description: |-
+        For a data export by staff.
+
+        **Roles:** `ADMIN`.
+      operationId: userLoginsOfCustomer
+      parameters:
+      - description: The customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Login"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a customer's sessions
+      tags:
+      - User
+      x-roles:
+      - ADMIN
   /api/users/{id}/marketing-consent:
     delete:
       description: |-
@@ -15928,6 +16191,68 @@ paths:
       - 404 NOT_FOUND
       x-roles:
       - SUPPORT
+      - ADMIN
+  /api/users/{id}/passkeys:
+    get:
+      description: |-
+        For a data export by staff.
+
+        **Roles:** `ADMIN`.
+      operationId: passkeyListOfCustomer
+      parameters:
+      - description: The customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Passkey"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a customer's passkeys
+      tags:
+      - Passkey
+      x-roles:
+      - ADMIN
+  /api/users/{id}/providers:
+    get:
+      description: |-
+        For a data export by staff.
+
+        **Roles:** `ADMIN`.
+      operationId: providerProviderLinksOfCustomer
+      parameters:
+      - description: The customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/ProviderLink"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a customer's login providers
+      tags:
+      - Provider
+      x-roles:
       - ADMIN
   /api/users/{id}/record:
     get:
@@ -19147,7 +19472,8 @@ components:
         usesPerCustomer:
           type: integer
           format: int32
-          description: The maximum number of orders with this code per account.
+          description: "The maximum number of orders with this code per mailbox, which\
+            \ then has to be confirmed; absent if unlimited."
           minimum: 1
         validFrom:
           type: string
@@ -19160,7 +19486,6 @@ components:
       required:
       - code
       - discount
-      - usesPerCustomer
     CreatedApiKey:
       type: object
       description: A new API key with its secret.
@@ -19945,7 +20270,8 @@ components:
         usesPerCustomer:
           type: integer
           format: int32
-          description: The maximum number of orders with this code per account.
+          description: "The maximum number of orders with this code per mailbox, which\
+            \ then has to be confirmed; absent if unlimited."
         validFrom:
           type: string
           format: date-time
@@ -19960,7 +20286,6 @@ components:
       - id
       - minimumSubtotal
       - uses
-      - usesPerCustomer
     DiscountQuery:
       type: object
       description: A request for a discount quote.
@@ -21026,14 +21351,25 @@ components:
           minLength: 0
       required:
       - name
-    GuestSignUp:
+    GuestEmail:
       type: object
-      description: A request to create an account without a password.
+      description: A guest's corrected email address.
       properties:
         email:
           type: string
           format: email
           description: The email address.
+          maxLength: 254
+      required:
+      - email
+    GuestSignUp:
+      type: object
+      description: A request to check out as a guest.
+      properties:
+        email:
+          type: string
+          format: email
+          description: The contact address for the guest's orders.
           maxLength: 254
         locale:
           type: string
@@ -21042,9 +21378,6 @@ components:
           - ko
           - en
           - fr
-        marketing:
-          type: boolean
-          description: Whether the customer opted in to marketing emails.
         name:
           type: string
           description: The customer's name.
@@ -21069,7 +21402,6 @@ components:
           description: The pick-up code presented by the customer.
           maxLength: 20
           minLength: 1
-          pattern: ^\s*\S
         identityChecked:
           type: boolean
           description: Whether staff checked the customer's identity document; must
@@ -21077,8 +21409,10 @@ components:
         payment:
           $ref: "#/components/schemas/PickupPayment"
           description: "The payment taken, for an order paid at pick-up."
+        withoutCode:
+          type: boolean
+          description: True to hand the order over on the identity document alone.
       required:
-      - code
       - identityChecked
     Holder:
       type: object
@@ -22312,6 +22646,34 @@ components:
       - productId
       - quantity
       - unitPrice
+    LinkSignUp:
+      type: object
+      description: The details of the account that a login link creates.
+      properties:
+        locale:
+          type: string
+          description: The preferred language.
+          enum:
+          - ko
+          - en
+          - fr
+        marketing:
+          type: boolean
+          description: Whether the customer opted in to marketing emails.
+        name:
+          type: string
+          description: The customer's name.
+          maxLength: 100
+          minLength: 1
+        proof:
+          type: string
+          description: "The ALTCHA proof-of-work payload, after a `PROOF_REQUIRED`\
+            \ response."
+          maxLength: 1000
+          minLength: 0
+      required:
+      - locale
+      - name
     Listed:
       type: object
       description: A discrepancy found by payment reconciliation.
@@ -22679,12 +23041,22 @@ components:
           format: email
           description: The email address.
           maxLength: 254
+        locale:
+          type: string
+          description: The language of the email if the address has no account.
+          enum:
+          - ko
+          - en
+          - fr
       required:
       - email
     LoginLinkToken:
       type: object
       description: A request to log in with a link.
       properties:
+        signUp:
+          $ref: "#/components/schemas/LinkSignUp"
+          description: The new account's details; ignored if the address has an account.
         token:
           type: string
           format: password
@@ -24738,14 +25110,16 @@ components:
           type: string
           description: "Why fulfilment is blocked. `DISPUTE`: its payment is disputed,\
             \ or the bank reversed its transfer. `REVIEW`: related to another customer's\
-            \ order. `IN_DOUBT`: flagged by reconciliation or the audit. `SHORT`:\
-            \ its stock was sold at the point of sale. `UNPAID`: its payment entry\
-            \ was voided."
+            \ order. `BLOCKED_MAILBOX` (staff only): placed with the unconfirmed address\
+            \ of a blocked customer. `IN_DOUBT`: flagged by reconciliation or the\
+            \ audit. `SHORT`: its stock was sold at the point of sale. `UNPAID`: its\
+            \ payment entry was voided."
           enum:
           - TEST_PAYMENT
           - DISPUTE
           - CHARGEBACK
           - REVIEW
+          - BLOCKED_MAILBOX
           - IN_DOUBT
           - SHORT
           - UNPAID
@@ -26398,6 +26772,10 @@ components:
           type: string
           format: uuid
           description: The pick-up store ID.
+        withoutCode:
+          type: boolean
+          description: True if staff handed it over on the identity document alone;
+            otherwise absent.
       required:
       - collectBy
       - storeId
@@ -27414,6 +27792,11 @@ components:
         adult:
           type: boolean
           description: Whether the user has passed age verification.
+        correctionsLeft:
+          type: integer
+          format: int32
+          description: How often a guest can still correct the address; absent for
+            an account.
         createdAt:
           type: string
           format: date-time
@@ -27437,6 +27820,10 @@ components:
           items:
             type: string
             format: uuid
+        guest:
+          type: boolean
+          description: "True for a guest, whose address is only the contact for their\
+            \ orders; otherwise absent."
         id:
           type: string
           format: uuid
@@ -28575,6 +28962,7 @@ components:
           - EXPIRED
           - NOT_YET_VALID
           - BELOW_MINIMUM
+          - EMAIL_NOT_CONFIRMED
         reason:
           type: string
           description: "The cancellation reason, if any."

@@ -1,9 +1,9 @@
-import { day, time } from "./format";
 import { fill, messages, type Message } from "../messages";
-import type { Problem } from "./session";
-import { adultCheck } from "./user";
+import { day, time } from "./format";
 import { ResendLink } from "./ResendLink";
+import type { Problem } from "./session";
 import { shop } from "./shop";
+import { adultCheck } from "./user";
 
 /** Shows an error message that also tells the user what to do next. */
 export function Failure({ of: problem }: { of: Problem | undefined }) {
@@ -26,7 +26,7 @@ export function Failure({ of: problem }: { of: Problem | undefined }) {
       {["ORDERING_PAUSED", "SHOP_ON_HOLIDAY"].includes(problem.code) &&
         problem.until &&
         messages.retry.from({ time: time(problem.until), day: day(problem.until) })}
-      {problem.code === "EMAIL_NOT_CONFIRMED" && <ResendLink />}
+      {["EMAIL_NOT_CONFIRMED", "NETWORK_LIMIT_REACHED"].includes(problem.code) && <ResendLink />}
       {problem.code === "ADULT_CHECK_REQUIRED" && (
         <a href={adultCheck()}>{messages.adultCheck.title}</a>
       )}

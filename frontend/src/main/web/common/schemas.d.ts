@@ -211,6 +211,12 @@ export interface paths {
     "/api/customers/{id}/participations": {
         get: operations["customerListParticipations"];
     };
+    "/api/customers/{id}/release-reminders": {
+        get: operations["releaseReminderListOfCustomer"];
+    };
+    "/api/customers/{id}/restock-subscriptions": {
+        get: operations["restockSubscriptionListOfCustomer"];
+    };
     "/api/customers/{id}/spending": {
         get: operations["customerDirectoryCustomerSpending"];
     };
@@ -246,6 +252,15 @@ export interface paths {
     };
     "/api/fulfilment": {
         get: operations["fulfilmentListOptions"];
+    };
+    "/api/guest-orders": {
+        get: operations["orderList_1"];
+    };
+    "/api/guest-orders/{id}": {
+        delete: operations["orderDecline"];
+    };
+    "/api/guest-orders/{id}/claim": {
+        post: operations["orderClaim"];
     };
     "/api/holiday": {
         get: operations["holidayFind"];
@@ -993,11 +1008,23 @@ export interface paths {
     "/api/users/{id}/erasure": {
         post: operations["customerRecordErase"];
     };
+    "/api/users/{id}/guest-email": {
+        put: operations["userCorrect"];
+    };
+    "/api/users/{id}/logins": {
+        get: operations["userLoginsOfCustomer"];
+    };
     "/api/users/{id}/marketing-consent": {
         delete: operations["customerRecordWithdrawConsent"];
     };
     "/api/users/{id}/note": {
         put: operations["customerRecordChangeNote"];
+    };
+    "/api/users/{id}/passkeys": {
+        get: operations["passkeyListOfCustomer"];
+    };
+    "/api/users/{id}/providers": {
+        get: operations["providerProviderLinksOfCustomer"];
     };
     "/api/users/{id}/record": {
         get: operations["customerRecordFind"];
@@ -1651,7 +1678,7 @@ export interface components {
             discount: components["schemas"]["Discount"];
             minimumSubtotal?: number;
             usesMax?: number;
-            usesPerCustomer: number;
+            usesPerCustomer?: number;
             validFrom?: string;
             validUntil?: string;
         };
@@ -1832,7 +1859,7 @@ export interface components {
             minimumSubtotal: number;
             uses: number;
             usesMax?: number;
-            usesPerCustomer: number;
+            usesPerCustomer?: number;
             validFrom?: string;
             validUntil?: string;
         };
@@ -2097,17 +2124,20 @@ export interface components {
         GroupName: {
             name: string;
         };
+        GuestEmail: {
+            email: string;
+        };
         GuestSignUp: {
             email: string;
             locale: "ko" | "en" | "fr";
-            marketing?: boolean;
             name: string;
             proof?: string;
         };
         HandOver: {
-            code: string;
+            code?: string;
             identityChecked: boolean;
             payment?: components["schemas"]["PickupPayment"];
+            withoutCode?: boolean;
         };
         Holder: {
             customerId: string;
@@ -2380,6 +2410,12 @@ export interface components {
             quantity: number;
             unitPrice: number;
         };
+        LinkSignUp: {
+            locale: "ko" | "en" | "fr";
+            marketing?: boolean;
+            name: string;
+            proof?: string;
+        };
         Listed: {
             acknowledged: boolean;
             amount: number;
@@ -2455,8 +2491,10 @@ export interface components {
         };
         LoginLinkRequest: {
             email: string;
+            locale?: "ko" | "en" | "fr";
         };
         LoginLinkToken: {
+            signUp?: components["schemas"]["LinkSignUp"];
             token: string;
         };
         LoginProvider: {
@@ -2896,7 +2934,7 @@ export interface components {
             discount: number;
             fulfilment?: components["schemas"]["Fulfilment"];
             graceEndsAt?: string;
-            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "IN_DOUBT" | "SHORT" | "UNPAID";
+            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "BLOCKED_MAILBOX" | "IN_DOUBT" | "SHORT" | "UNPAID";
             id: string;
             keptForBox?: number;
             lines: components["schemas"]["LineView"][];
@@ -3291,6 +3329,7 @@ export interface components {
             collectedAt?: string;
             handedOverBy?: string;
             storeId: string;
+            withoutCode?: boolean;
         };
         Place: {
             storeId?: string;
@@ -3496,11 +3535,13 @@ export interface components {
         };
         Profile: {
             adult: boolean;
+            correctionsLeft?: number;
             createdAt: string;
             email: string;
             emailConfirmed: boolean;
             grade: "STANDARD" | "VIP";
             groups?: string[];
+            guest?: boolean;
             id: string;
             locale: "ko" | "en" | "fr";
             localeIsDefault?: boolean;
@@ -3762,7 +3803,7 @@ export interface components {
             orderId: string;
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
-            promoCodeProblem?: "UNKNOWN" | "NOT_OWNER" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM";
+            promoCodeProblem?: "UNKNOWN" | "NOT_OWNER" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM" | "EMAIL_NOT_CONFIRMED";
             reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             shortages?: components["schemas"]["SagaShortage"][];
             since: string;
@@ -5068,7 +5109,10 @@ export interface operations {
             };
         };
         responses: {
-            204: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
             };
             default: components["responses"]["Problem"];
         };
@@ -5689,6 +5733,9 @@ export interface operations {
     };
     customerClaimsList: {
         parameters: {
+            query?: {
+                all?: boolean;
+            };
             path: {
                 id: string;
             };
@@ -5763,6 +5810,9 @@ export interface operations {
     };
     customerListParticipations: {
         parameters: {
+            query?: {
+                all?: boolean;
+            };
             path: {
                 id: string;
             };
@@ -5771,6 +5821,36 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["Participation"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReminderListOfCustomer: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["RemindedRelease"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    restockSubscriptionListOfCustomer: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SubscribedProduct"][];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6003,6 +6083,43 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    orderList_1: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderDecline: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderClaim: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     holidayFind: {
         responses: {
             200: {
@@ -6193,6 +6310,7 @@ export interface operations {
             query?: {
                 orderId?: string | null;
                 recipient?: string | null;
+                customerId?: string | null;
                 status?: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_DELETED" | null;
                 page?: number;
                 size?: number;
@@ -10584,6 +10702,41 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    userCorrect: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GuestEmail"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    userLoginsOfCustomer: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Login"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     customerRecordWithdrawConsent: {
         parameters: {
             path: {
@@ -10609,6 +10762,36 @@ export interface operations {
         };
         responses: {
             204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    passkeyListOfCustomer: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Passkey"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    providerProviderLinksOfCustomer: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ProviderLink"][];
+                };
             };
             default: components["responses"]["Problem"];
         };

@@ -2,8 +2,8 @@ import type { Api } from "./api";
 import type { ResponseOf, BodyOf, Method, NoOthers, PathFor } from "./apiPath";
 import { observe } from "./clock";
 import { storedKey } from "./idempotencyKey";
-import { createStore } from "./store";
 import { language } from "./language";
+import { createStore } from "./store";
 
 /** A problem document (RFC 9457). Use `code` to distinguish problems. */
 export type Problem = Omit<Api["Problem"], "errors"> & {
@@ -15,6 +15,8 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   /** The name of a bank statement's unsupported format, such as `MT940`. */
   fileFormat?: string;
   orderId?: string;
+  /** The address of a login link that has no account yet. */
+  email?: string;
   /** What recording a bank transfer would do, which staff have to accept first. */
   effect?: Api["BankTransferView"]["effect"];
   /** True only if the payment provider has confirmed that nothing was charged. */

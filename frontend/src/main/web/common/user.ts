@@ -31,6 +31,9 @@ export function logInFirst(then = location.pathname + location.search) {
   go(`/login?${new URLSearchParams({ then })}`, "replace");
 }
 
+/** The page that a login link opens. It stays in the browser, so that no input gets into an email. */
+export const AFTER_LINK = "after-login-link";
+
 /** The path of the age check, which then returns to this page. */
 export const adultCheck = () =>
   `/adult-check?${new URLSearchParams({ then: location.pathname + location.search })}`;

@@ -29,7 +29,7 @@ export const DiscountCodesPage = () => (
         { title: text.discountCodes.uses, cell: usesOf, isAmount: true },
         {
           title: text.discountCodes.perCustomer,
-          cell: (it) => number(it.usesPerCustomer),
+          cell: (it) => it.usesPerCustomer && number(it.usesPerCustomer),
           isAmount: true,
         },
         { title: text.discountCodes.from, cell: ({ validFrom }) => validFrom && day(validFrom) },
@@ -77,7 +77,7 @@ const NewDiscountCode = () => (
         code: code!,
         discount: discountIn(rest),
         minimumSubtotal: amountOf(minimumSubtotal!),
-        usesPerCustomer: Number(usesPerCustomer),
+        ...(usesPerCustomer && { usesPerCustomer: Number(usesPerCustomer) }),
         ...(usesMax && { usesMax: Number(usesMax) }),
         ...(validFrom && { validFrom: instantOf(validFrom) }),
         ...(validUntil && { validUntil: instantOf(validUntil) }),
@@ -107,7 +107,7 @@ const NewDiscountCode = () => (
       min="1"
       defaultValue="1"
       label={text.discountCodes.perCustomer}
-      required
+      hint={text.discountCodes.perCustomerHint}
     />
     <Field
       name="validFrom"

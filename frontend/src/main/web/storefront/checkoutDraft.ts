@@ -4,7 +4,7 @@ import { user } from "../common/user";
 
 /** What the customer has entered in a checkout. It never contains a password. */
 type Draft = Partial<{
-  buyer: { name: string; email: string; marketing: boolean };
+  buyer: { name: string; email: string };
   fulfilment: Fulfilment;
   billingAddress: BillingAddress;
   method: PaymentMethod;

@@ -72,7 +72,7 @@ create table discount_code (
     discount_max      bigint,
     minimum_subtotal  bigint      not null,
     uses_max          integer, -- null if unlimited
-    uses_per_customer integer     not null,
+    uses_per_customer integer, -- counted by mailbox; null if unlimited
     valid_from        timestamptz,
     valid_until       timestamptz,
     created_at        timestamptz not null,
@@ -99,6 +99,7 @@ create table redemption (
     coupon_code      text        collate "C",
     discount_code_id uuid        references discount_code (id),
     redeemed_by      uuid,       -- only for a discount code
+    mailbox          text,       -- of redeemed_by, as a keyed hash; null if it was unconfirmed
     state            text        not null,
     discount         bigint,
     problem          text,
@@ -118,7 +119,7 @@ create table redemption (
 
 create unique index redemption_one_live_order_per_coupon on redemption (coupon_code)
     where state = 'REDEEMED';
-create index redemption_discount_code on redemption (discount_code_id, redeemed_by)
+create index redemption_discount_code on redemption (discount_code_id, mailbox)
     where state = 'REDEEMED' and discount_code_id is not null;
 -- For the scheduled audit.
 create index redemption_updated_at on redemption using brin (updated_at)

@@ -7,6 +7,7 @@ import { useLoaded } from "../../common/useLoaded";
 import type { Participation, Saga } from "../api";
 import { Board } from "../Board";
 import { emailColumns } from "../EmailsPage";
+import { useTitles } from "../order/lineTitles";
 import { listedLinesOf, OrderLink } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
@@ -14,10 +15,9 @@ import { Since } from "../Since";
 import { may } from "../staff";
 import { text } from "../text";
 import { CustomerActions, CustomerRecord, Unclaimed, useRecord } from "./CustomerRecord";
+import { FormerContact } from "./FormerContact";
 import { PhoneOrder } from "./PhoneOrder";
 import { badgeOf, stepsOf, storyOf, verdictOf } from "./story";
-import { useTitles } from "../order/lineTitles";
-import { FormerContact } from "./FormerContact";
 import { UnpaidLimit } from "./UnpaidLimit";
 
 const POLL_MILLIS = 5_000;
@@ -34,7 +34,7 @@ export function CustomerPage({ id }: { id: string }) {
   const record = useRecord(user?.id);
   const [placed, setPlaced] = useState(0);
   if (!user && !problem && !isUnavailable) return <main id="main" class="page" aria-busy="true" />;
-  const isUnconfirmed = user && !user.emailConfirmed && !user.unclaimed;
+  const isUnconfirmed = user && !user.emailConfirmed && !user.unclaimed && !user.guest;
   return (
     <Board
       title={user?.name ?? (problem ? words.noAccount : text.customer)}
@@ -42,6 +42,7 @@ export function CustomerPage({ id }: { id: string }) {
         user && (
           <>
             <span>{user.email}</span>
+            {user.guest && <span class="badge">{words.guest}</span>}
             {user.grade === "VIP" && <span class="badge">VIP</span>}
             {user.adult && <span class="badge success">{words.adult}</span>}
             {isUnconfirmed && <span class="badge warning">{words.unconfirmed}</span>}
@@ -51,6 +52,7 @@ export function CustomerPage({ id }: { id: string }) {
       action={user && <CustomerActions of={user} loaded={record} reload={reload} />}
     >
       {isUnconfirmed && <p class="notice warning">{words.unconfirmedDetail}</p>}
+      {user?.guest && <p class="notice">{words.guestDetail}</p>}
       {user?.unclaimed && <Unclaimed of={user} />}
       {problem && <FormerContact of={id} />}
       <Participations of={id} />
@@ -98,7 +100,10 @@ export function CustomerPage({ id }: { id: string }) {
         <Rows
           title={text.emails}
           span={8}
-          path={apiPath("/api/notifications", { recipient: user.email, size: 10 })}
+          path={apiPath("/api/notifications", {
+            ...(user.guest ? { customerId: id } : { recipient: user.email }),
+            size: 10,
+          })}
           idOf={({ id }) => id}
           columns={emailColumns.filter(({ title }) => title !== text.recipient)}
           none={text.noEmails}

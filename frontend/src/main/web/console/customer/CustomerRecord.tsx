@@ -4,10 +4,10 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { date, money, number } from "../../common/format";
-import type { User } from "../../common/user";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { clearCache, useLoaded } from "../../common/useLoaded";
+import type { User } from "../../common/user";
 import { Action, MoreActions } from "../Action";
 import { DeleteButton } from "../DeleteButton";
 import { Fact } from "../Fact";
@@ -16,6 +16,8 @@ import { Section } from "../Section";
 import { mayCall } from "../staff";
 import { text } from "../text";
 import { TextArea } from "../TextArea";
+import { CorrectEmail } from "./CorrectEmail";
+import { ExportButton } from "./ExportButton";
 import { changeMembers, useGroups } from "./groups";
 
 const words = text.customerRecord;
@@ -112,8 +114,10 @@ export function CustomerActions({ of: user, loaded, reload }: Props & RecordProp
           defaultValue={record.note}
         />
       </Action>
+      {user.guest && <CorrectEmail of={user} reload={changed} />}
       <MoreActions>
-        {mayCall("POST /api/customer-groups/{id}/members") && (
+        {mayCall("GET /api/users/{id}/logins") && <ExportButton of={user} />}
+        {!user.guest && mayCall("POST /api/customer-groups/{id}/members") && (
           <GroupsOf of={user} reload={changed} />
         )}
         {user.marketingConsentAt && (

@@ -97,7 +97,7 @@ const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
 function Payment({ of: order }: { of: Order }) {
   const { status, paymentDueAt, hold, offlinePayment } = order;
   if (hasEnded(order)) return null;
-  if (hold && hold !== "REVIEW") return null;
+  if (hold && hold !== "REVIEW" && hold !== "BLOCKED_MAILBOX") return null;
   if (!isUnpaid(order) && !offlinePayment?.missing)
     return <span class="badge success">{text.isPaid}</span>;
   return (

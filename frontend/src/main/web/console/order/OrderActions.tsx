@@ -3,25 +3,26 @@ import type { Order, OrderStatus, Shipment, Withdrawal } from "../../common/api"
 import { apiPath } from "../../common/apiPath";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { Field, type Fields } from "../../common/Field";
-import { instantOf, minuteOf } from "../timeInput";
 import { localized } from "../../common/language";
+import { hasEnded } from "../../common/orderFacts";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Action, MoreActions } from "../Action";
+import { CustomerMessage, Reason } from "../Board";
 import { benchOf } from "../packing/orders";
-import paths from "../paths.json";
 import { has, mayCall } from "../staff";
 import { text } from "../text";
+import { TextArea } from "../TextArea";
+import { instantOf, minuteOf } from "../timeInput";
 import { CarrierField } from "./CarrierField";
+import { PhoneOrderPaymentMethod } from "./PhoneOrderPaymentMethod";
 import { RecordRefund, RecordMoney, Reinstate } from "./RecordMoney";
 import { RefundForm } from "./RefundForm";
-import { canSwitchMethod, SwitchMethod } from "./SwitchMethod";
 import { ReplacementForm } from "./Replacements";
-import { CustomerMessage, Reason } from "../Board";
-import { TextArea } from "../TextArea";
+import { canSwitchMethod, SwitchMethod } from "./SwitchMethod";
 import { takeStep, type Step } from "./takeStep";
-import { PhoneOrderPaymentMethod } from "./PhoneOrderPaymentMethod";
+import paths from "../paths.json";
 
 export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
 const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
@@ -149,6 +150,21 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
   return (
     <>
       {main && <Fragment key={main}>{steps[main]}</Fragment>}
+      {order.hold === "BLOCKED_MAILBOX" &&
+        !hasEnded(order) &&
+        mayCall("POST /api/orders/{id}/clearance") && (
+          <Action
+            title={text.releaseHold}
+            isMain
+            successMessage={text.saved}
+            button={text.releaseHold}
+            action={() =>
+              call("POST", apiPath("/api/orders/{id}/clearance", { id: order.id })).then(reload)
+            }
+          >
+            <p>{text.releaseHoldDetail}</p>
+          </Action>
+        )}
       <MoreActions>
         {main !== "confirmContents" && steps.confirmContents}
         {main !== "makeReady" && steps.makeReady}

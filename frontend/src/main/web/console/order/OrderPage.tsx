@@ -6,11 +6,18 @@ import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
 import { withElement } from "../../common/withElement";
 import type { Saga } from "../api";
+import { Board } from "../Board";
+import { FormerContact } from "../customer/FormerContact";
 import { Fact } from "../Fact";
-import { Runbook } from "../Runbook";
-import { Since } from "../Since";
 import { OrderInvoices } from "../invoice/OrderInvoices";
+import { boxPathOf } from "../packing/box";
+import { BoxOrders } from "../packing/BoxOrders";
+import { ShortNotice } from "../pos/ShortNotice";
+import { Runbook } from "../Runbook";
+import { SagaSection } from "../saga/SagaSection";
+import { waitsFor } from "../saga/SagasPage";
 import { Section } from "../Section";
+import { Since } from "../Since";
 import { isBarredFrom, may, onlyReads } from "../staff";
 import { text } from "../text";
 import { Bill } from "./Bill";
@@ -22,16 +29,9 @@ import { OrderLink, shortId } from "./OrdersPage";
 import { stateOf } from "./OrderState";
 import { Refunds } from "./Refunds";
 import { Replacements } from "./Replacements";
-import { Withdrawals } from "./Withdrawals";
 import { needsStaff, SagaActions } from "./SagaActions";
-import { SagaSection } from "../saga/SagaSection";
-import { waitsFor } from "../saga/SagasPage";
 import { StaffActions } from "./StaffActions";
-import { Board } from "../Board";
-import { ShortNotice } from "../pos/ShortNotice";
-import { FormerContact } from "../customer/FormerContact";
-import { boxPathOf } from "../packing/box";
-import { BoxOrders } from "../packing/BoxOrders";
+import { Withdrawals } from "./Withdrawals";
 
 const POLL_MILLIS = 3_000;
 const SLOW_POLL_MILLIS = 10_000;
@@ -150,7 +150,8 @@ function Facts({ order }: { order: Order }) {
       <dl class="facts wrapped">
         {customer && (
           <Fact name={text.customer}>
-            {customer.name}, {customer.email}
+            {customer.name}, {customer.email}{" "}
+            {customer.guest && <span class="badge">{text.customers.guest}</span>}
           </Fact>
         )}
         {order.replaces && (
@@ -170,6 +171,11 @@ function Facts({ order }: { order: Order }) {
         {order.shipment && (
           <Fact name={text.parcels}>
             <Parcels of={order.shipment} />
+          </Fact>
+        )}
+        {order.pickup?.withoutCode && (
+          <Fact name={text.handOver}>
+            {text.handedOverOnId({ by: order.pickup.handedOverBy ?? "" })}
           </Fact>
         )}
         {order.confirmedAge && (

@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { Order, Store } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
@@ -10,19 +10,20 @@ import { call, get, RejectedError } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
-import { newId } from "../newId";
 import { CustomerName } from "../customer/CustomerName";
+import { newId } from "../newId";
 import { Recipient } from "../packing/Recipient";
 import { Rows, type Column } from "../Rows";
 import { Section } from "../Section";
 import { text } from "../text";
 import { storeOf } from "./Destination";
-import { OfflinePaymentRows } from "./OfflinePaymentRows";
-import { column } from "./moneyColumns";
 import { MeansChoice, type Means } from "./MeansChoice";
+import { column } from "./moneyColumns";
+import { OfflinePaymentRows } from "./OfflinePaymentRows";
 import { OrderLink, winesOf } from "./OrdersPage";
 
-type Found = { code: string; orders: Order[] };
+/** There is no code if the customer has only an identity document. */
+type Found = { code?: string; orders: Order[] };
 
 /** Staff find an order by the code that its customer shows, take what is unpaid, and hand it over. */
 export function PickupPage() {
@@ -40,6 +41,15 @@ export function PickupPage() {
       // The field is emptied for the next customer.
       if (orders.length > 0) form.reset();
     });
+  };
+  const withoutCodeColumn: Column<Order> = {
+    title: text.action,
+    cell: (order) => (
+      <button class="button" type="button" onClick={() => setFound({ orders: [order] })}>
+        {text.withoutCode}
+      </button>
+    ),
+    isAmount: true,
   };
   const storeColumn: Column<Order> = {
     title: text.store,
@@ -82,6 +92,7 @@ export function PickupPage() {
             cell: ({ pickup }) => pickup && deadline(pickup.collectBy),
             isAmount: true,
           },
+          withoutCodeColumn,
         ]}
         none={text.noPickups}
         isPaged
@@ -96,18 +107,22 @@ export function PickupPage() {
           column.order,
           column.deadline,
           column.missing,
+          withoutCodeColumn,
         ]}
       />
     </Board>
   );
 }
 
-type HandOverProps = { order: Order; code: string; stores: Store[] | undefined };
+type HandOverProps = { order: Order; code: string | undefined; stores: Store[] | undefined };
 
 function HandOver({ order: found, code, stores }: HandOverProps) {
   const [order, setOrder] = useState(found);
   // The id stays until the money is recorded, so that a retried request counts once.
   const [entryId] = useState(newId);
+  const form = useRef<HTMLFormElement>(null);
+  // Without a code, the order was chosen further down the page.
+  useEffect(() => void (code || form.current?.focus()), []);
   const { id } = order;
   const amount = order.offlinePayment?.missing ?? 0;
   const [isDone, setDone] = useState(false);
@@ -118,7 +133,7 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
   const handOver = (event: SubmitEvent) => {
     const means = fieldsOf<"means">(event).means as Means;
     const body = {
-      code,
+      ...(code ? { code } : { withoutCode: true }),
       identityChecked: true,
       ...(amount > 0 && { payment: { id: entryId, means, amount } }),
     };
@@ -150,7 +165,8 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
           {amount > 0 && text.offline.taken({ amount: money(amount) })} {text.handedOver}
         </p>
       ) : (
-        <form class="stack" onSubmit={handOver}>
+        <form class="stack" ref={form} tabIndex={-1} onSubmit={handOver}>
+          {!code && <p class="notice warning">{text.withoutCodeDetail}</p>}
           {amount > 0 && (
             <>
               <p class="notice warning">

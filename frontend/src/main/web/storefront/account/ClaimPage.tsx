@@ -7,10 +7,10 @@ import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { call, RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { messages } from "../../messages";
-import { accountTexts, marketingTexts as text, loginTexts } from "../../messages/later";
-import { MarketingConsent } from "./Marketing";
+import { marketingTexts as text, loginTexts } from "../../messages/later";
+import { NameField, TermsNote } from "./AccountFields";
 import { SingleActionPage } from "./LinkPages";
+import { MarketingConsent } from "./Marketing";
 import { NewPassword } from "./NewPassword";
 import { RetryNotice, useAuthRetry } from "./useAuthRetry";
 
@@ -69,22 +69,11 @@ function Claim({ token }: { token: string }) {
       {account && (
         <form class="stack" onSubmit={(event) => claim(event, account.email)}>
           <p>{text.claim({ email: account.email })}</p>
-          <Field
-            name="name"
-            label={accountTexts.join.name}
-            autocomplete="name"
-            // If the imported file had no name, the account's name is its email address. That is
-            // not suggested as a name here.
-            defaultValue={account.name.includes("@") ? "" : account.name}
-            maxLength={100}
-            required
-          />
+          {/* If the imported file had no name, the account's name is its email address. */}
+          <NameField value={account.name.includes("@") ? "" : account.name} />
           <NewPassword />
           <MarketingConsent isGiven={account.marketing} />
-          <p class="soft">
-            {accountTexts.join.terms} <a href="/terms">{messages.legal.terms}</a>{" "}
-            <a href="/privacy">{messages.legal.privacy}</a>
-          </p>
+          <TermsNote />
           <button class="button primary large" aria-disabled={isBusy}>
             {text.claimButton}
           </button>

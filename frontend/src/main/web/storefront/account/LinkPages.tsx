@@ -1,6 +1,13 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
+import { Failure } from "../../common/Failure";
+import { Field, fieldsOf } from "../../common/Field";
+import { Page } from "../../common/Page";
+import { useQuery } from "../../common/router";
+import { call, get, isLoggedIn, refresh } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { remember } from "../../common/user";
 import {
   accountTexts,
   marketingTexts,
@@ -8,14 +15,8 @@ import {
   orderTexts,
   providerTexts,
 } from "../../messages/later";
-import { Page } from "../../common/Page";
-import { useQuery } from "../../common/router";
-import { call, get, isLoggedIn, refresh } from "../../common/session";
-import { Failure } from "../../common/Failure";
-import { Field, fieldsOf } from "../../common/Field";
-import { useAction } from "../../common/useAction";
-import { remember } from "../../common/user";
 import { NewPassword } from "./NewPassword";
+import { useAuthRetry } from "./useAuthRetry";
 
 /**
  * This file has the pages that links in emails lead to. Each needs a click to take effect, because
@@ -35,16 +36,23 @@ export const ConfirmPage = () => (
   />
 );
 
-export const ResetPage = () => (
-  <SingleActionPage
-    {...accountTexts.links.reset}
-    action={(token, { password = "" }) =>
-      call("PUT", "/api/auth/password-resets", { body: { token, password } })
-    }
-  >
-    <NewPassword />
-  </SingleActionPage>
-);
+/** The link of a user's first password has `first` in its query, and ends logged in. */
+export function ResetPage() {
+  const isFirst = useQuery()[0].has("first");
+  const { logIn } = useAuthRetry();
+  return (
+    <SingleActionPage
+      {...(isFirst ? accountTexts.links.firstPassword : accountTexts.links.reset)}
+      action={async (token, { password = "" }) => {
+        const body = { token, password };
+        const { email } = await call("PUT", "/api/auth/password-resets", { body });
+        if (isFirst) await logIn({ email, password }, "/account");
+      }}
+    >
+      <NewPassword />
+    </SingleActionPage>
+  );
+}
 
 /**
  * The invited user has to log in first. Accepting the invitation ends a login that was made
@@ -90,7 +98,8 @@ type Props = {
   title: string;
   detail: string;
   button: string;
-  successMessage: string;
+  /** Without it, the form stays until the action has opened another page. */
+  successMessage?: string;
   /** Where to go afterwards. */
   next?: typeof LOGIN;
   /** The page on which to request another link if this one is invalid. */
@@ -116,7 +125,7 @@ export function SingleActionPage({
     const fields = fieldsOf(event);
     void run(async () => {
       await action(query.get("token") ?? "", fields);
-      setDone(true);
+      setDone(!!successMessage);
     });
   };
   return (

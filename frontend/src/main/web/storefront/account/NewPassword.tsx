@@ -1,9 +1,9 @@
-import { accountTexts } from "../../messages/later";
 import { Field } from "../../common/Field";
+import { accountTexts } from "../../messages/later";
 
 const LENGTH_MIN = 10;
 
-export const NewPassword = ({ label = accountTexts.join.password, required = true }) => (
+export const NewPassword = ({ label = accountTexts.join.password }) => (
   <Field
     name="password"
     type="password"
@@ -12,6 +12,6 @@ export const NewPassword = ({ label = accountTexts.join.password, required = tru
     autocomplete="new-password"
     minLength={LENGTH_MIN}
     maxLength={128}
-    required={required}
+    required
   />
 );

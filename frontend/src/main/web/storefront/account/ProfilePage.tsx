@@ -1,31 +1,32 @@
 import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
+import type { Order, Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
+import { Change } from "../../common/Change";
+import { CurrentPassword } from "../../common/CurrentPassword";
+import { Field, type Fields } from "../../common/Field";
+import { language, nativeNames, setLanguage, type Language } from "../../common/language";
 import { LanguageOptions } from "../../common/LanguageOptions";
+import { LogOutButton } from "../../common/LogOutButton";
+import { ResendLink } from "../../common/ResendLink";
+import { saveFile } from "../../common/saveFile";
+import { call } from "../../common/session";
 import { shop } from "../../common/shop";
+import { TwoFactor } from "../../common/TwoFactor";
+import { useLoaded } from "../../common/useLoaded";
+import { logOut, remember, user as rememberedUser } from "../../common/user";
+import { orderedTitleOf } from "../../common/wineTexts";
 import { messages } from "../../messages";
 import { accountTexts, loginTexts, orderTexts, providerTexts } from "../../messages/later";
-import type { Order, Api } from "../../common/api";
-import { language, nativeNames, setLanguage, type Language } from "../../common/language";
-import { call } from "../../common/session";
-import { useLoaded } from "../../common/useLoaded";
-import { Change } from "../../common/Change";
-import { Field, type Fields } from "../../common/Field";
-import { logOut, remember } from "../../common/user";
-import { saveFile } from "../../common/saveFile";
-import { ResendLink } from "../../common/ResendLink";
 import { Unloaded } from "../Unloaded";
 import { AccountPage } from "./AccountPage";
-import { Marketing } from "./Marketing";
-import { CurrentPassword } from "../../common/CurrentPassword";
-import { LogOutButton } from "../../common/LogOutButton";
+import { GuestDetails } from "./Guest";
 import { Logins } from "./Logins";
-import { userData } from "./userData";
+import { Marketing } from "./Marketing";
 import { NewPassword } from "./NewPassword";
 import { Passkeys } from "./Passkeys";
 import { ProviderLinks } from "./Providers";
-import { TwoFactor } from "../../common/TwoFactor";
-import { orderedTitleOf } from "../../common/wineTexts";
+import { userData } from "./userData";
 
 const ME = "/api/users/me";
 
@@ -33,10 +34,27 @@ export function ProfilePage() {
   const loaded = useLoaded(ME);
   // Enabling two-factor authentication ends the passkeys and the other logins, so their lists are loaded again.
   const [factorChanges, setFactorChanges] = useState(0);
+  const currentUser = rememberedUser.use();
   const user = loaded.data;
   if (!user) return <Unloaded loaded={loaded} />;
 
   const text = accountTexts.profile;
+  const logOutButton = (
+    <div class="row">
+      <LogOutButton class="button" label={user.guest ? text.endGuest : text.logOut} next="/" />
+    </div>
+  );
+  if (user.guest) {
+    return (
+      <AccountPage tab="profile">
+        <GuestDetails of={currentUser ?? user} />
+        <Group title={text.groups.privacy}>
+          <DownloadData />
+        </Group>
+        {logOutButton}
+      </AccountPage>
+    );
+  }
   const hasPassword = !user.passwordless;
   return (
     <AccountPage tab="profile">
@@ -123,18 +141,7 @@ export function ProfilePage() {
         <Logins key={`logins ${factorChanges}`} hasPassword={hasPassword} />
       </Group>
       <Group title={text.groups.privacy}>
-        <Change
-          title={text.data}
-          state={text.dataPurpose}
-          button={text.saveData}
-          successMessage={text.dataSaved}
-          action={async () => {
-            const data = JSON.stringify(await userData(), undefined, 2);
-            saveFile(`${shop.shopName}.json`, "application/json", data);
-          }}
-        >
-          <p>{text.dataDetail}</p>
-        </Change>
+        <DownloadData />
         {hasPassword ? (
           <Change
             title={text.leave}
@@ -154,10 +161,26 @@ export function ProfilePage() {
           <SetPassword title={text.leave} state={text.leavePurpose} email={user.email} />
         )}
       </Group>
-      <div class="row">
-        <LogOutButton class="button" label={text.logOut} next="/" />
-      </div>
+      {logOutButton}
     </AccountPage>
+  );
+}
+
+function DownloadData() {
+  const text = accountTexts.profile;
+  return (
+    <Change
+      title={text.data}
+      state={text.dataPurpose}
+      button={text.saveData}
+      successMessage={text.dataSaved}
+      action={async () => {
+        const data = JSON.stringify(await userData(), undefined, 2);
+        saveFile(`${shop.shopName}.json`, "application/json", data);
+      }}
+    >
+      <p>{text.dataDetail}</p>
+    </Change>
   );
 }
 
@@ -171,7 +194,7 @@ function Group({ title, children }: { title: string; children: ComponentChildren
   );
 }
 
-/** Offers to set a password to a guest, or a user who signed up through a login provider. */
+/** Offers to set a password to a user who signed up with a link or through a login provider. */
 const SetPassword = ({ email, ...summary }: { title: string; state: string; email: string }) => (
   <Change
     {...summary}

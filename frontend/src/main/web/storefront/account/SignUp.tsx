@@ -1,17 +1,15 @@
-import { messages } from "../../messages";
-import { accountTexts, loginTexts } from "../../messages/later";
 import type { Api } from "../../common/api";
 import { Field, type Fields } from "../../common/Field";
-import { locale } from "../../common/language";
 import { freshKey } from "../../common/idempotencyKey";
+import { locale } from "../../common/language";
 import { call, type Problem } from "../../common/session";
-import { MarketingConsent } from "./Marketing";
+import { loginTexts } from "../../messages/later";
+import { NameField, TermsNote } from "./AccountFields";
 import { signUpOrClaim } from "./ClaimPage";
+import { MarketingConsent } from "./Marketing";
 import { NewPassword } from "./NewPassword";
 import { withProofOfWork } from "./proofOfWork";
 import type { useAuthRetry } from "./useAuthRetry";
-
-const text = accountTexts.join;
 
 /** The idempotency keys stay in memory, because `postOnce` would store the password with them. */
 const keys: Record<string, string> = {};
@@ -31,53 +29,33 @@ export async function signUp(fields: Fields, { withRetry }: ReturnType<typeof us
   return { email, password };
 }
 
-/** Creates an account without a password from the values of [SignUpFields], and logs it in. */
+/** Starts a guest session. A retry creates another guest, which does no harm. */
 export function signUpAsGuest(
-  fields: Fields,
-  { withRateLimitRetry }: ReturnType<typeof useAuthRetry>,
+  { name = "", email = "" }: Fields,
+  { withRetry }: ReturnType<typeof useAuthRetry>,
 ) {
-  const { name = "", email = "", marketing } = fields;
-  const body = { name, email, locale, marketing: !!marketing };
-  return withProofOfWork((proof) =>
-    withRateLimitRetry(() =>
-      call("POST", "/api/session/guest", { body: { ...body, ...(proof && { proof }) } }),
+  return withRetry(() =>
+    withProofOfWork((proof) =>
+      call("POST", "/api/session/guest", {
+        body: { name, email, locale, ...(proof && { proof }) },
+      }),
     ),
   );
 }
 
-type Props = {
-  problem: Problem | undefined;
-  typed?: { name: string; email: string; marketing: boolean };
-  allowsGuest?: boolean;
-};
-
-export const SignUpFields = ({ problem, typed, allowsGuest }: Props) => (
+export const SignUpFields = ({ problem }: { problem: Problem | undefined }) => (
   <>
-    <Field
-      name="name"
-      label={text.name}
-      autocomplete="name"
-      maxLength={100}
-      defaultValue={typed?.name}
-      required
-    />
+    <NameField />
     <Field
       name="email"
       type="email"
       label={loginTexts.email}
       autocomplete="username"
-      defaultValue={typed?.email}
       isInvalid={problem?.code === "EMAIL_TAKEN" && !problem.unclaimed}
       required
     />
-    <NewPassword
-      label={allowsGuest ? text.optionalPassword : loginTexts.password}
-      required={!allowsGuest}
-    />
-    <MarketingConsent isGiven={!!typed?.marketing} />
-    <p class="soft">
-      {text.terms} <a href="/terms">{messages.legal.terms}</a>{" "}
-      <a href="/privacy">{messages.legal.privacy}</a>
-    </p>
+    <NewPassword label={loginTexts.password} />
+    <MarketingConsent />
+    <TermsNote />
   </>
 );

@@ -1,21 +1,21 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { orderTexts } from "../../messages/later";
 import type { Order } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
-import { user } from "../../common/user";
 import { bottlesOf, numberOf } from "../../common/orderFacts";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
+import { user } from "../../common/user";
+import { orderTexts } from "../../messages/later";
 import { RetryNotice } from "../account/useAuthRetry";
 import { BuyerRights } from "../BuyerRights";
 import { discountOf } from "../coupons";
 import { useBoxChoice } from "../order/Box";
 import { useMethodChoice } from "../order/useMethodChoice";
 import { useAgeConfirmation } from "../useAgeConfirmation";
-import { usePromoChoice } from "../usePromoChoice";
 import { fulfilmentIn, useFulfilmentChoice } from "../useFulfilmentChoice";
+import { usePromoChoice } from "../usePromoChoice";
 import { isInStock, type BasketLine } from "./basket";
 import { reportStock } from "./BasketLines";
 import { PromoCode } from "./PromoCode";
@@ -36,8 +36,8 @@ type Props = {
 };
 
 /**
- * Asks for everything that an order and its payment need. Its one button creates the account of a
- * new customer, places the order and starts the payment.
+ * Asks for everything that an order and its payment need. Its one button starts the session of a
+ * guest, places the order and starts the payment.
  */
 export function Checkout({ basket, onRejected, children }: Props) {
   const lines = basket.filter(isInStock);
@@ -48,7 +48,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
   const start = useCheckoutStart();
   const currentUser = user.use();
 
-  const buyer = useBuyer(problem);
+  const buyer = useBuyer();
   const form = useRef<HTMLFormElement>(null);
   const {
     deliveryCost,
@@ -77,7 +77,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
   const send = (purchase: Purchase) =>
     run(async () => {
       setRejected(undefined);
-      await buyer.ensureAccount();
+      await buyer.ensureSession();
       const ended = await buy(purchase);
       if (!ended) return;
       setRejected(ended);
@@ -124,7 +124,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
         {children}
         {start.isLoaded ? (
           <>
-            {/* Without this element, a new account would make Preact rebuild the typed address. */}
+            {/* Without this element, a new session would make Preact rebuild the typed address. */}
             <div hidden={isSoldOut}>{buyer.fields}</div>
             <div class="stack" hidden={isSoldOut || buyer.isLoggingIn}>
               {fields}
@@ -145,7 +145,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
         <section class="stack summary" aria-label={orderTexts.basket.order}>
           <div class="stack" inert={isBusy}>
             {coupons.field}
-            <PromoCode {...coupons} />
+            <PromoCode {...coupons} email={buyer.email} />
           </div>
           <Sum subtotal={subtotal} discount={discount} deliveryCost={deliveryCost} total={total} />
           <div class="stack" hidden={buyer.isLoggingIn}>
@@ -157,7 +157,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
             {age.field}
             {!shop.ageToConfirm && !currentUser?.adult && <p class="soft">{text.ageCheck}</p>}
             {rejected && <Rejection of={rejected} />}
-            {!buyer.showsProblem && <Failure of={problem} />}
+            <Failure of={problem} />
             <button
               class="button primary large"
               type="button"

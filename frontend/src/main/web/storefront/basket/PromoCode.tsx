@@ -1,10 +1,13 @@
 import { useEffect, useState } from "preact/hooks";
-import { orderTexts } from "../../messages/later";
 import { now } from "../../common/clock";
 import { Field, fieldsOf } from "../../common/Field";
 import { deadline, money } from "../../common/format";
+import { ResendLink } from "../../common/ResendLink";
+import { useQuery } from "../../common/router";
 import { call, isLoggedIn, RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
+import { orderTexts } from "../../messages/later";
+import { LoginLinkForm } from "../account/LoginLink";
 import { useDraft } from "../checkoutDraft";
 import type { Promo } from "../coupons";
 import type { PromoChoice } from "../usePromoChoice";
@@ -26,7 +29,9 @@ export function PromoCode({
   quote,
   setQuote,
   reloads,
-}: PromoChoice) {
+  email,
+}: PromoChoice & { email?: string }) {
+  const [query, changeQuery] = useQuery();
   const [accepted, setAccepted] = useDraft("discountCode");
   const [input, setInput] = useState(accepted ?? "");
   const { isBusy, problem, run } = useAction();
@@ -51,6 +56,13 @@ export function PromoCode({
       setInput(code);
       choose((findOwn(code) ?? (await requestQuote(code))).code);
     });
+  // A login link leads back here with the code that needed a confirmed address.
+  useEffect(() => {
+    const linked = query.get("code");
+    if (!linked) return;
+    changeQuery({ code: "" });
+    void apply(linked);
+  }, []);
   // A new quote restores the discount after a page load, and explains a rejected order.
   useEffect(() => {
     if (accepted) void run(() => requestQuote(accepted));
@@ -60,29 +72,38 @@ export function PromoCode({
   const error = problem
     ? rejectionReason(problem, isLoggedIn() && !own)
     : found && !usable.includes(found) && unusableReason(found);
+  const afterLink = `/basket?${new URLSearchParams({ code: input })}`;
   return (
-    <form
-      class="promo-code"
-      onSubmit={(event) => apply(fieldsOf<"code">(event).code.trim().toUpperCase())}
-    >
-      <Field
-        name="code"
-        label={text.code}
-        defaultValue={input}
-        autocomplete="off"
-        autocapitalize="characters"
-        spellcheck={false}
-        maxLength={40}
-        isInvalid={!!error}
-        required
-      />
-      <button class="button" aria-disabled={isBusy}>
-        {text.apply}
-      </button>
-      <p role="status" class={error ? "notice warning" : "soft"}>
-        {error || (found && found === chosen && text.applied)}
-      </p>
-    </form>
+    <>
+      <form
+        class="promo-code"
+        onSubmit={(event) => apply(fieldsOf<"code">(event).code.trim().toUpperCase())}
+      >
+        <Field
+          name="code"
+          label={text.code}
+          defaultValue={input}
+          autocomplete="off"
+          autocapitalize="characters"
+          spellcheck={false}
+          maxLength={40}
+          isInvalid={!!error}
+          required
+        />
+        <button class="button" aria-disabled={isBusy}>
+          {text.apply}
+        </button>
+        <p role="status" class={error ? "notice warning" : "soft"}>
+          {error || (found && found === chosen && text.applied)}
+        </p>
+      </form>
+      {problem?.code === "EMAIL_NOT_CONFIRMED" &&
+        (isLoggedIn() ? (
+          <ResendLink then={afterLink} />
+        ) : (
+          <LoginLinkForm then={afterLink} email={email} />
+        ))}
+    </>
   );
 }
 
@@ -94,6 +115,7 @@ function rejectionReason({ code, retryAfter = 60 }: Problem, mayBeOwn: boolean):
     DISCOUNT_CODE_NOT_YET_VALID: text.notStarted,
     DISCOUNT_CODE_ALREADY_USED: text.used,
     DISCOUNT_CODE_USED_UP: text.usedUp,
+    EMAIL_NOT_CONFIRMED: text.needsConfirmation,
     TOO_MANY_REQUESTS: text.tooManyAttempts({ minutes: Math.ceil(retryAfter / 60) }),
   };
   return reasons[code] ?? text.notChecked;

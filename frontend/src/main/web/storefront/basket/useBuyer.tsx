@@ -1,92 +1,82 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { Fields } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
+import { get } from "../../common/session";
 import { user, remember } from "../../common/user";
-import { get, type Problem } from "../../common/session";
 import { accountTexts, loginTexts, orderTexts } from "../../messages/later";
-import { SignUpFailure } from "../account/ClaimPage";
+import { NameField } from "../account/AccountFields";
+import { CorrectEmail } from "../account/Guest";
 import { LoginForm } from "../account/LoginForm";
-import { LoginLinkButton } from "../account/LoginLink";
 import { useProviders } from "../account/Providers";
-import { signUp, signUpAsGuest, SignUpFields } from "../account/SignUp";
+import { signUpAsGuest } from "../account/SignUp";
 import { useAuthRetry } from "../account/useAuthRetry";
 import { useDraft } from "../checkoutDraft";
 
 const text = orderTexts.checkout;
 
-/** The field of the sign-up that a problem is about, by the problem's code. */
-const FIELD_OF: Record<string, string> = { EMAIL_TAKEN: "email", PASSWORD_TOO_COMMON: "password" };
-
 /**
- * The part of the checkout that says who orders. A visitor fills in a new account, which the
- * order's button creates with or without a password, or logs in.
- *
- * @param problem that of the last click on that button
+ * The part of the checkout that says who orders. A visitor logs in, or enters a name and an address,
+ * with which the order's button starts a guest session.
  */
-export function useBuyer(problem: Problem | undefined) {
+export function useBuyer() {
   const currentUser = user.use();
   const authRetry = useAuthRetry();
   const form = useRef<HTMLFormElement>(null);
   const hasSession = useRef(false);
-  const [draft = { name: "", email: "", marketing: false }, setDraft] = useDraft("buyer");
+  const [draft = { name: "", email: "" }, setDraft] = useDraft("buyer");
   const [isLoggingIn, setLoggingIn] = useState(false);
   // A default that changes during typing can move the cursor of an email field.
   const initial = useMemo(() => draft, [isLoggingIn]);
-  const values = () => Object.fromEntries(new FormData(form.current!)) as Fields;
-  const invalidField = FIELD_OF[problem?.code ?? ""];
-  useEffect(() => {
-    if (invalidField) form.current?.querySelector<HTMLElement>(`[name=${invalidField}]`)?.focus();
-  }, [problem]);
+  const values = () => Object.fromEntries(new FormData(form.current!)) as Fields<"name" | "email">;
 
-  const createAccount = async (fields: Fields) =>
-    fields["password"]
-      ? authRetry.openSession(await signUp(fields, authRetry))
-      : signUpAsGuest(fields, authRetry);
-
-  const signUpForm = (
+  const guestForm = (
     <form
       class="stack"
       ref={form}
       onSubmit={(event) => event.preventDefault()}
-      onInput={() => {
-        const { name = "", email = "", marketing } = values();
-        setDraft({ name, email, marketing: !!marketing });
-      }}
+      onInput={() => setDraft(values())}
     >
       <h2>{text.details}</h2>
       <p>
-        {text.newAccount} {accountTexts.join.haveAccount}{" "}
+        {accountTexts.join.haveAccount}{" "}
         <button class="link" type="button" onClick={() => setLoggingIn(true)}>
           {loginTexts.title}
         </button>
       </p>
-      <SignUpFailure of={invalidField ? problem : undefined} />
-      {invalidField === "email" && !problem?.unclaimed && <LoginLinkButton then="/basket" />}
-      <SignUpFields typed={initial} problem={problem} allowsGuest />
+      <NameField value={initial.name} />
+      <Field
+        name="email"
+        type="email"
+        label={loginTexts.email}
+        hint={text.guestEmail}
+        autocomplete="email"
+        defaultValue={initial.email}
+        required
+      />
     </form>
   );
 
   return {
     name: currentUser?.name ?? draft.name,
+    email: draft.email,
     isLoggingIn,
-    /** Whether the problem is shown at these fields. */
-    showsProblem: !!invalidField,
     fields: currentUser ? (
       <div class="stack">
         <h2>{text.details}</h2>
         <p>
           {currentUser.name}, {currentUser.email}
         </p>
+        {currentUser.guest && <CorrectEmail of={currentUser} />}
       </div>
     ) : isLoggingIn ? (
       <LogIn email={draft.email} onLeave={() => setLoggingIn(false)} />
     ) : (
-      signUpForm
+      guestForm
     ),
     reportValidity: () => form.current?.reportValidity() ?? true,
-    /** Creates the account of a visitor, and logs it in without leaving the page. */
-    async ensureAccount() {
+    /** Starts the guest session of a visitor without leaving the page. */
+    async ensureSession() {
       if (currentUser) return;
-      if (!hasSession.current) await createAccount(values());
+      if (!hasSession.current) await signUpAsGuest(values(), authRetry);
       hasSession.current = true;
       remember(await authRetry.withRetry(() => get("/api/users/me")));
     },
@@ -105,7 +95,7 @@ function LogIn({ email, onLeave }: { email: string; onLeave: () => void }) {
       <p>
         {loginTexts.newHere}{" "}
         <button class="link" type="button" onClick={onLeave}>
-          {loginTexts.join}
+          {text.asGuest}
         </button>
       </p>
     </LoginForm>

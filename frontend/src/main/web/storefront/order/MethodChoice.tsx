@@ -1,8 +1,9 @@
 import type { Api, PaymentMethod } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
-import { user } from "../../common/user";
+import { ResendLink } from "../../common/ResendLink";
 import { useAction } from "../../common/useAction";
+import { user } from "../../common/user";
 import { orderTexts } from "../../messages/later";
 import { chooseOffline } from "./chooseOffline";
 import type { OrderProps } from "./OrderProps";
@@ -59,7 +60,11 @@ function ChooseButton({
     );
   return (
     <>
-      {isUnconfirmed && !problem && <p class="notice">{text.needsConfirmation}</p>}
+      {isUnconfirmed && !problem && (
+        <p class="notice">
+          {text.needsConfirmation} <ResendLink />
+        </p>
+      )}
       {choices.ageField}
       <button class="button primary large" type="button" aria-disabled={isBusy} onClick={choose}>
         {text.choose[method]({ amount: money(total) })}

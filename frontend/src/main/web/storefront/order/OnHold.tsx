@@ -1,3 +1,4 @@
+import type { Order } from "../../common/api";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import { StatusPanel } from "../StatusPanel";
@@ -6,7 +7,8 @@ import type { OrderProps } from "./OrderProps";
 
 /** Shows why a paid order is on hold. */
 export function OnHold({ order, reload }: OrderProps) {
-  const { title, detail } = orderTexts.holds[order.hold!];
+  const { title, detail } =
+    orderTexts.holds[order.hold as Exclude<Order["hold"], "BLOCKED_MAILBOX" | undefined>];
   return (
     <StatusPanel title={title}>
       <p>{detail}</p>

@@ -1,19 +1,22 @@
-import { messages } from "../../messages";
 import { money } from "../../common/format";
-import { orderTexts } from "../../messages/later";
+import { numberOf, hasEnded } from "../../common/orderFacts";
 import { Page } from "../../common/Page";
+import { user } from "../../common/user";
+import { messages } from "../../messages";
+import { orderTexts } from "../../messages/later";
+import { GuestDetails } from "../account/Guest";
+import { useBasketSettlement } from "../basket/basketOrder";
 import { Unloaded } from "../Unloaded";
+import { InaccessibleOrder } from "./GuestOrders";
+import { InProgress } from "./InProgress";
+import type { OrderProps } from "./OrderProps";
 import { OrderStatus } from "./OrderStatus";
 import { OrderSummary } from "./OrderSummary";
 import { Timeline } from "./Timeline";
-import type { OrderProps } from "./OrderProps";
-import { InProgress } from "./InProgress";
 import { useHistory } from "./useHistory";
+import { useOrder } from "./useOrder";
 import { type Payment, usePayment } from "./usePayment";
 import { usePaymentPlan } from "./usePaymentPlan";
-import { useOrder } from "./useOrder";
-import { numberOf } from "../../common/orderFacts";
-import { useBasketSettlement } from "../basket/basketOrder";
 
 /**
  * An order with its status, its lines and its timeline. A customer who returns from the payment
@@ -33,6 +36,7 @@ export function OrderPage({ id }: { id: string }) {
 
 function LiveOrder({ id, payment }: { id: string; payment: Payment }) {
   const loaded = useOrder(id, false, payment.updatedOrder);
+  if (loaded.problem && !loaded.data) return <InaccessibleOrder id={id} loaded={loaded} />;
   if (!loaded.data) return <Unloaded loaded={loaded} />;
   return <OrderDetails order={loaded.data} reload={loaded.reload} payment={payment} />;
 }
@@ -59,6 +63,7 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
   const { entries, refunds, unfold } = useHistory(order, payment.isNew && !payment.problem);
   const plan = usePaymentPlan({ order, reload });
   useBasketSettlement(order);
+  const currentUser = user.use();
   const text = orderTexts.order;
   return (
     <Page title={text.title({ id: numberOf(order) })} class="order">
@@ -95,6 +100,7 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
               </p>
             ),
         )}
+        {currentUser?.guest && !hasEnded(order) && <GuestDetails of={currentUser} />}
         <Timeline order={order} entries={entries} unfold={unfold} />
       </div>
       <OrderSummary wines={payment.wines ?? []} order={order} refunds={refunds} reload={reload} />

@@ -1,20 +1,21 @@
-import { apiPath } from "../../common/apiPath";
-import { messages } from "../../messages";
-import { orderTexts } from "../../messages/later";
 import type { Order } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { boughtLinesOf } from "../../common/bought";
 import { useSecondsLeft } from "../../common/Countdown";
 import { day, duration } from "../../common/format";
 import { useChanges } from "../../common/live";
+import { bottlesOf } from "../../common/orderFacts";
 import { OrderTotal } from "../../common/OrderTotal";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
+import { orderedTitleOf, titleOf } from "../../common/wineTexts";
+import { messages } from "../../messages";
+import { orderTexts } from "../../messages/later";
 import { AccountPage } from "../account/AccountPage";
 import { PasskeyOffer } from "../account/Passkeys";
 import { Unloaded } from "../Unloaded";
+import { GuestOrders } from "./GuestOrders";
 import { OrderAgain } from "./OrderAgain";
-import { bottlesOf } from "../../common/orderFacts";
-import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 
 /** The customer's orders. Those that have to be paid come first. */
 export function OrdersPage() {
@@ -30,6 +31,7 @@ export function OrdersPage() {
   const orders = loaded.data.content.toSorted((a, b) => Number(isOpen(b)) - Number(isOpen(a)));
   return (
     <AccountPage tab="orders">
+      <GuestOrders onClaimed={loaded.reload} />
       {orders.length === 0 && (
         <p>
           {orderTexts.orders.none} <a href="/">{orderTexts.orders.showWines}</a>

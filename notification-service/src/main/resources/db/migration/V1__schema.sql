@@ -16,6 +16,8 @@ create table customer (
     unclaimed            boolean not null default false,
     -- The customer signed up with this address and has not confirmed it, so it may be a stranger's.
     unconfirmed          boolean not null default false,
+    -- The address is only the contact for a guest's orders. A guest is also unconfirmed.
+    guest                boolean not null default false,
     -- Since when the customer consents to marketing. It is null if they do not.
     marketing_consent_at timestamptz,
     unsubscribe_token    text,
@@ -51,6 +53,8 @@ create table email (
     source_service text,
     source_version bigint,
     customer_id    uuid,
+    -- The email waits until the customer has this version, which has a corrected address.
+    customer_version bigint,
     address        text,
     -- The EmailContent, which has the variables of the template.
     content        json        not null,
@@ -119,6 +123,16 @@ create index email_notice_age on email (created_at)
                        'PAYMENT_INSTRUCTIONS', 'OFFLINE_PAYMENT_REMINDER', 'INVOICE_ISSUED',
                        'ORDER_SHIPPED', 'ORDER_READY', 'PICKUP_REMINDER', 'ORDER_COLLECTED',
                        'OUT_OF_STOCK', 'ORDER_TIMED_OUT', 'ORDER_CANCELED', 'ORDER_REFUNDED');
+
+-- Who gets the emails about a guest's order that was claimed, or whose address was corrected. It
+-- overrides the customer in a message, which may be older than that change.
+create table order_recipient (
+    order_id         text        not null, -- as the first part of a cause
+    order_version    bigint      not null,
+    customer_id      uuid        not null,
+    customer_version bigint,
+    constraint order_recipient_pk primary key (order_id)
+);
 
 -- The requests of staff to send an email again, with what had become of the email before.
 create table email_resend (

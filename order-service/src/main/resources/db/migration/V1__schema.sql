@@ -12,7 +12,7 @@ create table customer_order (
     -- How it was placed.
     id                   uuid        primary key,
     number               integer     not null default nextval('customer_order_number'),
-    customer_id          uuid        not null,
+    customer_id          uuid        not null, -- changes once if a guest's order is claimed
     origin               text        not null default 'CHECKOUT', -- see OrderOrigin
     sale_id              uuid,       -- the offer from whose allotments it draws
     replaces             uuid,       -- the order whose bottles it sends again
@@ -38,7 +38,8 @@ create table customer_order (
 
     -- Its bill.
     lines                jsonb       not null,
-    promo_code          text,
+    promo_code           text,
+    mailbox              text,       -- by which the promo code counts its uses; see Checkout
     subtotal             bigint      not null default 0,
     discount             bigint      not null default 0,
     delivery_cost        bigint      not null default 0,
@@ -454,7 +455,26 @@ create index former_customer_with_contact on former_customer (customer_id) where
 create table account_block (
     customer_id uuid primary key,
     version     bigint not null, -- of the user
-    ended_at    timestamptz      -- null while the account is blocked, and -infinity if it never was
+    ended_at    timestamptz,     -- null while the account is blocked, and -infinity if it never was
+    mailbox     text             -- a keyed hash; null unless the account is blocked
+);
+
+create index account_block_mailbox on account_block (mailbox) where mailbox is not null;
+
+-- The client networks of the recent orders of unconfirmed customers, who share their limits (ADR 113).
+create table unconfirmed_order (
+    order_id  uuid        primary key,
+    network   text        not null, -- see ClientNetwork
+    placed_at timestamptz not null
+);
+
+create index unconfirmed_order_network on unconfirmed_order (network);
+
+-- The guest orders that the owner of their email address has declined.
+create table declined_order (
+    customer_id uuid not null,
+    order_id    uuid not null,
+    constraint declined_order_pkey primary key (customer_id, order_id)
 );
 
 -- Customers who may have more bottles in unpaid orders than the shop allows others.
@@ -1030,7 +1050,6 @@ create table invoice (
     reason           text        not null,
     corrects         text,       -- the number of an invoice
     order_id         uuid        not null,
-    customer_id      uuid        not null,
     booking          text,       -- its kind and time; null if only the buyer has changed
     buyer_changed_at timestamptz, -- of the billing address that it has
     total            bigint      not null, -- negative in a credit note
@@ -1077,14 +1096,14 @@ create trigger invoice_is_never_truncated before truncate on invoice
     execute function refuse_change_of_invoice();
 
 create table billing_address (
-    order_id    uuid        not null,
-    customer_id uuid        not null,
-    address     jsonb       not null, -- see BillingAddress
-    changed_at  timestamptz not null,
+    order_id   uuid        not null,
+    address    jsonb       not null, -- see BillingAddress
+    changed_at timestamptz not null,
     constraint billing_address_pkey primary key (order_id)
 );
 
-create index billing_address_customer on billing_address (customer_id, changed_at);
+-- Invoices and billing addresses store no customer, so they follow an order that is claimed.
+create view order_owner as select id as order_id, customer_id from customer_order;
 
 -- Module shop
 

@@ -16,10 +16,11 @@ create table user_account (
     role                 text        not null,
 
     email                text        not null,
-    -- Addresses are compared by this, so that one address is one user however it is written.
-    email_key            text        not null generated always as (lower(email collate "C")) stored,
+    -- Accounts are found by this, so that one address is one account however it is written. A guest has
+    -- none: its address is only a contact, and any number of guests may have it (ADR 113).
+    email_key            text        generated always as (case when not guest then lower(email collate "C") end) stored,
     email_confirmed      boolean     not null,
-    -- The confirmed address without its tag: one mailbox confirms one account.
+    -- The mailbox of the confirmed address: one mailbox confirms one account.
     confirmed_mailbox    text,
     -- When an address was first confirmed.
     confirmed_at         timestamptz,
@@ -37,8 +38,13 @@ create table user_account (
     note                 text,
     imported_at          timestamptz,
     unclaimed            boolean     not null default false,
-    -- True if the account began with a guest checkout, or was claimed by a login link.
-    began_as_guest       boolean     not null default false,
+    -- True if a login link created or claimed the account.
+    began_with_link      boolean     not null default false,
+    guest                boolean     not null default false,
+    -- How often the guest has corrected the address.
+    email_corrections    integer     not null default 0,
+    -- When GuestCleanupJob last found that the guest has orders.
+    orders_seen_at       timestamptz,
 
     -- The latest decision about marketing.
     marketing_agreed     boolean,
@@ -64,6 +70,8 @@ create table user_account (
     constraint user_account_role_is_known check (role in ('CUSTOMER', 'CELLAR', 'SUPPORT', 'ACCOUNTING', 'ADMIN')),
     constraint user_account_confirmation_is_whole check (
         email_confirmed = (confirmed_mailbox is not null) and email_confirmed = (confirmed_at is not null)),
+    constraint user_account_guest_claims_nothing check (
+        not guest or role = 'CUSTOMER' and not email_confirmed and not unclaimed and identity_hash is null),
     constraint user_account_marketing_decision_is_whole check (
         num_nulls(marketing_agreed, marketing_decided_at, marketing_source, unsubscribe_token) in (0, 4)),
     constraint user_account_consent_statement_is_whole check (
@@ -72,6 +80,8 @@ create table user_account (
 );
 
 create index user_account_staff on user_account (id) where role <> 'CUSTOMER';
+create index user_account_guest_email on user_account (lower(email collate "C")) where guest;
+create index user_account_guest_age on user_account (coalesce(orders_seen_at, created_at)) where guest;
 create index user_account_identity_hash on user_account (identity_hash) where identity_hash is not null;
 create index user_account_groups on user_account using gin (group_ids) where group_ids <> '{}';
 create index user_account_blocked on user_account (id) where blocked_at is not null;
@@ -124,15 +134,16 @@ create index user_account_marketing_agreed on user_account (id) where marketing_
 
 -- Module email
 
--- The links in emails that confirm an address, reset a password or claim an account.
+-- The links in emails that confirm an address, log in, reset a password or claim an account.
 create table email_token (
     token_hash  bytea primary key, -- SHA-256; the token itself is not stored
-    customer_id uuid        not null references user_account (id) on delete cascade,
+    customer_id uuid        references user_account (id) on delete cascade, -- null if the link creates the account
     purpose     text        not null,
     email       text        not null,
     expires_at  timestamptz not null,
     -- The links that staff send have a quota of their own, which no visitor can use up.
     by_staff    boolean     not null,
+    constraint email_token_has_a_customer check (customer_id is not null or purpose = 'LOG_IN'),
     constraint email_token_purpose_is_known check (
         purpose in ('CONFIRM_EMAIL', 'RESET_PASSWORD', 'CLAIM_ACCOUNT', 'LOG_IN'))
 );
@@ -140,8 +151,8 @@ create table email_token (
 create index email_token_customer_id on email_token (customer_id);
 create index email_token_expires_at on email_token (expires_at);
 
--- How many links were sent to the unconfirmed addresses of one mailbox. A row does not belong to a user,
--- because deleting an account must not reset it.
+-- How many links were sent to the unconfirmed addresses of one mailbox, in total and for each client
+-- network. A row does not belong to a user, because deleting an account must not reset it.
 create table mailbox_quota (
     mailbox_hash bytea primary key, -- an HMAC
     links        integer     not null,

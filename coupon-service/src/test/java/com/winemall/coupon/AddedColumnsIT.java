@@ -40,7 +40,12 @@ class AddedColumnsIT {
                     var code = mall.couponOf(campaign, customer);
                     var redeem =
                             new RedeemCoupon(
-                                    new CommandId(order + "/redeem"), order, customer, code, 5_000);
+                                    new CommandId(order + "/redeem"),
+                                    order,
+                                    customer,
+                                    null,
+                                    code,
+                                    5_000);
                     assertThat(handler.handle(List.of(redeem)))
                             .containsExactly(
                                     new CouponRedeemed(redeem.commandId(), order, 1_000, null));

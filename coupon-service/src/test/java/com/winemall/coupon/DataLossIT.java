@@ -47,7 +47,8 @@ class DataLossIT {
         try (var commands = TestTopic.open(Topics.COUPON_COMMANDS);
                 var replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES)) {
             commands.send(
-                    new RedeemCoupon(new CommandId(order + "/redeem"), order, anna, code, 10_000));
+                    new RedeemCoupon(
+                            new CommandId(order + "/redeem"), order, anna, null, code, 10_000));
             commands.send(new ReturnCoupon(new CommandId(order + "/return"), order, code));
             replies.await(
                     reply -> reply instanceof CouponReturned && reply.orderId().equals(order));

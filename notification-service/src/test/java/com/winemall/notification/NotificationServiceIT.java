@@ -584,7 +584,7 @@ class NotificationServiceIT {
         LINKS.sendAfter(
                 late,
                 new LinkRequest.PasswordResetRequested(
-                        other, 1, "other." + address, "en", SEALED, TestClock.now()));
+                        other, 1, "other." + address, "en", SEALED, false, TestClock.now()));
 
         sending.await().until(() -> !SES.emailsTo("other." + address).isEmpty());
 

@@ -123,6 +123,7 @@ public final class OtherServices implements AutoCloseable {
                 customer,
                 List.of(new OrderLine(WINE, 2)),
                 coupon,
+                null,
                 whenOutOfStock,
                 null,
                 PAYMENT_WINDOW,

@@ -23,8 +23,8 @@ class TableOwnersTest {
     private static final Path SOURCES = Path.of("src/main/java/com/winemall/order");
     private static final Path MIGRATIONS = Path.of("src/main/resources/db/migration");
 
-    /// The views `sale_order` and `won_order` are what orders offer to sales. The tables of
-    /// `libs/first-come` belong to sales.
+    /// The views `sale_order` and `won_order` are what orders offer to sales, and `order_owner`
+    /// what they offer to invoices. The tables of `libs/first-come` belong to sales.
     private static final Map<String, List<String>> TABLES =
             Map.of(
                     "orders",
@@ -46,6 +46,8 @@ class TableOwnersTest {
                             "staff_involvement",
                             "former_customer",
                             "account_block",
+                            "unconfirmed_order",
+                            "declined_order",
                             "unpaid_limit",
                             "shortage",
                             "projection_cursor",
@@ -84,7 +86,8 @@ class TableOwnersTest {
                             "invoice_series",
                             "invoice_cursor",
                             "invoice_task",
-                            "billing_address"),
+                            "billing_address",
+                            "order_owner"),
                     "banktransfers",
                     List.of("bank_transfer", "bank_statement_answer"),
                     "settings",

@@ -12,6 +12,11 @@ public interface UserProblem {
     Problem BAD_CREDENTIALS = new Problem("BAD_CREDENTIALS", 401, "The credentials are not valid");
 
     Problem INVALID_LINK = new Problem("INVALID_LINK", 400, "The link is not valid");
+    Problem SIGN_UP_REQUIRED =
+            new Problem("SIGN_UP_REQUIRED", 422, "The address has no account yet");
+    Problem NOT_A_GUEST = new Problem("NOT_A_GUEST", 409, "The customer is not a guest");
+    Problem CORRECTION_LIMIT_REACHED =
+            new Problem("CORRECTION_LIMIT_REACHED", 409, "The address cannot be corrected again");
     Problem PASSWORD_TOO_COMMON =
             new Problem("PASSWORD_TOO_COMMON", 400, "The password is too easy to guess");
     Problem PROOF_REQUIRED =

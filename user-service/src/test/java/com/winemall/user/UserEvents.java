@@ -81,6 +81,20 @@ public final class UserEvents implements AutoCloseable {
                 .toList();
     }
 
+    /// Waits until this many login links were requested for an address, which need not have an
+    /// account.
+    public List<String> loginTokens(String email, int count) {
+        return links
+                .await(
+                        count,
+                        it ->
+                                it instanceof LinkRequest.LoginLinkRequested link
+                                        && link.email().equals(email))
+                .stream()
+                .map(it -> LINK_TOKENS.open(((LinkRequest.LoginLinkRequested) it).token()).value())
+                .toList();
+    }
+
     public List<LinkRequest> requests(String id) {
         return upTo(
                 new StaffInvited(

@@ -78,7 +78,7 @@ class CouponAudit {
                       from redemption
                       where state = 'REDEEMED' and discount_code_id is not null
                         and (:all or discount_code_id = any(:ids::uuid[]))
-                      group by discount_code_id, redeemed_by) used using (id)
+                      group by discount_code_id, mailbox) used using (id)
                 group by id, uses_max, uses_per_customer
                 having sum(uses) > uses_max or max(uses) > uses_per_customer
                 """);

@@ -57,15 +57,18 @@ class CouponRepairController implements CouponRepairApi {
     }
 
     private boolean redeemDiscountCode(UUID id, LostRedemption body, boolean preview) {
-        var customer = body.customerId();
+        var mailbox = body.mailbox();
         var usage =
-                discountCodes.lock(List.of(body.promoCode()), Set.of(customer)).stream()
+                discountCodes
+                        .lock(
+                                List.of(body.promoCode()),
+                                mailbox == null ? Set.of() : Set.of(mailbox))
+                        .stream()
                         .findFirst()
                         .filter(it ->
-                                it.hasUseLeftFor(customer) && !repository.hasRedemption(id, null));
+                                it.hasUseLeftFor(mailbox) && !repository.hasRedemption(id, null));
         if (usage.isPresent() && !preview) {
-            repository.addDiscountCodeUse(
-                    id, usage.get().code().id(), customer, body.discount(), clock.instant());
+            repository.addDiscountCodeUse(id, usage.get().code().id(), body, clock.instant());
         }
         return usage.isPresent();
     }

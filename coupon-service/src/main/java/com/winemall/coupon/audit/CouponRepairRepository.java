@@ -2,6 +2,7 @@ package com.winemall.coupon.audit;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.OrderTrace;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
@@ -69,19 +70,19 @@ class CouponRepairRepository {
     void addDiscountCodeUse(
             UUID orderId,
             CampaignId discountCodeId,
-            CustomerId customer,
-            long discount,
+            CouponRepairApi.LostRedemption lost,
             Instant now) {
         jdbc.sql(
                         """
-                        insert into redemption (order_id, discount_code_id, redeemed_by, state,
+                        insert into redemption (order_id, discount_code_id, redeemed_by, mailbox, state,
                                                 discount, redeemed_at, updated_at)
-                        values (:id, :code, :customer, 'REDEEMED', :discount, :now, :now)
+                        values (:id, :code, :customer, :mailbox, 'REDEEMED', :discount, :now, :now)
                         """)
                 .param("id", orderId)
                 .param("code", discountCodeId.value())
-                .param("customer", customer.value())
-                .param("discount", discount)
+                .param("customer", lost.customerId().value())
+                .param("mailbox", lost.mailbox())
+                .param("discount", lost.discount())
                 .param("now", utc(now))
                 .update();
     }

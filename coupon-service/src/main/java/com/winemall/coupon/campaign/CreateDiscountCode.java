@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param discount the discount on an order's subtotal
 /// @param minimumSubtotal the minimum order subtotal, in minor units of the shop's currency
 /// @param usesMax the maximum number of orders with this code; absent if unlimited
-/// @param usesPerCustomer the maximum number of orders with this code per account
+/// @param usesPerCustomer the maximum number of orders with this code per mailbox, which then has
+///   to be confirmed; absent if unlimited
 /// @param validFrom the start of the validity period; absent if valid immediately
 /// @param validUntil the end of the validity period; absent if valid until closed
 record CreateDiscountCode(
@@ -22,6 +23,6 @@ record CreateDiscountCode(
         @NotNull @Valid Discount discount,
         @Min(0) @Nullable Long minimumSubtotal,
         @Min(1) @Max(Campaign.QUANTITY_MAX) @Nullable Integer usesMax,
-        @NotNull @Min(1) Integer usesPerCustomer,
+        @Min(1) @Nullable Integer usesPerCustomer,
         @Nullable Instant validFrom,
         @Nullable Instant validUntil) {}

@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param code the normalised code
 /// @param usesMax the total usage limit, or null if unlimited
+/// @param usesPerCustomer the usage limit of each confirmed mailbox, or null if unlimited
 public record DiscountCode(
         CampaignId id,
         String code,
         CouponTerms terms,
         @Nullable Integer usesMax,
-        int usesPerCustomer) {
+        @Nullable Integer usesPerCustomer) {
 
     static final String FORMAT = "[A-Za-z0-9_-]{4,32}";
 

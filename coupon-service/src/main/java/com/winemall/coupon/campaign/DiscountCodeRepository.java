@@ -4,7 +4,6 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
@@ -118,19 +117,18 @@ public class DiscountCodeRepository {
         return PageOf.of(content, paging, total);
     }
 
-    Optional<DiscountCodeUsage> find(PromoCode promoCode, Set<CustomerId> customers) {
-        return read(CURRENT, List.of(promoCode), customers).stream().findFirst();
+    Optional<DiscountCodeUsage> find(PromoCode promoCode, Set<String> mailboxes) {
+        return read(CURRENT, List.of(promoCode), mailboxes).stream().findFirst();
     }
 
     /// Locks the codes until the transaction ends. Their uses are counted by later statements,
     /// which see what was committed while this one waited for its locks.
-    public List<DiscountCodeUsage> lock(
-            Collection<PromoCode> promoCodes, Set<CustomerId> customers) {
-        return read(CURRENT + "for no key update", promoCodes, customers);
+    public List<DiscountCodeUsage> lock(Collection<PromoCode> promoCodes, Set<String> mailboxes) {
+        return read(CURRENT + "for no key update", promoCodes, mailboxes);
     }
 
     private List<DiscountCodeUsage> read(
-            String sql, Collection<PromoCode> promoCodes, Set<CustomerId> customers) {
+            String sql, Collection<PromoCode> promoCodes, Set<String> mailboxes) {
         var codes =
                 promoCodes.stream()
                         .flatMap(it -> DiscountCode.normalise(it).stream())
@@ -149,7 +147,7 @@ public class DiscountCodeRepository {
                         new DiscountCodeUsage(
                                 code,
                                 code.usesMax() == null ? 0 : uses(code),
-                                usesBy(customers, code)))
+                                usesBy(mailboxes, code)))
                 .toList();
     }
 
@@ -165,22 +163,20 @@ public class DiscountCodeRepository {
                 .single();
     }
 
-    private Map<CustomerId, Integer> usesBy(Set<CustomerId> customers, DiscountCode code) {
-        Map<CustomerId, Integer> uses = new HashMap<>();
+    private Map<String, Integer> usesBy(Set<String> mailboxes, DiscountCode code) {
+        Map<String, Integer> uses = new HashMap<>();
         jdbc.sql(
                         """
-                        select redeemed_by, count(*) as uses
+                        select mailbox, count(*) as uses
                         from redemption
                         where discount_code_id = :id and state = 'REDEEMED'
-                          and redeemed_by = any(:customers::uuid[])
-                        group by redeemed_by
+                          and mailbox = any(:mailboxes::text[])
+                        group by mailbox
                         """)
                 .param("id", code.id().value())
-                .param("customers", texts(customers, CustomerId::value))
+                .param("mailboxes", texts(mailboxes, mailbox -> mailbox))
                 .query(row -> {
-                    uses.put(
-                            new CustomerId(row.getObject("redeemed_by", UUID.class)),
-                            row.getInt("uses"));
+                    uses.put(row.getString("mailbox"), row.getInt("uses"));
                 });
         return uses;
     }
@@ -191,6 +187,6 @@ public class DiscountCodeRepository {
                 row.getString("code"),
                 CouponTerms.read(row),
                 row.getObject("uses_max", Integer.class),
-                row.getInt("uses_per_customer"));
+                row.getObject("uses_per_customer", Integer.class));
     }
 }

@@ -1,47 +1,62 @@
 package com.winemall.coupon.campaign;
 
-import com.winemall.contracts.CustomerId;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// A discount code with the number of live orders that use it. Not thread-safe.
+///
+/// A customer is identified by the keyed hash of a confirmed mailbox, which is null for an
+/// unconfirmed one. Further accounts are free, and further mailboxes are not (ADR 113).
 public final class DiscountCodeUsage {
 
     private final DiscountCode code;
-    private final Map<CustomerId, Integer> usesByCustomer;
+    private final Map<String, Integer> usesByMailbox;
     private int uses;
 
     /// @param uses the uses of all customers; ignored if the code has no total limit
-    /// @param usesByCustomer the uses of at least those customers who will be checked
-    public DiscountCodeUsage(DiscountCode code, int uses, Map<CustomerId, Integer> usesByCustomer) {
+    /// @param usesByMailbox the uses of at least those mailboxes that will be checked
+    public DiscountCodeUsage(DiscountCode code, int uses, Map<String, Integer> usesByMailbox) {
         this.code = code;
         this.uses = uses;
-        this.usesByCustomer = new HashMap<>(usesByCustomer);
+        this.usesByMailbox = new HashMap<>(usesByMailbox);
     }
 
     public DiscountCode code() {
         return code;
     }
 
-    public boolean hasUseLeftFor(CustomerId customer) {
-        return !isUsedUp() && !isUsedUpBy(customer);
+    public boolean hasUseLeftFor(@Nullable String mailbox) {
+        return !isUsedUp() && !isUsedUpBy(mailbox);
+    }
+
+    /// Whether the code has a limit per customer, which cannot count this one.
+    public boolean needsConfirmation(@Nullable String mailbox) {
+        return code.usesPerCustomer() != null && mailbox == null;
     }
 
     boolean isUsedUp() {
         return code.usesMax() != null && uses >= code.usesMax();
     }
 
-    boolean isUsedUpBy(CustomerId customer) {
-        return usesByCustomer.getOrDefault(customer, 0) >= code.usesPerCustomer();
+    boolean isUsedUpBy(@Nullable String mailbox) {
+        return code.usesPerCustomer() != null
+                && mailbox != null
+                && usesByMailbox.getOrDefault(mailbox, 0) >= code.usesPerCustomer();
     }
 
-    public void addUse(CustomerId customer) {
-        uses++;
-        usesByCustomer.merge(customer, 1, Integer::sum);
+    public void addUse(@Nullable String mailbox) {
+        count(mailbox, 1);
     }
 
-    public void removeUse(CustomerId customer) {
-        uses--;
-        usesByCustomer.computeIfPresent(customer, (_, count) -> count - 1);
+    public void removeUse(@Nullable String mailbox) {
+        count(mailbox, -1);
+    }
+
+    private void count(@Nullable String mailbox, int change) {
+        uses += change;
+        if (mailbox != null) {
+            usesByMailbox.merge(mailbox, change, Integer::sum);
+        }
     }
 }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param discount the discount on an order's subtotal
 /// @param minimumSubtotal the minimum order subtotal, in minor units of the shop's currency
 /// @param usesMax the maximum number of orders with this code; absent if unlimited
-/// @param usesPerCustomer the maximum number of orders with this code per account
+/// @param usesPerCustomer the maximum number of orders with this code per mailbox, which then has
+///   to be confirmed; absent if unlimited
 /// @param validFrom the start of the validity period; absent if valid immediately
 /// @param validUntil the end of the validity period; absent if valid until closed
 /// @param closedAt when staff closed the code; otherwise absent
@@ -22,7 +23,7 @@ record DiscountCodeView(
         Discount discount,
         long minimumSubtotal,
         @Nullable Integer usesMax,
-        int usesPerCustomer,
+        @Nullable Integer usesPerCustomer,
         @Nullable Instant validFrom,
         @Nullable Instant validUntil,
         @Nullable Instant closedAt,

@@ -1,11 +1,11 @@
 package com.winemall.coupon.campaign;
 
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.code.CodeAttemptLimiter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ClientNetwork;
+import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -44,14 +44,16 @@ class DiscountQuoteController {
             summary = "Create a discount quote",
             description =
                     """
-                    Returns the terms of a usable discount code, without reserving a use. The
-                    per-customer limit is checked only for an authenticated caller.
+                    Returns the terms of a usable discount code, without reserving a use. A code
+                    with a limit per customer returns `EMAIL_NOT_CONFIRMED` unless the caller has a
+                    confirmed email address.
 
                     Returns 429, even for a valid code, after 10 unknown codes per account
                     (including those in orders) or 100 per IP address within 10 minutes.
                     """)
     @PermitAll
     @ProblemCodes({
+        "403 EMAIL_NOT_CONFIRMED",
         "404 DISCOUNT_CODE_NOT_FOUND",
         "409 DISCOUNT_CODE_ALREADY_USED",
         "409 DISCOUNT_CODE_EXPIRED",
@@ -64,25 +66,31 @@ class DiscountQuoteController {
             @Valid @RequestBody DiscountQuery body,
             HttpServletRequest request) {
         var customer = caller == null ? null : caller.id();
-        Set<CustomerId> customers = customer == null ? Set.of() : Set.of(customer);
+        var mailbox = caller == null ? null : caller.confirmedMailbox();
+        Set<String> mailboxes = mailbox == null ? Set.of() : Set.of(mailbox);
         var usage =
                 attempts.attempt(
                                 customer,
                                 ClientNetwork.of(request),
-                                () -> codes.find(new PromoCode(body.code()), customers))
+                                () -> codes.find(new PromoCode(body.code()), mailboxes))
                         .orElseThrow(() ->
                                 new ProblemException(
                                         CouponApiProblem.DISCOUNT_CODE_NOT_FOUND,
                                         "Check the code for typos"));
-        var problem = problem(usage, customer);
+        var problem = problem(usage, mailbox);
         if (problem != null) {
             throw new ProblemException(problem, "Order without the code, or with another one");
+        }
+        if (usage.needsConfirmation(mailbox)) {
+            throw new ProblemException(
+                    CommonProblem.EMAIL_NOT_CONFIRMED,
+                    "This code has a limit per customer. Confirm your email address, or log in");
         }
         var terms = usage.code().terms();
         return new DiscountQuote(usage.code().code(), terms.discount(), terms.minimumSubtotal());
     }
 
-    private @Nullable Problem problem(DiscountCodeUsage usage, @Nullable CustomerId customer) {
+    private @Nullable Problem problem(DiscountCodeUsage usage, @Nullable String mailbox) {
         var now = clock.instant();
         var validity = usage.code().terms().validity();
         if (validity.isOverAt(now)) {
@@ -91,7 +99,7 @@ class DiscountQuoteController {
         if (!validity.hasStartedAt(now)) {
             return CouponApiProblem.DISCOUNT_CODE_NOT_YET_VALID;
         }
-        if (customer != null && usage.isUsedUpBy(customer)) {
+        if (usage.isUsedUpBy(mailbox)) {
             return CouponApiProblem.DISCOUNT_CODE_ALREADY_USED;
         }
         return usage.isUsedUp() ? CouponApiProblem.DISCOUNT_CODE_USED_UP : null;

@@ -94,7 +94,7 @@ class CouponRepository {
 
     /// Returns the customer's 20 newest coupons and waitlist entries. The query names the possible
     /// pools, because `admission` is indexed by pool first.
-    List<CustomerClaim> newestClaims(CustomerId customerId) {
+    List<CustomerClaim> newestClaims(CustomerId customerId, int max) {
         return jdbc.sql(
                         """
                         select campaign.id as campaign_id, name,
@@ -121,8 +121,9 @@ class CouponRepository {
                               union all
                               select pool_id from pool where state <> 'SETTLED'))
                         order by arrived_at desc
-                        limit 20
+                        limit :max
                         """)
+                .param("max", max)
                 .param("customer", customerId.value())
                 .query(RecordMapper.of(CustomerClaim.class))
                 .list();

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /// For staff: the coupons that a customer has or waits for, without their codes.
 @RestController
 class CustomerClaimsController {
+
+    private static final int CLAIMS_MAX = 20;
 
     private final CouponRepository coupons;
 
@@ -19,9 +22,8 @@ class CustomerClaimsController {
         this.coupons = coupons;
     }
 
-    /// Lists the customer's 20 newest claims.
-    ///
     /// @param id the customer ID
+    /// @param all true to return all claims, for a data export
     @Operation(
             summary = "List a customer's coupon claims",
             description =
@@ -30,7 +32,8 @@ class CustomerClaimsController {
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/api/customers/{id}/claims")
-    List<CustomerClaim> list(@PathVariable UUID id) {
-        return coupons.newestClaims(new CustomerId(id));
+    List<CustomerClaim> list(
+            @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean all) {
+        return coupons.newestClaims(new CustomerId(id), all ? Integer.MAX_VALUE : CLAIMS_MAX);
     }
 }

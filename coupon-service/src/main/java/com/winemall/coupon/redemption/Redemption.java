@@ -29,7 +29,12 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
     }
 
     /// @param minimumSubtotal the code's minimum subtotal, in minor units
-    public record DiscountCodeUse(CampaignId codeId, CustomerId customer, long minimumSubtotal) {}
+    /// @param mailbox the keyed hash of the customer's mailbox; null if it was unconfirmed
+    public record DiscountCodeUse(
+            CampaignId codeId,
+            CustomerId customer,
+            @Nullable String mailbox,
+            long minimumSubtotal) {}
 
     public sealed interface State {
 

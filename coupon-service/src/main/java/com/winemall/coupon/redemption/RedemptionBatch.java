@@ -94,7 +94,7 @@ public final class RedemptionBatch {
     /// A coupon that is not valid yet passes, because it may be valid by then. The minimum subtotal
     /// is not checked, because the order's price is not known yet.
     private CouponReply check(CheckCoupon command) {
-        var problem = problem(command, command.customerId());
+        var problem = problem(command, command.customerId(), command.mailbox());
         return problem == null || problem == PromoCodeProblem.NOT_YET_VALID
                 ? new CouponChecked(command.commandId(), command.orderId())
                 : rejected(command, problem);
@@ -128,7 +128,7 @@ public final class RedemptionBatch {
     }
 
     private State decide(RedeemCoupon command) {
-        var problem = problem(command, command.customerId());
+        var problem = problem(command, command.customerId(), command.mailbox());
         if (problem != null) {
             return new State.Rejected(problem);
         }
@@ -140,25 +140,29 @@ public final class RedemptionBatch {
         if (command.subtotal() < terms.minimumSubtotal()) {
             return new State.Rejected(PromoCodeProblem.BELOW_MINIMUM);
         }
-        var use = usage == null ? null : takeUse(usage, command.customerId());
+        var use = usage == null ? null : takeUse(usage, command);
         return new State.Redeemed(terms.discount().on(command.subtotal()), now, use);
     }
 
-    private static DiscountCodeUse takeUse(DiscountCodeUsage usage, CustomerId customer) {
-        usage.addUse(customer);
+    private static DiscountCodeUse takeUse(DiscountCodeUsage usage, RedeemCoupon command) {
+        usage.addUse(command.mailbox());
         return new DiscountCodeUse(
-                usage.code().id(), customer, usage.code().terms().minimumSubtotal());
+                usage.code().id(),
+                command.customerId(),
+                command.mailbox(),
+                usage.code().terms().minimumSubtotal());
     }
 
     /// Matches by ID, because the code may have been closed and created again since.
     private void returnUse(DiscountCodeUse use) {
         discountCodes.values().stream()
                 .filter(usage -> usage.code().id().equals(use.codeId()))
-                .forEach(usage -> usage.removeUse(use.customer()));
+                .forEach(usage -> usage.removeUse(use.mailbox()));
     }
 
     /// Returns why the customer cannot use the coupon at any order value, or null if it is usable.
-    private @Nullable PromoCodeProblem problem(CouponCommand command, CustomerId customer) {
+    private @Nullable PromoCodeProblem problem(
+            CouponCommand command, CustomerId customer, @Nullable String mailbox) {
         var coupon = couponOf(command, customer);
         if (coupon != null) {
             return orderIds.containsKey(coupon.code())
@@ -169,7 +173,10 @@ public final class RedemptionBatch {
         if (usage == null || !hasAttemptLeft(customer)) {
             return recordFailedAttempt(command, customer);
         }
-        return usage.hasUseLeftFor(customer)
+        if (usage.needsConfirmation(mailbox)) {
+            return PromoCodeProblem.EMAIL_NOT_CONFIRMED;
+        }
+        return usage.hasUseLeftFor(mailbox)
                 ? validityProblem(usage.code().terms())
                 : PromoCodeProblem.USED;
     }

@@ -22,13 +22,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -64,21 +64,20 @@ class RedemptionRepository {
                 promoCodes.stream()
                         .filter(it -> NormalizedCode.of(it).filter(assigned::contains).isEmpty())
                         .toList();
-        var usages = discountCodes.lock(discountCodeCandidates, customersOf(commands));
+        var usages = discountCodes.lock(discountCodeCandidates, mailboxesOf(commands));
         var orders = commands.stream().map(CouponCommand::orderId).collect(toSet());
         return new RedemptionBatch(now, coupons, usages, redemptionsOf(coupons, orders));
     }
 
-    private static Set<CustomerId> customersOf(List<? extends CouponCommand> commands) {
-        Set<CustomerId> customers = new HashSet<>();
-        for (var command : commands) {
-            switch (command) {
-                case CheckCoupon it -> customers.add(it.customerId());
-                case RedeemCoupon it -> customers.add(it.customerId());
-                case ReturnCoupon _ -> {}
-            }
-        }
-        return customers;
+    private static Set<String> mailboxesOf(List<? extends CouponCommand> commands) {
+        return commands.stream()
+                .flatMap(command ->
+                        switch (command) {
+                            case CheckCoupon it -> Stream.ofNullable(it.mailbox());
+                            case RedeemCoupon it -> Stream.ofNullable(it.mailbox());
+                            case ReturnCoupon _ -> Stream.empty();
+                        })
+                .collect(toSet());
     }
 
     /// A revoked coupon is read as one that expired long ago, so that an instance whose clock is
@@ -110,21 +109,21 @@ class RedemptionRepository {
                         """
                         select redemption.order_id, redemption.coupon_code, redemption.state,
                                redemption.discount, redemption.problem, redemption.redeemed_at,
-                               redemption.discount_code_id, redemption.redeemed_by,
+                               redemption.discount_code_id, redemption.redeemed_by, redemption.mailbox,
                                (select minimum_subtotal
                                 from discount_code
                                 where id = redemption.discount_code_id) as minimum_subtotal
                         from unnest((select :orders::uuid[])) as lookup (order_id)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at,
-                                   discount_code_id, redeemed_by
+                                   discount_code_id, redeemed_by, mailbox
                             from redemption
                             where redemption.order_id = lookup.order_id
                             offset 0) redemption
                         union all
                         select redemption.order_id, redemption.coupon_code, redemption.state,
                                redemption.discount, redemption.problem, redemption.redeemed_at,
-                               null, null, null
+                               null, null, null, null
                         from unnest((select :codes::text[])) as lookup (code)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at
@@ -159,12 +158,12 @@ class RedemptionRepository {
                                 """
                                 insert into redemption (order_id, coupon_code, state, discount,
                                                         problem, redeemed_at, discount_code_id,
-                                                        redeemed_by, updated_at)
+                                                        redeemed_by, mailbox, updated_at)
                                 select *, :now
                                 from unnest(:orders::uuid[], :codes::text[], :states::text[],
                                             :discounts::bigint[], :problems::text[],
                                             :redeemedAts::timestamptz[], :discountCodes::uuid[],
-                                            :customers::uuid[])
+                                            :customers::uuid[], :mailboxes::text[])
                                 on conflict (order_id) do update
                                 set state = excluded.state, updated_at = excluded.updated_at
                                 where redemption.state = 'REDEEMED'
@@ -179,6 +178,7 @@ class RedemptionRepository {
                         .param("redeemedAts", redeemed(rows, State.Redeemed::since))
                         .param("discountCodes", used(rows, DiscountCodeUse::codeId))
                         .param("customers", used(rows, DiscountCodeUse::customer))
+                        .param("mailboxes", used(rows, DiscountCodeUse::mailbox))
                         .update();
         if (stored != rows.size()) {
             throw new OptimisticLockingFailureException(
@@ -204,7 +204,7 @@ class RedemptionRepository {
     }
 
     private static @Nullable String[] used(
-            List<Redemption> rows, Function<DiscountCodeUse, Object> column) {
+            List<Redemption> rows, Function<DiscountCodeUse, @Nullable Object> column) {
         return redeemed(rows, it -> it.use() == null ? null : column.apply(it.use()));
     }
 
@@ -237,6 +237,7 @@ class RedemptionRepository {
                 : new DiscountCodeUse(
                         new CampaignId(codeId),
                         new CustomerId(row.getObject("redeemed_by", UUID.class)),
+                        row.getString("mailbox"),
                         row.getLong("minimum_subtotal"));
     }
 

@@ -166,7 +166,8 @@ class CloseCampaignIT {
     /// @return the reply, or why the coupon was rejected
     private Object redeem(OrderId order, CustomerId customer, PromoCode code) {
         var command =
-                new RedeemCoupon(new CommandId(order + "/redeem"), order, customer, code, 5_000);
+                new RedeemCoupon(
+                        new CommandId(order + "/redeem"), order, customer, null, code, 5_000);
         CouponReply reply = handler.handle(List.of(command)).getFirst();
         return reply instanceof CouponRejected rejected ? rejected.problem() : reply;
     }

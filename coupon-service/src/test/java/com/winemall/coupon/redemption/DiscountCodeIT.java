@@ -71,12 +71,12 @@ class DiscountCodeIT {
     }
 
     @Test
-    void a_visitor_gets_a_quote_and_an_order_gets_that_discount() {
+    void a_customer_gets_a_quote_and_an_order_gets_that_discount() {
         create(Map.of("minimumSubtotal", 5_000));
         var input = " " + code.toLowerCase(Locale.ROOT);
         var order = order(anna, input, 5_009);
 
-        assertThat(quote(mall.api(), input).body())
+        assertThat(quote(mall.api().as(anna), input).body())
                 .hasToString(
                         """
                         {"code":"%s","discount":{"type":"PERCENT","value":10},"minimumSubtotal":5000}\
@@ -87,7 +87,34 @@ class DiscountCodeIT {
                 .isEqualTo(new CouponRedeemed(COMMAND, order.orderId(), 500, 5_000L));
         assertThat(quote(mall.api().as(anna), code).problem())
                 .isEqualTo("409 DISCOUNT_CODE_ALREADY_USED");
+        assertThat(quote(mall.api().as(mall.aCustomer()), code).status()).isEqualTo(200);
+    }
+
+    @Test
+    void a_limit_per_customer_counts_confirmed_mailboxes_and_not_accounts() {
+        create(Map.of());
+        var first = order(anna);
+        handle(first);
+
+        assertThat(quote(mall.api(), code).problem()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
+        assertRejected(orderOfNewAccount(null), PromoCodeProblem.EMAIL_NOT_CONFIRMED);
+        assertRejected(orderOfNewAccount(first.mailbox()), PromoCodeProblem.USED);
+    }
+
+    @Test
+    void a_code_without_a_limit_per_customer_needs_no_confirmed_address() {
+        var discount = Map.of("type", "PERCENT", "value", 10);
+        mall.admin().post(PATH, json(Map.of("code", code, "discount", discount, "usesMax", 2)));
+
         assertThat(quote(mall.api(), code).status()).isEqualTo(200);
+        assertThat(
+                        handler.handle(
+                                List.of(
+                                        orderOfNewAccount(null),
+                                        orderOfNewAccount(null),
+                                        orderOfNewAccount(null))))
+                .hasExactlyElementsOfTypes(
+                        CouponRedeemed.class, CouponRedeemed.class, CouponRejected.class);
     }
 
     @Test
@@ -215,7 +242,17 @@ class DiscountCodeIT {
     void a_repair_restores_a_lost_use_once() {
         create(Map.of("usesPerCustomer", 2));
         var repair = "/repairs/redemptions/" + mall.anOrder();
-        var lost = json(Map.of("promoCode", code, "discount", 500, "customerId", anna.value()));
+        var lost =
+                json(
+                        Map.of(
+                                "promoCode",
+                                code,
+                                "discount",
+                                500,
+                                "customerId",
+                                anna.value(),
+                                "mailbox",
+                                order(anna).mailbox()));
 
         var results =
                 Stream.of(true, false, false)
@@ -270,7 +307,18 @@ class DiscountCodeIT {
     }
 
     private RedeemCoupon order(CustomerId customer, String input, long subtotal) {
-        return new RedeemCoupon(COMMAND, mall.anOrder(), customer, new PromoCode(input), subtotal);
+        return new RedeemCoupon(
+                COMMAND,
+                mall.anOrder(),
+                customer,
+                "mailbox of " + customer,
+                new PromoCode(input),
+                subtotal);
+    }
+
+    private RedeemCoupon orderOfNewAccount(String mailbox) {
+        return new RedeemCoupon(
+                COMMAND, mall.anOrder(), mall.aCustomer(), mailbox, new PromoCode(code), 5_000);
     }
 
     private ReturnCoupon returnCoupon(OrderId order) {

@@ -175,7 +175,12 @@ class RedemptionBatchTest {
         var reply =
                 batch.handle(
                         new RedeemCoupon(
-                                new CommandId("c1"), ORDER, ANNA, new PromoCode(code), 5_000));
+                                new CommandId("c1"),
+                                ORDER,
+                                ANNA,
+                                "mailbox of " + ANNA,
+                                new PromoCode(code),
+                                5_000));
 
         assertThat(reply).isEqualTo(rejected(ORDER, "c1", problem));
     }
@@ -323,7 +328,12 @@ class RedemptionBatchTest {
 
         assertThat(batch.handle(check(ORDER, ANNA))).isInstanceOf(CouponChecked.class);
         batch.handle(
-                new CheckCoupon(new CommandId("check"), OTHER_ORDER, ANNA, new PromoCode("GUESS")));
+                new CheckCoupon(
+                        new CommandId("check"),
+                        OTHER_ORDER,
+                        ANNA,
+                        "mailbox of " + ANNA,
+                        new PromoCode("GUESS")));
 
         assertThat(batch.handle(check(ORDER, ANNA)))
                 .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.UNKNOWN));
@@ -370,12 +380,19 @@ class RedemptionBatchTest {
     }
 
     private static CheckCoupon check(OrderId order, CustomerId customer) {
-        return new CheckCoupon(new CommandId("check"), order, customer, CODE.readable());
+        return new CheckCoupon(
+                new CommandId("check"), order, customer, "mailbox of " + customer, CODE.readable());
     }
 
     private static RedeemCoupon redeem(
             OrderId order, String command, CustomerId customer, long subtotal) {
-        return new RedeemCoupon(new CommandId(command), order, customer, CODE.readable(), subtotal);
+        return new RedeemCoupon(
+                new CommandId(command),
+                order,
+                customer,
+                "mailbox of " + customer,
+                CODE.readable(),
+                subtotal);
     }
 
     private static ReturnCoupon returnCoupon(OrderId order, String command) {

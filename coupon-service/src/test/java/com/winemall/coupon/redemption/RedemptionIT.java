@@ -493,7 +493,7 @@ class RedemptionIT {
 
     private static RedeemCoupon redeem(
             OrderId order, CustomerId customer, PromoCode code, long subtotal) {
-        return new RedeemCoupon(id(order, "redeem"), order, customer, code, subtotal);
+        return new RedeemCoupon(id(order, "redeem"), order, customer, null, code, subtotal);
     }
 
     private static ReturnCoupon returnCoupon(OrderId order, PromoCode code) {

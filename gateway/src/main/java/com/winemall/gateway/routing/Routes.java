@@ -67,7 +67,7 @@ class Routes {
         add(ORDER_SERVICE, ORDINARY, "/api/invoices/**", "/api/billing-addresses/latest");
         add(ORDER_SERVICE, WAITING, PreferWait::isIn, "/api/orders");
         add(ORDER_SERVICE, EXPORT, Routes::isForFile, "/api/orders");
-        add(ORDER_SERVICE, ORDINARY, "/api/orders/**", "/api/stores/**");
+        add(ORDER_SERVICE, ORDINARY, "/api/orders/**", "/api/guest-orders/**", "/api/stores/**");
         add(
                 ORDER_SERVICE,
                 ORDINARY,
@@ -92,6 +92,11 @@ class Routes {
         add(USER_SERVICE, OPERATIONS, "/api/opening/identification");
         add(ORDER_SERVICE, OPERATIONS, "/api/opening/**");
         add(COUPON_SERVICE, ORDINARY, "/api/customers/*/claims");
+        add(
+                NOTIFICATION_SERVICE,
+                ORDINARY,
+                "/api/customers/*/release-reminders",
+                "/api/customers/*/restock-subscriptions");
         add(ORDER_SERVICE, OPERATIONS, "/api/customers/directory");
         add(ORDER_SERVICE, ORDINARY, "/api/customers/**", "/api/today");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/products/*/restock-subscription");

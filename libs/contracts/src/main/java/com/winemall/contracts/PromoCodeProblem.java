@@ -7,5 +7,7 @@ public enum PromoCodeProblem {
     USED,
     EXPIRED,
     NOT_YET_VALID,
-    BELOW_MINIMUM
+    BELOW_MINIMUM,
+    /// The code has a limit per customer, and the email address is unconfirmed.
+    EMAIL_NOT_CONFIRMED
 }

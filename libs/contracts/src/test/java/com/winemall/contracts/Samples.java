@@ -99,6 +99,7 @@ import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.contracts.user.LinkRequest.StaffInvited;
 import com.winemall.contracts.user.MarketingDecision;
+import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
@@ -123,6 +124,7 @@ final class Samples {
     static final CampaignId CAMPAIGN = new CampaignId(id(6));
     static final ReplenishmentId REPLENISHMENT = new ReplenishmentId(id(7));
     static final PromoCode COUPON = new PromoCode("K7QW-3MXP-9TRE");
+    private static final String MAILBOX = "kX3vQ9tLm2Zr";
 
     static final CommandId CHECK_COUPON = command("check-coupon/forward");
     static final CommandId CHECK_STOCK = command("check-stock/forward");
@@ -203,6 +205,7 @@ final class Samples {
                         CUSTOMER,
                         LINES,
                         COUPON,
+                        MAILBOX,
                         WhenOutOfStock.BACKORDER,
                         SALE,
                         Duration.ofMinutes(5),
@@ -221,6 +224,7 @@ final class Samples {
                         CUSTOMER,
                         LINES,
                         null,
+                        null,
                         WhenOutOfStock.CANCEL,
                         null,
                         Duration.ofMinutes(5),
@@ -238,6 +242,7 @@ final class Samples {
                         1,
                         CUSTOMER,
                         List.of(new OrderLine(MARGAUX, 2, 400_000L)),
+                        null,
                         null,
                         WhenOutOfStock.CANCEL,
                         null,
@@ -444,6 +449,8 @@ final class Samples {
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.OrderAddedToBox(ORDER, 7, CUSTOMER, new OrderId(id(60)), AT));
+        add(Topics.ORDER_EVENTS, new OrderEvent.OrderClaimed(ORDER, 7, CUSTOMER, AT));
+        add(Topics.ORDER_EVENTS, new OrderEvent.OrderEmailCorrected(ORDER, 7, CUSTOMER, 2, AT));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.WithdrawalRequested(ORDER, 7, CUSTOMER, returned, AT, null));
@@ -1165,10 +1172,12 @@ final class Samples {
     }
 
     private void coupons() {
-        add(Topics.COUPON_COMMANDS, new CheckCoupon(CHECK_COUPON, ORDER, CUSTOMER, COUPON));
         add(
                 Topics.COUPON_COMMANDS,
-                new RedeemCoupon(APPLY_COUPON, ORDER, CUSTOMER, COUPON, 989_000));
+                new CheckCoupon(CHECK_COUPON, ORDER, CUSTOMER, MAILBOX, COUPON));
+        add(
+                Topics.COUPON_COMMANDS,
+                new RedeemCoupon(APPLY_COUPON, ORDER, CUSTOMER, MAILBOX, COUPON, 989_000));
         add(Topics.COUPON_COMMANDS, new ReturnCoupon(UNDO_APPLY_COUPON, ORDER, COUPON));
 
         add(Topics.ORCHESTRATOR_REPLIES, new CouponChecked(CHECK_COUPON, ORDER));
@@ -1237,7 +1246,7 @@ final class Samples {
                         "Kim Sommelier",
                         "en",
                         AT,
-                        new AccountState(List.of(), false, false, null, true, null)));
+                        new AccountState(List.of(), false, false, null, true, null, null)));
         add(
                 Topics.USER_EVENTS,
                 "blocked",
@@ -1248,7 +1257,7 @@ final class Samples {
                         "Kim Sommelier",
                         "en",
                         AT,
-                        new AccountState(List.of(), false, false, null, null, true)));
+                        new AccountState(List.of(), false, false, null, null, MAILBOX, null)));
         add(
                 Topics.USER_EVENTS,
                 "byStaff",
@@ -1261,6 +1270,18 @@ final class Samples {
                         AT,
                         new AccountState(List.of(), false, false, null),
                         true));
+        add(
+                Topics.USER_EVENTS,
+                "guest",
+                new CustomerChanged(
+                        CUSTOMER,
+                        2,
+                        "sommelier@example.com",
+                        "Kim Sommelier",
+                        "en",
+                        AT,
+                        new AccountState(List.of(), false, true, null, null, null, true)));
+        add(Topics.USER_EVENTS, new UserEvent.GuestEmailCorrected(CUSTOMER, 2, MAILBOX, AT));
         add(Topics.USER_EVENTS, new CustomerBecameVip(CUSTOMER, 3, ORDER, AT));
         add(Topics.USER_EVENTS, new CustomerDeleted(CUSTOMER, 4, AT));
         add(
@@ -1302,7 +1323,7 @@ final class Samples {
         add(
                 topic,
                 new PasswordResetRequested(
-                        CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
+                        CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", false, AT));
         add(
                 topic,
                 new LinkRequest.LoginLinkRequested(

@@ -278,6 +278,7 @@ class CrashIT {
                 new CommandId(order + "/redeem"),
                 order,
                 new CustomerId(UUID.randomUUID()),
+                null,
                 new PromoCode("CODE"),
                 1000);
     }

@@ -271,7 +271,7 @@ class KafkaClusterIT {
         return Outgoing.to(
                 Topics.COUPON_COMMANDS,
                 id.value(),
-                new RedeemCoupon(id, order, customer, new PromoCode("CODE"), 1000));
+                new RedeemCoupon(id, order, customer, null, new PromoCode("CODE"), 1000));
     }
 
     private static List<UUID> effects(ApplicationContext service) {

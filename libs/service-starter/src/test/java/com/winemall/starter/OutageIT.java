@@ -163,7 +163,8 @@ class OutageIT {
                 var deadLetters = TestTopic.openDeadLetters(TOPICS.commands(), "notes")) {
             var order = new OrderId(UUID.randomUUID());
             var command =
-                    new RedeemCoupon(new CommandId("c"), order, ANNA, new PromoCode("CODE"), 1000);
+                    new RedeemCoupon(
+                            new CommandId("c"), order, ANNA, null, new PromoCode("CODE"), 1000);
             // The first poll of a partition reads from the database which offsets were handled
             // before. It would wait there for the end of the outage, and would not be counted.
             commands.send(command);

@@ -319,6 +319,7 @@ class PollConsumerIT {
                 new CommandId(order + "/redeem"),
                 order,
                 new CustomerId(UUID.randomUUID()),
+                null,
                 new PromoCode("CODE"),
                 1000);
     }

@@ -22,9 +22,10 @@ public sealed interface AccountEmail extends EmailContent {
     }
 
     /// @param token the token of the link that sets a new password
-    record PasswordReset(String token) implements AccountEmail, WithLink {}
+    /// @param first whether the user has no password yet
+    record PasswordReset(String token, boolean first) implements AccountEmail, WithLink {}
 
-    /// @param token the token of the link that logs a guest in
+    /// @param token the token of the link that logs in, or creates the account
     record LoginLink(String token) implements AccountEmail, WithLink {}
 
     /// Warns the user, in case a stranger has added the passkey.

@@ -317,8 +317,8 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
     /// Brings an invoice or a credit note.
     ///
     /// @param corrects the number of the invoice that this document corrects or replaces
-    /// @param attachedInvoice the document's id. `EmailClaimRepository` leaves it out for an
-    ///   unconfirmed address, and the email then has no attachment
+    /// @param attachedInvoice the document's id. `EmailClaimRepository` leaves it out for a free
+    ///   order of an unconfirmed address, and the email then has no attachment
     record InvoiceIssued(
             OrderId orderId,
             String number,

@@ -116,6 +116,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                     confirmation(it.customerId(), it.accountState(), it.at());
             case UserEvent.CustomerChanged it ->
                     confirmation(it.customerId(), it.accountState(), it.at());
+            case UserEvent.GuestEmailCorrected _ -> Stream.empty();
             case UserEvent.CustomerDeleted it -> erasureConfirmation(it);
         };
     }

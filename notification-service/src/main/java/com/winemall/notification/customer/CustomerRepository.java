@@ -44,16 +44,18 @@ class CustomerRepository {
                         insert into customer (id, version, email, name, locale, deleted, groups,
                                               unclaimed, unconfirmed, marketing_consent_at,
                                               unsubscribe_token, consent_renewal_at, marketing_opted_out,
-                                              minor)
+                                              minor, guest)
                         select id, version, email, name, locale, deleted, groups::uuid[],
-                               unclaimed, unconfirmed, consent_at, token, renewal_at, opted_out, minor
+                               unclaimed, unconfirmed, consent_at, token, renewal_at, opted_out, minor, guest
                         from unnest(:ids::uuid[], :versions::bigint[], :emails::text[],
                                     :names::text[], :locales::text[], :deleted::boolean[],
                                     :groups::text[], :unclaimed::boolean[], :unconfirmed::boolean[],
                                     :consents::timestamptz[], :tokens::text[],
-                                    :renewals::timestamptz[], :optOuts::boolean[], :minors::boolean[])
+                                    :renewals::timestamptz[], :optOuts::boolean[], :minors::boolean[],
+                                    :guests::boolean[])
                              as changed (id, version, email, name, locale, deleted, groups,
-                                         unclaimed, unconfirmed, consent_at, token, renewal_at, opted_out, minor)
+                                         unclaimed, unconfirmed, consent_at, token, renewal_at, opted_out, minor,
+                                         guest)
                         order by id
                         on conflict (id) do update
                         set version = excluded.version,
@@ -68,6 +70,7 @@ class CustomerRepository {
                             unsubscribe_token = excluded.unsubscribe_token,
                             marketing_opted_out = excluded.marketing_opted_out,
                             minor = excluded.minor,
+                            guest = excluded.guest,
                             consent_renewal_at = case
                                 when customer.marketing_consent_at = excluded.marketing_consent_at
                                 then customer.consent_renewal_at
@@ -91,6 +94,7 @@ class CustomerRepository {
                 .param("consents", ofConsent(customers, MarketingDecision::at))
                 .param("optOuts", booleans(customers, StoredCustomer::hasOptedOut))
                 .param("minors", booleans(customers, StoredCustomer::isMinor))
+                .param("guests", booleans(customers, StoredCustomer::isGuest))
                 .param("tokens", ofConsent(customers, MarketingDecision::unsubscribeToken))
                 .param(
                         "renewals",

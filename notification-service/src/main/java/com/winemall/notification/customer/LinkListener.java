@@ -77,7 +77,7 @@ class LinkListener extends EmailListener<LinkRequest> {
                     email(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
-                            new AccountEmail.PasswordReset(it.token()));
+                            new AccountEmail.PasswordReset(it.token(), it.first()));
             case LinkRequest.AccountClaimRequested it ->
                     email(
                             it.customerId() + "/" + it.at(),

@@ -23,8 +23,8 @@ record StoredCustomer(
 
     private static final AccountState NONE = new AccountState(List.of(), false, false, null);
 
-    /// Returns nothing for the event about a new VIP, which has no address. Storing that event's
-    /// version would make an older event with a new address look outdated.
+    /// Returns nothing for an event without an address. Storing that event's version would make an
+    /// older event with a new address look outdated.
     static Stream<StoredCustomer> of(UserEvent event) {
         return switch (event) {
             case CustomerRegistered(
@@ -48,7 +48,7 @@ record StoredCustomer(
                     Stream.of(new StoredCustomer(id, version, email, name, locale, accountState));
             case UserEvent.CustomerDeleted(var id, var version, _, _, _) ->
                     Stream.of(tombstone(id, version));
-            case UserEvent.CustomerBecameVip _ -> Stream.empty();
+            case UserEvent.CustomerBecameVip _, UserEvent.GuestEmailCorrected _ -> Stream.empty();
         };
     }
 
@@ -68,6 +68,10 @@ record StoredCustomer(
 
     boolean isMinor() {
         return Boolean.TRUE.equals(accountState.minor());
+    }
+
+    boolean isGuest() {
+        return Boolean.TRUE.equals(accountState.guest());
     }
 
     private static StoredCustomer tombstone(CustomerId id, long version) {

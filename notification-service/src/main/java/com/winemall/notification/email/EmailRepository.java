@@ -58,7 +58,7 @@ public class EmailRepository {
                         """
                         insert into email (id, kind, cause, source_service, source_version, customer_id,
                                           address, language, content, status, due_at, first_due_at,
-                                          expires_at, created_at, priority)
+                                          expires_at, created_at, priority, customer_version)
                         select incoming.id, incoming.kind, incoming.cause, incoming.source_service,
                                incoming.source_version, incoming.customer_id, incoming.address,
                                incoming.language,
@@ -78,14 +78,21 @@ public class EmailRepository {
                                     when c.unconfirmed is not false
                                         then greatest(incoming.priority, :unconfirmed)
                                     else incoming.priority
-                               end
-                        from unnest(:ids::uuid[], :kinds::text[], :causes::text[],
-                                    :sources::text[], :versions::bigint[], :customers::uuid[],
-                                    :addresses::text[], :languages::text[], :contents::json[],
-                                    :dues::timestamptz[], :expiries::timestamptz[],
-                                    :priorities::integer[])
-                             as incoming (id, kind, cause, source_service, source_version, customer_id,
-                                        address, language, content, due_at, expires_at, priority)
+                               end,
+                               incoming.customer_version
+                        from (select id, kind, cause, source_service, source_version, address, language,
+                                     content, due_at, expires_at, priority, recipient.customer_version,
+                                     coalesce(recipient.customer_id, given.customer_id) as customer_id
+                              from unnest(:ids::uuid[], :kinds::text[], :causes::text[],
+                                          :sources::text[], :versions::bigint[], :customers::uuid[],
+                                          :addresses::text[], :languages::text[], :contents::json[],
+                                          :dues::timestamptz[], :expiries::timestamptz[],
+                                          :priorities::integer[])
+                                   as given (id, kind, cause, source_service, source_version, customer_id,
+                                             address, language, content, due_at, expires_at, priority)
+                              left join order_recipient recipient
+                                     on given.customer_id is not null
+                                    and recipient.order_id = split_part(cause, '/', 1)) as incoming
                         left join customer c on c.id = incoming.customer_id
                         cross join lateral (
                             select count(*) as emails

@@ -54,7 +54,8 @@ public class EmailRetention implements RetentionPolicyProvider {
 
     /// Deletes everything that contains the addresses of customers who have deleted their accounts:
     /// emails that were sent to a plain address instead of a user, error texts from the provider,
-    /// delivery addresses, the texts of sent emails, and suppressions.
+    /// delivery addresses, the texts of sent emails, and suppressions. A suppression stays while a
+    /// guest or an account has the same address.
     public void eraseAddresses(Collection<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;
@@ -66,7 +67,11 @@ public class EmailRetention implements RetentionPolicyProvider {
                             from unnest(:customers::uuid[]) as former (id)
                             left join customer using (id)),
                         suppressed as (
-                            delete from email_suppression using former where address = email),
+                            delete from email_suppression using former
+                            where address = former.email
+                              and not exists (select from customer other
+                                              where lower(other.email) = former.email
+                                                and other.id <> all(:customers::uuid[]))),
                         erased as (
                             update email
                             set last_error = 'deleted with the account'

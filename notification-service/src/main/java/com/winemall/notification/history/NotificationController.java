@@ -1,5 +1,6 @@
 package com.winemall.notification.history;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.email.EmailId;
 import com.winemall.notification.email.EmailQueryRepository;
@@ -62,6 +63,7 @@ class NotificationController {
     ///
     /// @param orderId the order ID to filter by
     /// @param recipient the recipient address to filter by
+    /// @param customerId the customer ID to filter by
     /// @param status the delivery status to filter by
     @Operation(
             summary = "List emails",
@@ -76,11 +78,15 @@ class NotificationController {
     PageOf<EmailSummary> list(
             @RequestParam(required = false) @Nullable UUID orderId,
             @RequestParam(required = false) @Nullable String recipient,
+            @RequestParam(required = false) @Nullable UUID customerId,
             @RequestParam(required = false) @Nullable EmailStatus status,
             @Valid Paging paging) {
         var filter =
                 new EmailQueryRepository.Filter(
-                        orderId == null ? null : orderId.toString(), recipient, status, null);
+                        orderId == null ? null : orderId.toString(),
+                        recipient,
+                        status,
+                        customerId == null ? null : new CustomerId(customerId));
         var page = queries.list(filter, paging);
         return PageOf.of(page, paging, () -> queries.count(filter, paging));
     }

@@ -72,6 +72,8 @@ final class OrderEmailCauses {
                     OrderEvent.PaymentPageOpened _,
                     OrderEvent.OrderAdjusted _,
                     OrderEvent.OrderAddedToBox _,
+                    OrderEvent.OrderClaimed _,
+                    OrderEvent.OrderEmailCorrected _,
                     OrderEvent.PickupStoreRelocated _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,

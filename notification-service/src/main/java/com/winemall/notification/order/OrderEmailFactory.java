@@ -118,6 +118,8 @@ final class OrderEmailFactory {
                     OrderEvent.OrderDelivered _,
                     OrderEvent.DeliveryUndone _,
                     OrderEvent.OrderAddedToBox _,
+                    OrderEvent.OrderClaimed _,
+                    OrderEvent.OrderEmailCorrected _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,
                     OrderEvent.OrderUpdated _,

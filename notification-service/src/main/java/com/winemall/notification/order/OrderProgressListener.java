@@ -17,6 +17,7 @@ import com.winemall.notification.email.EmailLockRepository;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailRetention;
 import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.OrderRecipientRepository;
 import com.winemall.notification.email.OrderReminderRepository;
 import com.winemall.notification.webhook.OrderWebhookPublisher;
 import com.winemall.settings.CurrentSettings;
@@ -51,6 +52,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     private final NewOrderRecipientRepository recipients;
     private final Clock clock;
     private final EmailLockRepository locks;
+    private final OrderRecipientRepository orderRecipients;
 
     OrderProgressListener(
             OrderWebhookPublisher webhooks,
@@ -61,7 +63,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
             NewOrderRecipientRepository recipients,
             Clock clock,
             EmailRetention retention,
-            EmailLockRepository locks) {
+            EmailLockRepository locks,
+            OrderRecipientRepository orderRecipients) {
         super(Topics.ORDER_EVENTS, "orders", retention);
         this.webhooks = webhooks;
         this.emails = emails;
@@ -71,6 +74,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
         this.recipients = recipients;
         this.clock = clock;
         this.locks = locks;
+        this.orderRecipients = orderRecipients;
     }
 
     @Override
@@ -88,6 +92,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
 
     @Override
     protected void handle(List<OrderEvent> events) {
+        only(OrderEvent.OrderEmailCorrected.class, events).forEach(orderRecipients::redirect);
+        only(OrderEvent.OrderClaimed.class, events).forEach(orderRecipients::reassign);
         cancelObsoleteReminders(events);
         reminders.allowRemindersAgain(ordersWithBalanceDue(events));
         var invalidations =
@@ -177,7 +183,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
 
     private static boolean invalidatesPickupCode(OrderEvent event) {
         return event instanceof OrderEvent.ReadinessUndone
-                || event instanceof OrderEvent.AddressChanged;
+                || event instanceof OrderEvent.AddressChanged
+                || event instanceof OrderEvent.OrderEmailCorrected;
     }
 
     /// Returns whether the event has a pick-up code that a later event of the same poll has made

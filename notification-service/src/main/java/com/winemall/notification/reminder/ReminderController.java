@@ -1,5 +1,6 @@
 package com.winemall.notification.reminder;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.lookup.LookupClient;
@@ -44,7 +45,17 @@ class ReminderController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/release-reminders")
     List<RemindedRelease> list(Caller caller) {
-        return reminders.requestedBy(caller.id(), clock.instant()).stream()
+        return listOfCustomer(caller.id().value());
+    }
+
+    /// @param id the customer ID
+    @Operation(
+            summary = "List a customer's release reminders",
+            description = "For a data export by staff.")
+    @RolesAllowed("SUPPORT")
+    @GetMapping("/api/customers/{id}/release-reminders")
+    List<RemindedRelease> listOfCustomer(@PathVariable UUID id) {
+        return reminders.requestedBy(new CustomerId(id), clock.instant()).stream()
                 .map(RemindedRelease::new)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package com.winemall.notification.restock;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.starter.web.Caller;
@@ -38,7 +39,17 @@ class RestockSubscriptionController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/restock-subscriptions")
     List<SubscribedProduct> list(Caller caller) {
-        return subscriptions.of(caller.id()).stream().map(SubscribedProduct::new).toList();
+        return listOfCustomer(caller.id().value());
+    }
+
+    /// @param id the customer ID
+    @Operation(
+            summary = "List a customer's back-in-stock subscriptions",
+            description = "For a data export by staff.")
+    @RolesAllowed("SUPPORT")
+    @GetMapping("/api/customers/{id}/restock-subscriptions")
+    List<SubscribedProduct> listOfCustomer(@PathVariable UUID id) {
+        return subscriptions.of(new CustomerId(id)).stream().map(SubscribedProduct::new).toList();
     }
 
     /// @param id the product ID

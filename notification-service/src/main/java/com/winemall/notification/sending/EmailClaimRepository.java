@@ -48,11 +48,15 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// A claim gets the slots that begin within this time, which last until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
-    /// The SQL expression for the `content` of an email to an unconfirmed address.
+    /// The SQL expression for the `content` of an email to an unconfirmed address. An order
+    /// confirmation and an invoice follow a captured payment, unless the order was free.
     private static final String WITHOUT_CUSTOMER_INPUT =
             """
-            (content::jsonb - 'deliveryAddress' - 'attachedInvoice'
-                          #- '{contract,deliveryAddress}')::json
+            case when kind in ('ORDER_PAID', 'INVOICE_ISSUED') and content ->> 'total' <> '0'
+                 then content
+                 else (content::jsonb - 'deliveryAddress' - 'attachedInvoice'
+                                      #- '{contract,deliveryAddress}')::json
+            end
             """;
 
     /// Selects and locks the due emails, each with its next status.
@@ -69,7 +73,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     private static final String DUE =
             """
             select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,
-                   c.unconfirmed,
+                   c.unconfirmed, c.guest,
                    case when c.deleted then 'RECIPIENT_DELETED'
                         when m.expires_at <= :now or %3$s then 'WITHDRAWN'
                         when (m.cause like '%%/notice/%%' or m.kind in (%4$s)
@@ -98,6 +102,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
               and m.priority in (%2$s) and m.due_at <= greatest(:now, now())
               and m.due_at <= case m.status when 'SENDING' then now() else :now end
               and m.kind = any(:kinds::text[])
+              and (m.customer_version is null or m.customer_version <= c.version)
               and (m.kind not in (%5$s)
                    or not exists (select 1
                                   from email earlier, email later
@@ -123,7 +128,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// snapshot. It has then missed another claim, gets no `slot`, and claims nothing.
     ///
     /// An unconfirmed address may be a stranger's, so its emails leave out what the customer has
-    /// typed: the name, the delivery address, and an invoice, which has both.
+    /// typed: the name, and until money is captured the delivery address and an invoice.
     ///
     /// An order confirmation is retried without its invoice, so that a PDF cannot hold it up.
     private static final String CLAIM =
@@ -155,7 +160,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 returning m.id, m.claim, m.kind, m.cause, m.customer_id, m.content,
                           m.attempts, m.status, m.priority, due.name, due.unconfirmed,
                           coalesce(m.address, due.email) as address,
-                          due.unsubscribe_token, due.unclaimed,
+                          due.unsubscribe_token, due.unclaimed, due.guest,
                           coalesce(due.locale, m.language) as language),
             advanced as (
                 update email_rate_limit
@@ -166,7 +171,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
             select id, claim, kind, cause, customer_id, attempts, address, language,
                    case when unconfirmed then %s else content end as content,
                    case when not unconfirmed then name end as name,
-                   unsubscribe_token, unclaimed, wait_nanos,
+                   unsubscribe_token, unclaimed, guest, wait_nanos,
                    (unconfirmed or priority = :beyondShare) as has_quota
             from claimed, slot
             where status = 'SENDING'
@@ -419,7 +424,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                                 ? settings.staffLanguageIn(currentSettings.get())
                                 : currentSettings.get().languageFor(Languages.closestTo(language)),
                         row.getString("unsubscribe_token"),
-                        row.getBoolean("unclaimed")),
+                        row.getBoolean("unclaimed"),
+                        row.getBoolean("guest")),
                 row.getString("content"),
                 row.getInt("attempts"),
                 slotLength.multipliedBy(slot).plusNanos(row.getLong("wait_nanos")));

@@ -2,13 +2,17 @@ package com.winemall.notification.sending;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
+import com.winemall.contracts.Mailbox;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.email.EmailId;
 import com.winemall.notification.email.EmailPriority;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.security.FixedWindowCounter;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,7 +29,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// A withheld email keeps its row, so the audit finds it and support can see why it was not sent.
 final class EmailQuotaLimiter {
 
-    /// All unconfirmed addresses that differ only in dots and `+tags` share this many emails.
+    /// All guests of one [Mailbox] share this many emails, and so do its unconfirmed accounts.
+    /// Neither counts against the other, or against the account that has confirmed it.
     static final int UNCONFIRMED_MAX = 10;
 
     private final JdbcClient jdbc;
@@ -72,11 +77,7 @@ final class EmailQuotaLimiter {
     private List<LimitedEmail> limitedOf(List<ClaimedEmail> claimed) {
         return jdbc.sql(
                         """
-                        select m.id, c.unconfirmed, sha256(convert_to(
-                                   case when c.unconfirmed
-                                        then regexp_replace(lower(c.email), '[+][^@]*|[.]', '', 'g')
-                                        else c.id::text
-                                   end, 'UTF8')) as holder
+                        select m.id, m.customer_id, c.email, c.unconfirmed, c.guest
                         from email m
                         join customer c on c.id = m.customer_id
                         where m.id = any(:ids::uuid[])
@@ -93,8 +94,14 @@ final class EmailQuotaLimiter {
                         new LimitedEmail(
                                 EmailRepository.id(row, number),
                                 row.getBoolean("unconfirmed"),
-                                FixedWindowCounter.keyOf(row.getBytes("holder"))))
+                                FixedWindowCounter.keyOf(Sha256.of(holderOf(row)))))
                 .list();
+    }
+
+    private static String holderOf(ResultSet row) throws SQLException {
+        return row.getBoolean("unconfirmed")
+                ? (row.getBoolean("guest") ? "guest " : "") + Mailbox.of(row.getString("email"))
+                : row.getString("customer_id");
     }
 
     /// Waiting for a locked email could deadlock, so that one is left for its next attempt.

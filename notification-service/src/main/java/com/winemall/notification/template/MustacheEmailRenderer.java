@@ -85,7 +85,14 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
         EmailContent content = json.readValue(email.content(), email.kind().contentType());
         var unsubscribe = unsubscribeLink(email, content);
         var name = email.kind() == EmailKind.ANNOUNCEMENT_TEST ? ANY_NAME : recipient.name();
-        var context = context(content, name, recipient.address(), unsubscribe, claimLink(email));
+        var context =
+                context(
+                        content,
+                        name,
+                        recipient.address(),
+                        unsubscribe,
+                        claimLink(email),
+                        recipient.guest());
         var rendered = render(email.kind(), recipient.language(), content, context);
         return new RenderedEmail(
                 email.id(),
@@ -155,7 +162,7 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
 
     /// Omits the recipient's address and personal links.
     private Context contextForStaff(EmailContent content, @Nullable String name) {
-        return context(content, name, null, null, null);
+        return context(content, name, null, null, null, false);
     }
 
     private Context context(
@@ -163,7 +170,8 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
             @Nullable String name,
             @Nullable String sentTo,
             @Nullable URI unsubscribe,
-            @Nullable URI claim) {
+            @Nullable URI claim,
+            boolean guest) {
         var now = settings.get();
         return new Context(
                 nameWithoutLink(name),
@@ -183,7 +191,8 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
                         || now.paymentMethods().offers(PaymentMethod.TRANSFER),
                 now.age().adultCheck() != AdultsOnly.ACCESS,
                 unsubscribe,
-                claim);
+                claim,
+                guest ? "?guest" : "");
     }
 
     /// Null if email clients could turn the name into a link: people choose their names themselves,
@@ -203,6 +212,8 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
     /// @param showsWines false if only adults may see the wines. An email client cannot log in to
     ///   load their images
     /// @param claim the link to claim an imported account, shown by the layout
+    /// @param orderQuery the query of a link to an order. That of a guest makes the page offer a
+    ///   login link instead of a password form
     private record Context(
             @Nullable String addressee,
             @Nullable String sentTo,
@@ -217,5 +228,6 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
             boolean offersOfflinePayment,
             boolean showsWines,
             @Nullable URI unsubscribe,
-            @Nullable URI claim) {}
+            @Nullable URI claim,
+            String orderQuery) {}
 }

@@ -87,6 +87,8 @@ public class OrderWebhookPublisher {
                     OrderEvent.PickupStoreRelocated _,
                     OrderEvent.ReadinessUndone _,
                     OrderEvent.OrderAddedToBox _,
+                    OrderEvent.OrderClaimed _,
+                    OrderEvent.OrderEmailCorrected _,
                     OrderEvent.WithdrawalRequested _,
                     OrderEvent.WithdrawalEnded _ ->
                     cause.order(WebhookType.ORDER_UPDATED);

@@ -202,7 +202,7 @@ class RestockServiceIT {
                         "Jane",
                         "en",
                         TestClock.now(),
-                        new AccountState(List.of(), false, false, null, true, null)));
+                        new AccountState(List.of(), false, false, null, true, null, null)));
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitEmails(jane, "OUT_OF_STOCK", 1);
 

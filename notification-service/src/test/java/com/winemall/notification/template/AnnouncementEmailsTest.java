@@ -369,6 +369,7 @@ class AnnouncementEmailsTest {
         return renderer.render(
                 SomeEmails.claimed(
                         content,
-                        new Recipient("jane@example.com", "Jane", language, "a-token", false)));
+                        new Recipient(
+                                "jane@example.com", "Jane", language, "a-token", false, false)));
     }
 }

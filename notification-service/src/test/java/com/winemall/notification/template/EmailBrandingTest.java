@@ -84,7 +84,7 @@ class EmailBrandingTest {
     private RenderedEmail write(Language language) {
         return renderer.render(
                 SomeEmails.claimed(
-                        new AccountEmail.PasswordReset("a-token"),
+                        new AccountEmail.PasswordReset("a-token", false),
                         new Recipient("jane@example.com", "Jane", language)));
     }
 }

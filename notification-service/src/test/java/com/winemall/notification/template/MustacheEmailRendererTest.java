@@ -92,7 +92,7 @@ class MustacheEmailRendererTest {
     @Test
     void the_stored_text_of_each_email_about_an_order_is_the_one_that_staff_may_read()
             throws ReflectiveOperationException {
-        var unclaimed = new Recipient(JANE.address(), "Jane", Language.ENGLISH, null, true);
+        var unclaimed = new Recipient(JANE.address(), "Jane", Language.ENGLISH, null, true, false);
         for (var kind : Stream.of(EmailKind.values()).filter(EmailKind::isAboutOrder).toList()) {
             var content = new SampleEmails(3, 1, true, true).of(kind.contentType());
             for (var recipient : List.of(JANE, unclaimed)) {
@@ -179,7 +179,8 @@ class MustacheEmailRendererTest {
     @Test
     void operators_read_an_email_without_its_secrets() {
         var reset = "{\"token\":\"a-token\"}";
-        var unsent = RENDERER.render(claimed(new AccountEmail.PasswordReset("a-token"), JANE));
+        var unsent =
+                RENDERER.render(claimed(new AccountEmail.PasswordReset("a-token", false), JANE));
 
         var text = RENDERER.read(EmailKind.PASSWORD_RESET, reset, "Jane", Language.ENGLISH);
 
@@ -857,7 +858,7 @@ class MustacheEmailRendererTest {
     @Test
     void links_for_accounts_lead_to_the_shops_pages_in_both_languages() {
         var confirmation = new AccountEmail.EmailConfirmation("one-time_token");
-        var reset = new AccountEmail.PasswordReset("one-time_token");
+        var reset = new AccountEmail.PasswordReset("one-time_token", false);
         var invitation = new AccountEmail.StaffInvitation("one-time_token");
 
         for (var staff : List.of(KOREAN_STAFF, ENGLISH_STAFF)) {

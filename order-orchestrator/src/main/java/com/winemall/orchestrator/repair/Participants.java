@@ -74,7 +74,11 @@ record Participants(ServiceClientFactory clients, String authorization) {
             return false;
         }
         var redemption =
-                new LostRedemption(code, order.couponDiscount(), order.placed().customerId());
+                new LostRedemption(
+                        code,
+                        order.couponDiscount(),
+                        order.placed().customerId(),
+                        order.placed().mailbox());
         return coupons().redeem(order.id().value(), redemption, isPreview);
     }
 

@@ -10,8 +10,10 @@ import com.winemall.contracts.order.OrderEvent.OfflinePaymentRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderClaimed;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
+import com.winemall.contracts.order.OrderEvent.OrderEmailCorrected;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
@@ -197,6 +199,7 @@ public final class Decider {
                     transition.extend(extended.paymentDueAt(), extended.heldUntil());
                 }
             }
+            case OrderClaimed claimed -> transition.customer(claimed.customerId());
             case PaymentAuthorized _ -> onPaymentAuthorized(saga, transition);
             case PaymentTimedOut _ -> onPaymentTimedOut(saga, transition);
             case OrderCancelRequested request -> onCancelRequested(saga, transition, request);
@@ -219,7 +222,11 @@ public final class Decider {
                     PaymentChargedBack _,
                     PaymentMethodChosen _,
                     OfflinePaymentRecorded _ -> {}
-            case OrderAdjusted _, PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ ->
+            case OrderAdjusted _,
+                    PaymentPageOpened _,
+                    PaymentRequestRevised _,
+                    OrderUpdated _,
+                    OrderEmailCorrected _ ->
                     throw new IllegalStateException(event + " does not change the saga");
             case OrderPlaced _ ->
                     throw new IllegalStateException(saga.orderId() + " was placed before");
@@ -228,10 +235,13 @@ public final class Decider {
     }
 
     /// Detects duplicate events (idempotent consumer). Comparing versions is not enough: an
-    /// authorisation or the end of an order must be handled even if it arrives out of order, after
-    /// a newer extension or refund. A resent authorisation also carries the current order version,
-    /// so it may look new.
+    /// authorisation, a claim or the end of an order must be handled even if it arrives out of
+    /// order, after a newer extension or refund. A resent authorisation also carries the current
+    /// order version, so it may look new.
     private static boolean isDuplicate(Saga saga, OrderEvent event) {
+        if (event instanceof OrderClaimed claimed) {
+            return claimed.customerId().equals(saga.order().customerId());
+        }
         boolean isOld = event.version() <= saga.orderVersion();
         var state = saga.state();
         if (event instanceof PaymentAuthorized

@@ -104,12 +104,22 @@ public final class PlaceOrderSaga {
     }
 
     private static CheckCoupon checkCoupon(Saga saga, CommandId id) {
-        return new CheckCoupon(id, saga.orderId(), saga.order().customerId(), promoCodeOf(saga));
+        return new CheckCoupon(
+                id,
+                saga.orderId(),
+                saga.order().customerId(),
+                saga.order().mailbox(),
+                promoCodeOf(saga));
     }
 
     private static RedeemCoupon redeemCoupon(Saga saga, CommandId id) {
         return new RedeemCoupon(
-                id, saga.orderId(), saga.order().customerId(), promoCodeOf(saga), saga.subtotal());
+                id,
+                saga.orderId(),
+                saga.order().customerId(),
+                saga.order().mailbox(),
+                promoCodeOf(saga),
+                saga.subtotal());
     }
 
     private static ReturnCoupon returnCoupon(Saga saga, CommandId id) {

@@ -1,6 +1,7 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent.OrderClaimed;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaRepository.Logged;
@@ -66,6 +67,9 @@ public class SagaHandler {
                 current.put(orderId, decision.saga());
                 var target = saga == null || started.containsKey(orderId) ? started : changed;
                 target.put(orderId, decision.saga());
+                if (message instanceof EventReceived(OrderClaimed claim)) {
+                    sagas.changeCustomer(orderId, claim.customerId());
+                }
             }
             decision.log().forEach(entry -> entries.add(new Logged(orderId, entry)));
         }

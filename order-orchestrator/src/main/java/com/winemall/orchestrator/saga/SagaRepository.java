@@ -1,5 +1,6 @@
 package com.winemall.orchestrator.saga;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,6 +27,9 @@ public interface SagaRepository {
     ///   one of the started sagas. The transaction must roll back, and a retry finds the saga
     void store(
             Collection<Saga> started, Collection<Saga> changed, List<Logged> entries, Instant now);
+
+    /// Stores the new customer of a locked saga. [#store] writes its order only once.
+    void changeCustomer(OrderId order, CustomerId customer);
 
     record Logged(OrderId orderId, LogEntry entry) {}
 }

@@ -2,9 +2,11 @@ package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
@@ -29,6 +31,7 @@ final class Transition {
     private final SagaTimes times;
     private final Instant now;
 
+    private OrderPlaced order;
     private SagaState state;
     private final List<String> startedSteps;
     private @Nullable Pending pending;
@@ -54,6 +57,7 @@ final class Transition {
         this.times = times;
         this.now = now;
         this.log = new TransitionLog(now);
+        this.order = saga.order();
         this.state = saga.state();
         this.startedSteps = new ArrayList<>(saga.startedSteps());
         this.pending = saga.pending();
@@ -70,6 +74,10 @@ final class Transition {
 
     Instant now() {
         return now;
+    }
+
+    void customer(CustomerId customer) {
+        order = order.withCustomer(customer);
     }
 
     TransitionLog log() {
@@ -360,7 +368,7 @@ final class Transition {
     private Saga saga(long version) {
         return new Saga(
                 before.definitionVersion(),
-                before.order(),
+                order,
                 state,
                 startedSteps,
                 pending,

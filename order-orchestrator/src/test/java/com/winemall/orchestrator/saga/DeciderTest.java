@@ -160,6 +160,7 @@ class DeciderTest {
                                 command(order, "apply-coupon", "forward"),
                                 order.orderId(),
                                 order.customerId(),
+                                null,
                                 order.promoCode(),
                                 60_000));
     }
@@ -349,6 +350,7 @@ class DeciderTest {
                                 command(order, "check-coupon", "forward"),
                                 order.orderId(),
                                 order.customerId(),
+                                null,
                                 Objects.requireNonNull(order.promoCode())));
         assertThat(only(reply(decision.saga(), checked(order)))).isInstanceOf(ReserveStock.class);
     }

@@ -73,6 +73,7 @@ class OtherVersionsIT {
                         OtherServices.someone(),
                         List.of(new OrderLine(OtherServices.WINE, 2)),
                         null,
+                        null,
                         WhenOutOfStock.CANCEL,
                         null,
                         OtherServices.PAYMENT_WINDOW,

@@ -128,6 +128,7 @@ class PlaceOrderIT {
                                 command(order, "apply-coupon", "forward"),
                                 order.orderId(),
                                 order.customerId(),
+                                null,
                                 COUPON,
                                 60_000));
         assertThat(completed)

@@ -35,6 +35,8 @@ final class FulfilmentResponseMapper {
                                 case CHARGEBACK -> "The payment was charged back. Cancel it";
                                 case REVIEW ->
                                         "It resembles another order of its release. Clear or cancel it first";
+                                case BLOCKED_MAILBOX ->
+                                        "Its email address is that of a blocked customer. Clear or cancel it first";
                                 case UNPAID ->
                                         "Money is missing. Record it first, or cancel the order";
                                 case SHORT ->

@@ -18,6 +18,7 @@ import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLaterException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
@@ -135,7 +136,8 @@ class PickupController {
             description =
                     """
                     Sets the order to `COLLECTED` and records the staff member who handed it over.
-                    After 5 incorrect codes, returns 429 for 10 minutes.
+                    After 5 incorrect codes, returns 429 for 10 minutes. For a customer who has no code,
+                    send `withoutCode: true` instead, which the order records.
 
                     For an order payable at pick-up, include `payment`; the order need not be
                     `READY`. An incorrect code or amount records nothing. Hand over the bottles only
@@ -162,14 +164,14 @@ class PickupController {
     })
     @PostMapping("/api/orders/{id}/collection")
     OrderView collect(Caller caller, @PathVariable UUID id, @Valid @RequestBody HandOver body) {
+        var code = body.requireCodeOrWaiver();
         if (body.payment() != null) {
-            recordPayment(id, digitsOf(body.code()), body.payment().by(caller));
+            recordPayment(id, code, body.payment().by(caller));
         }
-        return changeAsStaff(
-                id, it -> it.pickup().collect(digitsOf(body.code()), caller.id(), caller.name()));
+        return changeAsStaff(id, it -> it.pickup().collect(code, caller.id(), caller.name()));
     }
 
-    private void recordPayment(UUID id, String code, NewEntry entry) {
+    private void recordPayment(UUID id, @Nullable String code, NewEntry entry) {
         var order =
                 orderOrThrow(
                         id, recording.handle(new OrderId(id), it -> it.payAtPickup(code, entry)));
@@ -208,16 +210,27 @@ class PickupController {
     /// A request to complete a pick-up.
     ///
     /// @param code the pick-up code presented by the customer
+    /// @param withoutCode true to hand the order over on the identity document alone
     /// @param identityChecked whether staff checked the customer's identity document; must be true
     /// @param payment the payment taken, for an order paid at pick-up
     record HandOver(
-            @NotBlank @Size(max = 20) String code,
+            @Nullable @Size(min = 1, max = 20) String code,
+            @Nullable Boolean withoutCode,
             @AssertTrue(message = HandOver.CHECK_FIRST) boolean identityChecked,
             @Nullable @Valid PickupPayment payment)
             implements StrictBody {
 
         static final String CHECK_FIRST =
                 "must be true: compare the customer with an identity document first";
+
+        /// Returns the digits of the code, or null if staff hand the order over without one.
+        @Nullable String requireCodeOrWaiver() {
+            if ((code == null) != Boolean.TRUE.equals(withoutCode)) {
+                throw ProblemException.invalid(
+                        "code", "must be present unless withoutCode is true");
+            }
+            return code == null ? null : digitsOf(code);
+        }
     }
 
     /// A payment taken at pick-up.

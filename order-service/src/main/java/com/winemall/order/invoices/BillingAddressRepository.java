@@ -35,7 +35,7 @@ class BillingAddressRepository {
 
     private Optional<Stored> first(String condition, UUID id) {
         return jdbc.sql(
-                        "select address, changed_at from billing_address where %s limit 1"
+                        "select address, changed_at from billing_address join order_owner using (order_id) where %s limit 1"
                                 .formatted(condition))
                 .param("id", id)
                 .query(RecordMapper.of(Stored.class))
@@ -46,14 +46,13 @@ class BillingAddressRepository {
     void put(Order order, BillingAddress address, Instant now) {
         jdbc.sql(
                         """
-                        insert into billing_address (order_id, customer_id, address, changed_at)
-                        values (:order, :customer, :address::jsonb, :now)
+                        insert into billing_address (order_id, address, changed_at)
+                        values (:order, :address::jsonb, :now)
                         on conflict (order_id) do update
                         set address = excluded.address, changed_at = excluded.changed_at
                         where billing_address.address <> excluded.address
                         """)
                 .param("order", order.id().value())
-                .param("customer", order.customerId().value())
                 .param("address", JSON.writeValueAsString(address))
                 .param("now", utc(now))
                 .update();

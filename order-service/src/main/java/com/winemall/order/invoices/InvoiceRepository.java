@@ -38,7 +38,8 @@ class InvoiceRepository {
 
     private static final String VIEWS =
             """
-            select id, number, kind, reason, corrects, order_id, customer_id, issued_on as date,
+            select id, number, kind, reason, corrects, order_id, issued_on as date,
+                   (select customer_id from order_owner where order_id = invoice.order_id) as customer_id,
                    issued_at, test, nullif(missing_letters, '') as missing_letters,
                    case kind when 'INVOICE' then total else -total end as total,
                    case kind when 'INVOICE' then vat else -vat end as vat,
@@ -72,11 +73,11 @@ class InvoiceRepository {
         jdbc.sql(
                         """
                         insert into invoice (id, series, number_in_series, number, kind, reason, corrects,
-                                             order_id, customer_id, booking, buyer_changed_at, total, vat,
+                                             order_id, booking, buyer_changed_at, total, vat,
                                              test, missing_letters, issued_at, issued_on, kept_until,
                                              content, pdf)
                         values (:id, :series, :numberInSeries, :number, :kind, :reason, :corrects,
-                                :order, :customer, :booking, :buyerChangedAt, :total, :vat,
+                                :order, :booking, :buyerChangedAt, :total, :vat,
                                 :test, :missingLetters, :issuedAt, :issuedOn, :keptUntil,
                                 :content::jsonb, :pdf)
                         """)
@@ -88,7 +89,6 @@ class InvoiceRepository {
                 .param("reason", content.reason().name())
                 .param("corrects", content.corrects() == null ? null : content.corrects().number())
                 .param("order", event.orderId().value())
-                .param("customer", event.customerId().value())
                 .param("booking", document.booking())
                 .param("buyerChangedAt", utc(document.buyerChangedAt()))
                 .param("total", document.signedTotal())

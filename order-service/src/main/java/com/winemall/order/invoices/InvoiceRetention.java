@@ -40,14 +40,16 @@ class InvoiceRetention implements RetentionPolicyProvider {
         return jdbc.sql(
                         """
                         delete from billing_address where order_id = any(array(
-                            select order_id from billing_address
+                            select order_id from billing_address join order_owner using (order_id)
                             where customer_id = any(:former::uuid[]) and changed_at < :before
                               and order_id not in (select order_id from invoice_task where not test)
-                            limit :max for update skip locked))
+                            limit :max for update of billing_address skip locked))
                         """)
                 .param(
                         "former",
-                        former(jdbc.sql("select distinct customer_id from billing_address")))
+                        former(
+                                jdbc.sql(
+                                        "select distinct customer_id from billing_address join order_owner using (order_id)")))
                 .param("before", utc(before))
                 .param("max", max)
                 .update();
@@ -56,16 +58,16 @@ class InvoiceRetention implements RetentionPolicyProvider {
     private int eraseDocuments(JdbcClient jdbc, Instant now, int max) {
         var owners =
                 jdbc.sql(
-                                "select distinct customer_id from invoice where erased_at is null and kept_until <= :now")
+                                "select distinct customer_id from invoice join order_owner using (order_id) where erased_at is null and kept_until <= :now")
                         .param("now", utc(now));
         return jdbc.sql(
                         """
                         update invoice set erased_at = :now, content = null, pdf = null, missing_letters = ''
                         where id = any(array(
-                            select id from invoice
+                            select id from invoice join order_owner using (order_id)
                             where erased_at is null and kept_until <= :now
                               and customer_id = any(:former::uuid[])
-                            limit :max for update skip locked))
+                            limit :max for update of invoice skip locked))
                         """)
                 .param("former", former(owners))
                 .param("now", utc(now))

@@ -11,7 +11,6 @@ import com.winemall.order.orders.UnpaidOrderRepository.Unpaid;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
 import java.time.Duration;
@@ -94,7 +93,7 @@ public class OrderLimitPolicy {
             var key = new CustomerAndProduct(order.customerId(), line.productId());
             int units = backordered.getOrDefault(key, 0);
             var before = unpaid.getOrDefault(order.customerId(), Unpaid.NOTHING);
-            var bottles = before.bottles().plus(Bottles.sum(order.lines(), this::bottlesOf));
+            var bottles = before.bottles().plus(packSizes.bottlesIn(order));
             var lapsedAt = before.lapsedAt();
             var exceeded =
                     isByStaff.test(order)
@@ -160,10 +159,6 @@ public class OrderLimitPolicy {
                                 .map(it -> Math.max(ofShop, it.bottlesMax()))
                                 .orElse(ofShop));
         return Optional.of(limit).filter(bottles::exceeds);
-    }
-
-    private Bottles bottlesOf(LineItem line) {
-        return line.units().toBottles(packSizes.of(line.productId()));
     }
 
     /// Returns the most units that an order of one wine could have without this rejection.

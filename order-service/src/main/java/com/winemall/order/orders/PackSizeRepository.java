@@ -1,7 +1,9 @@
 package com.winemall.order.orders;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
+import com.winemall.order.orders.core.order.Order;
 import java.util.List;
 
 /// How many bottles one unit of a wine has. The lines of an order get this with their prices, so
@@ -14,4 +16,9 @@ public interface PackSizeRepository {
 
     /// Stores the sizes that are newer than the stored ones, in the caller's transaction.
     void store(List<PackSizeChanged> events);
+
+    /// Counts the bottles of a new order, whose lines have no pack sizes yet.
+    default Bottles bottlesIn(Order order) {
+        return Bottles.sum(order.lines(), line -> line.units().toBottles(of(line.productId())));
+    }
 }

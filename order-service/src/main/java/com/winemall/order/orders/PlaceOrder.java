@@ -8,7 +8,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// @param response the response to store for retries, if the request has an idempotency key
-public record PlaceOrder(Order order, @Nullable StoredResponse response) {
+/// @param network the client's network if the customer is unconfirmed, and so shares its limits
+public record PlaceOrder(Order order, @Nullable StoredResponse response, @Nullable String network) {
 
     public sealed interface Outcome {
 
@@ -33,6 +34,9 @@ public record PlaceOrder(Order order, @Nullable StoredResponse response) {
 
         /// Too many orders of the customer have ended unpaid.
         record Paused(Instant until) implements Rejection {}
+
+        /// The unconfirmed customers of the client's network have reached a limit that they share.
+        record NetworkLimitReached() implements Rejection {}
 
         record OnHoliday(Holiday holiday) implements Rejection {}
 

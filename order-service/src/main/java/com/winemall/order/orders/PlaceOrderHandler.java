@@ -15,6 +15,7 @@ import com.winemall.starter.web.idempotency.StoredResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,13 +50,15 @@ public class PlaceOrderHandler implements CommitOwner {
     private final GroupCommit<PlaceOrder, Outcome> commits;
     private final Set<IdempotencyKey> keysInFlight = ConcurrentHashMap.newKeySet();
     private final HolidayCache holidays;
+    private final NetworkLimitPolicy networkLimits;
 
     PlaceOrderHandler(
             OrderChangeService orderChanges,
             IdempotencyKeyRepository idempotencyKeyRepository,
             OrderLimitPolicy limits,
             TransactionOperations transaction,
-            HolidayCache holidays) {
+            HolidayCache holidays,
+            NetworkLimitPolicy networkLimits) {
         this.holidays = holidays;
         this.orderChanges = orderChanges;
         this.idempotencyKeyRepository = idempotencyKeyRepository;
@@ -64,6 +67,7 @@ public class PlaceOrderHandler implements CommitOwner {
         this.commits =
                 new GroupCommit<>(
                         "place-orders", transaction, this::placeAll, BATCH_MAX, LINGER, QUEUE_MAX);
+        this.networkLimits = networkLimits;
     }
 
     /// Places an order, blocking until its batch commits. A retry with the same idempotency key
@@ -106,12 +110,7 @@ public class PlaceOrderHandler implements CommitOwner {
                                 .filter(Objects::nonNull)
                                 .toList());
         var rejections =
-                limits.check(
-                        commands.stream()
-                                .filter(command -> isFirstAttempt(command, newKeys))
-                                .map(PlaceOrder::order)
-                                .toList(),
-                        order -> order.origin() == OrderOrigin.STAFF);
+                checkLimits(commands.stream().filter(it -> isFirstAttempt(it, newKeys)).toList());
         List<Outcome> outcomes = new ArrayList<>(commands.size());
         List<Order> placed = new ArrayList<>(commands.size());
         List<IdempotencyKey> unused = new ArrayList<>();
@@ -133,6 +132,20 @@ public class PlaceOrderHandler implements CommitOwner {
         idempotencyKeyRepository.remove(unused);
         orderChanges.insertWithOutboxEvents(placed);
         return outcomes;
+    }
+
+    private Map<OrderId, Outcome> checkLimits(List<PlaceOrder> commands) {
+        var rejections =
+                new HashMap<>(
+                        limits.check(
+                                commands.stream().map(PlaceOrder::order).toList(),
+                                order -> order.origin() == OrderOrigin.STAFF));
+        rejections.putAll(
+                networkLimits.admit(
+                        commands.stream()
+                                .filter(it -> !rejections.containsKey(it.order().id()))
+                                .toList()));
+        return rejections;
     }
 
     private static boolean isFirstAttempt(PlaceOrder command, Set<IdempotencyKey> newKeys) {

@@ -3,7 +3,10 @@ package com.winemall.order.orders;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
+import com.winemall.order.orders.core.order.Order;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,18 @@ public interface UnpaidOrderRepository {
     /// Like [#of], but counts only the orders that were to be paid at pick-up or by transfer,
     /// including those of sales.
     Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since);
+
+    /// Like [#lock], for the unconfirmed customers of these client networks.
+    void lockNetworks(Set<String> networks);
+
+    /// Like [#of], for all unconfirmed customers of a client network together.
+    Unpaid ofNetwork(String network, int lapsedMax, Instant since);
+
+    /// Returns the promo code of each unpaid order in [#ofNetwork] that has one.
+    List<PromoCode> unpaidCodesOfNetwork(String network);
+
+    /// Records that unconfirmed customers have placed these orders from a client network.
+    void addToNetwork(String network, List<Order> orders);
 
     /// @return the units in the waiting and undecided backorders of these customers
     Map<CustomerAndProduct, Integer> backorderedBy(Set<CustomerId> customers);

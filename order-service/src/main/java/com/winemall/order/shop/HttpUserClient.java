@@ -6,6 +6,8 @@ import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AddresseeLookupApi;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
+import com.winemall.starter.clients.api.ConfirmedEmailLookupApi;
+import com.winemall.starter.clients.api.ConfirmedEmailLookupApi.ConfirmedEmail;
 import com.winemall.starter.clients.api.DirectoryApi;
 import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
 import com.winemall.starter.clients.api.Profile;
@@ -28,8 +30,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// Looks users up in user-service, for requests of staff and for invoices. Customers' requests and
-/// the polling jobs of orders do not depend on user-service.
+/// Looks users up in user-service, for requests of staff, for invoices and for the offer of guest
+/// orders. Ordering, paying and the polling jobs of orders do not depend on user-service.
 @Component
 class HttpUserClient implements UserClient, UserDirectoryClient {
 
@@ -71,6 +73,12 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
     public Optional<Addressee> addressee(CustomerId id) {
         var api = clients.withServiceKey(AddresseeLookupApi.class, ShopService.USERS);
         return execute(() -> api.addressees(Set.of(id.value()))).stream().findAny();
+    }
+
+    @Override
+    public ConfirmedEmail confirmedEmailOf(CustomerId id) {
+        var api = clients.withServiceKey(ConfirmedEmailLookupApi.class, ShopService.USERS);
+        return execute(() -> api.confirmedEmailOf(id.value()));
     }
 
     @Override

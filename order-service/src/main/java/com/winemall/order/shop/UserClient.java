@@ -2,6 +2,7 @@ package com.winemall.order.shop;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
+import com.winemall.starter.clients.api.ConfirmedEmailLookupApi.ConfirmedEmail;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,9 @@ public interface UserClient {
     ///
     /// @return empty for a former customer
     Optional<Addressee> addressee(CustomerId id);
+
+    /// Finds a customer's mailbox, and the guests with the same address. It needs no operator.
+    ConfirmedEmail confirmedEmailOf(CustomerId id);
 
     /// Returns the users of [#withIds] in a new map, which the caller may change.
     default Map<CustomerId, User> byId(Collection<CustomerId> ids, String authorization) {

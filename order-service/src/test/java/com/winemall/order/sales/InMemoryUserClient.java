@@ -5,6 +5,7 @@ import com.winemall.contracts.Language;
 import com.winemall.order.shop.UserClient;
 import com.winemall.order.shop.UserDirectoryClient;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
+import com.winemall.starter.clients.api.ConfirmedEmailLookupApi;
 import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
 import java.util.Collection;
 import java.util.List;
@@ -60,6 +61,11 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
             throw new IllegalStateException("user-service does not respond");
         }
         return withId(id, "").map(it -> new Addressee(id, it.name(), Language.ENGLISH));
+    }
+
+    @Override
+    public ConfirmedEmailLookupApi.ConfirmedEmail confirmedEmailOf(CustomerId id) {
+        return new ConfirmedEmailLookupApi.ConfirmedEmail("mailbox of " + id, List.of());
     }
 
     @Override

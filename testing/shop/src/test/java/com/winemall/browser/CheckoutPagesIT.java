@@ -23,7 +23,6 @@ class CheckoutPagesIT extends ShoppingTest {
 
     private static final Map<String, ?> HOME =
             deliveryTo("Kim Seoyeon", "010-1234-5678", "1 Home-ro");
-    private static final String PASSWORD = "a long secret of the cellar";
     private static final String PAID = "Thank you! Your order is confirmed";
 
     private final String email = unique("kim") + "@example.test";
@@ -59,7 +58,7 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_new_customer_creates_the_account_and_orders_with_one_button() {
+    void a_guest_orders_with_one_button() {
         var mainland =
                 Map.of(
                         "name", "Mainland",
@@ -69,9 +68,9 @@ class CheckoutPagesIT extends ShoppingTest {
         merchant.changeSettings("delivery", it -> it.set("zones", json(List.of(mainland))));
         open(addWine(7));
         checkOut();
-        assertThat(page.locator("[name=marketing]")).not().isChecked();
+
         button("Increase quantity").click();
-        fillInAccount(email);
+        fillInGuest(email);
         place("DELIVERY").check();
         assertThat(page.locator("[name=recipient]")).hasValue("Kim Seoyeon");
         field("Phone").fill("none");
@@ -82,7 +81,7 @@ class CheckoutPagesIT extends ShoppingTest {
         assertThat(page.getByLabel("old enough to buy alcohol")).isFocused();
         orderAndPay("506,000 won");
 
-        // The account exists when the order is rejected, and nothing has to be typed again.
+        // The session exists when the order is rejected, and nothing has to be typed again.
         assertThat(field("Phone")).isFocused();
         assertThat(link("Kim Seoyeon")).isVisible();
         field("Phone").fill("010-1234-5678");
@@ -91,10 +90,7 @@ class CheckoutPagesIT extends ShoppingTest {
         button("Pay").click();
 
         assertThat(page.getByText("You paid 506,000 won.")).isVisible();
-        var customer = shop.shopper(email, PASSWORD);
-        assertThat(ordersOf(customer)).hasSize(1);
-        assertThat(customer.login().get("/api/users/me").body().has("marketingConsentAt"))
-                .isFalse();
+        assertThat(guestOrders()).hasSize(1);
     }
 
     @Test
@@ -102,12 +98,8 @@ class CheckoutPagesIT extends ShoppingTest {
         var login = signUp(shop);
         open(addWine(7));
         checkOut();
-        fillInAccount(login.email());
+        fillInGuest(login.email());
 
-        orderAndPay("250,000 won");
-
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("already exists");
-        assertThat(field("Email address")).isFocused();
         button("Log in").click();
         assertThat(field("Email address")).hasValue(login.email());
         field("Password").fill(login.password());
@@ -135,7 +127,7 @@ class CheckoutPagesIT extends ShoppingTest {
         merchant.changeAccess("age", age -> age.put("adultCheck", "ORDER"));
         open(addWine(7));
         checkOut();
-        fillInAccount(email);
+        fillInGuest(email);
         place("DELIVERY").check();
         field("Phone").fill("010-1234-5678");
         field("Postal code").fill("04524");
@@ -150,7 +142,7 @@ class CheckoutPagesIT extends ShoppingTest {
         page.locator("main button").click();
 
         assertThat(heading("Test payment")).isVisible();
-        assertThat(ordersOf(shop.shopper(email, PASSWORD))).hasSize(1);
+        assertThat(guestOrders()).hasSize(1);
     }
 
     @Test
@@ -158,7 +150,7 @@ class CheckoutPagesIT extends ShoppingTest {
         merchant.changeAccess("age", age -> age.put("adultCheck", "ORDER"));
         open(addWine(7));
         checkOut();
-        fillInAccount(email);
+        fillInGuest(email);
         button("Order and pay 250,000 won").click();
         assertThat(heading("Verify your age")).isVisible();
 
@@ -170,7 +162,7 @@ class CheckoutPagesIT extends ShoppingTest {
 
         button("Order and pay 500,000 won").click();
         assertThat(heading("Test payment")).isVisible();
-        assertThat(ordersOf(shop.shopper(email, PASSWORD))).hasSize(1);
+        assertThat(guestOrders()).hasSize(1);
     }
 
     @Test
@@ -249,7 +241,7 @@ class CheckoutPagesIT extends ShoppingTest {
         merchant.offerAllPaymentMethods();
         open(addWine(7));
         checkOut();
-        fillInAccount(email);
+        fillInGuest(email);
         place("DELIVERY").check();
         field("Street and town").fill("1 Home-ro");
         page.getByLabel("Bank transfer").check();
@@ -265,9 +257,6 @@ class CheckoutPagesIT extends ShoppingTest {
         assertThat(field("Street and town")).hasValue("1 Home-ro");
         assertThat(page.getByLabel("Bank transfer")).isChecked();
         assertThat(page.getByLabel("old enough to buy alcohol")).isChecked();
-        assertThat(page.evaluate("JSON.stringify(sessionStorage)"))
-                .asString()
-                .doesNotContain(PASSWORD);
     }
 
     @Test
@@ -368,7 +357,16 @@ class CheckoutPagesIT extends ShoppingTest {
 
     @Test
     void a_visitor_sees_the_discount_of_a_code_and_gets_it_on_a_first_order() {
-        var code = merchant.addDiscountCode(50_000, Map.of("minimumSubtotal", 300_000));
+        var code = unique("code").substring(0, 20);
+        merchant.post(
+                "/api/discount-codes",
+                Map.of(
+                        "code",
+                        code,
+                        "discount",
+                        Map.of("type", "AMOUNT", "value", 50_000),
+                        "minimumSubtotal",
+                        300_000));
         open(addWine(7));
         checkOut();
 
@@ -377,7 +375,7 @@ class CheckoutPagesIT extends ShoppingTest {
         button("Increase quantity").click();
         assertThat(button("Order and pay 450,000 won")).isVisible();
         page.reload();
-        fillInAccount(email);
+        fillInGuest(email);
         orderAndPay("450,000 won");
         assertThat(heading("Test payment")).isVisible();
         button("Pay").click();
@@ -446,14 +444,17 @@ class CheckoutPagesIT extends ShoppingTest {
         merchant.offerAllPaymentMethods();
         open(addWine(7));
         checkOut();
-        fillInAccount(email);
+        fillInGuest(email);
         page.getByLabel("In store at pick-up").check();
         assertThat(page.getByText("payment method requires a confirmed email address")).isVisible();
 
         orderAndPay("250,000 won");
 
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("confirm your email address");
-        shop.confirmAddress(email);
+        page.getByRole(AriaRole.ALERT).getByText("Email me a link").click();
+        signUpWithLink(email);
+        button("Add to my account").click();
+        page.getByLabel("In store at pick-up").check();
         button("Pay 250,000 won at pick-up").click();
         assertThat(heading("Pay when you pick up your wine")).isVisible();
     }
@@ -513,10 +514,13 @@ class CheckoutPagesIT extends ShoppingTest {
         return customer;
     }
 
-    private void fillInAccount(String address) {
+    private void fillInGuest(String address) {
         page.locator("[name=name]").fill("Kim Seoyeon");
         field("Email address").fill(address);
-        field("Password (optional)").fill(PASSWORD);
+    }
+
+    private JsonNode guestOrders() {
+        return shop.signUpWithLink(email).login().get("/api/guest-orders").expect(200).body();
     }
 
     private static JsonNode ordersOf(Shopper customer) {

@@ -4,13 +4,18 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Checkout without a password, on a phone.
+/// Guest checkout on a phone, and what staff do for a guest.
 @Tag("slow")
 class GuestCheckoutPagesIT extends ShoppingTest {
 
@@ -25,62 +30,129 @@ class GuestCheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_first_purchase_on_a_phone_needs_no_password() {
-        open(addWine(7));
-        assertThat(button("Add to basket")).isVisible();
+    void a_guest_buys_in_two_browsers_mistypes_once_and_claims_both_orders() {
+        var wine = addWine(7);
+        open(wine);
         screenshot("1-wine");
-        checkOutAsGuest();
+        checkOutAsGuest(email);
         screenshot("2-checkout");
         orderAndPay("250,000 won");
-        assertThat(heading("Test payment")).isVisible();
-        screenshot("3-payment");
         pay();
         assertThat(page.locator("main h1")).hasCSS("outline-style", "none");
-        screenshot("4-confirmation");
-        var orderPage = page.url().split("\\?", 2)[0];
-        var firstToken = accessToken();
-        shop.gateway().get("/api/orders", firstToken).expect(200);
+        assertThat(page.getByText("We send your order emails to " + email)).isVisible();
+        screenshot("3-confirmation");
+        var firstOrder = shop.awaitLink(email, "/orders/");
 
         changeDevice();
-        openLoginLink();
-        screenshot("5-login-link");
-        button("Continue").click();
+        open(wine);
+        checkOutAsGuest("typo-" + email);
+        orderAndPay("250,000 won");
+        pay();
+        page.getByText("Wrong address?").click();
+        page.locator("[name=email]").fill(email);
+        button("Update address").click();
+        assertThat(page.getByText("We send your order emails to " + email)).isVisible();
+        screenshot("4-corrected");
+        eventually().until(() -> shop.mailbox().to(email).size() == 2);
 
-        assertThat(page).hasURL(orderPage);
+        changeDevice();
+        page.navigate(firstOrder);
+        page.locator("[name=email]").fill(email);
+        assertThat(page.locator("[type=password]")).hasCount(0);
+        button("Email me a login link").click();
+        assertThat(page.getByText("We sent a link to " + email)).isVisible();
+        screenshot("5-order-link");
+        signUpWithLink(email);
+        assertThat(button("Add to my account")).isVisible();
+        screenshot("6-offer");
+        button("Add to my account").click();
         assertThat(heading(PAID)).isVisible();
-        eventually().until(() -> shop.gateway().get("/api/orders", firstToken).status() == 401);
+        open("/orders");
+        assertThat(heading("Guest orders with your email address")).isVisible();
+        screenshot("7-orders");
+        button("Add to my account").click();
+        assertThat(page.locator(".lines .line")).hasCount(2);
+
+        open("/account");
+        page.getByText("Not set").click();
+        page.locator("details[open] button").click();
+        page.navigate(shop.awaitLink(email, "/reset"));
+        assertThat(shop.mailbox().to(email).getFirst().subject()).endsWith("Set your password");
+        assertThat(heading("Set your password")).isVisible();
+        page.locator("[name=password]").fill("a long secret of the cellar");
+        button("Save password").click();
+        assertThat(page.getByText("Set a new password")).isVisible();
     }
 
     @Test
-    void a_returning_guest_buys_again_with_a_link() {
-        var wine = addWine(7);
-        open(wine);
-        checkOutAsGuest();
-        orderAndPay("250,000 won");
-        pay();
-        var firstLink = loginToken();
-        changeDevice();
+    void the_owner_declines_a_strangers_order() {
+        var owner = logIn();
+        shop.guest(owner.login().email(), shop.newNetwork()).buy(addWine(7), 1);
+        open("/orders");
 
-        open(wine);
-        checkOutAsGuest();
-        orderAndPay("250,000 won");
-        button("Email me a login link").click();
-        assertThat(page.getByText("a link is on its way")).isVisible();
-        screenshot("6-returning");
-        eventually().until(() -> !loginToken().equals(firstLink));
-        openLoginLink();
-        button("Continue").click();
-        button("Order and pay 250,000 won").click();
-        pay();
+        button("Not my order").click();
+        page.getByRole(AriaRole.DIALOG).getByText("Not my order").click();
 
-        assertThat(shop.gateway().get("/api/orders", accessToken()).body().get("content"))
-                .hasSize(2);
+        assertThat(heading("Guest orders with your email address")).isHidden();
+        assertThat(page.getByText("You have not placed any orders yet.")).isVisible();
     }
 
-    private void checkOutAsGuest() {
+    @Test
+    void the_basket_and_a_limited_code_survive_the_confirmation_of_the_address() {
+        var code = merchant.addDiscountCode(50_000, Map.of());
+        open(addWine(7));
+        checkOutAsGuest(email);
+        page.getByLabel("Promo code").fill(code);
+        button("Apply").click();
+        button("Email me a login link").click();
+        assertThat(page.getByText("We sent a link to " + email)).isVisible();
+        screenshot("limited-code");
+
+        signUpWithLink(email);
+
+        assertThat(button("Order and pay 200,000 won")).isVisible();
+    }
+
+    @Test
+    void staff_correct_an_address_hand_over_on_an_id_and_export_the_data() throws IOException {
+        var guest = shop.guest("typo-" + email, shop.newNetwork());
+        var order = guest.order(addWine(7), 1, Map.of("fulfilment", PICKUP)).pay();
+        merchant.post(order.path() + "/readiness", Map.of());
+        page.setViewportSize(1280, 900);
+        logIn(merchant.login());
+
+        open("/console/customers/" + guest.id());
+        button("Correct email address").click();
+        page.locator("[name=email]").fill(email);
+        button("Save address").click();
+        eventually().until(() -> !shop.mailbox().to(email).isEmpty());
+        screenshot("console-guest");
+        open("/console/pickup");
+        page.getByRole(AriaRole.ROW)
+                .filter(
+                        new Locator.FilterOptions()
+                                .setHas(page.locator("a[href$='" + order.id() + "']")))
+                .getByText("Hand over on ID")
+                .click();
+        page.getByLabel("I have checked the ID").check();
+        screenshot("console-hand-over");
+        page.locator("main form.stack button").click();
+        order.awaitStatus("COLLECTED");
+        open("/console/orders/" + order.id());
+        assertThat(page.getByText("On an identity document, without the code")).isVisible();
+        open("/console/customers/" + guest.id());
+        button("More actions").click();
+        button("Export data").click();
+        var download = page.waitForDownload(() -> button("Download").click());
+
+        assertThat(Files.readString(download.path()))
+                .contains(email, order.id(), "ORDER_PAID", "userAgent", "timeline");
+    }
+
+    private void checkOutAsGuest(String address) {
         checkOut();
         page.locator("[name=name]").fill("Kim Seoyeon");
-        page.locator("[name=email]").fill(email);
+        page.locator("[name=email]").fill(address);
     }
 
     private void pay() {
@@ -93,23 +165,6 @@ class GuestCheckoutPagesIT extends ShoppingTest {
         open("/terms");
         page.context().clearCookies();
         page.evaluate("localStorage.clear(); sessionStorage.clear()");
-    }
-
-    private void openLoginLink() {
-        open("/login-link?token=" + loginToken());
-        assertThat(heading("Welcome back")).isVisible();
-    }
-
-    private String loginToken() {
-        return shop.awaitToken(email, "/login-link");
-    }
-
-    private String accessToken() {
-        return page.context().cookies().stream()
-                .filter(cookie -> cookie.name.equals("access"))
-                .findAny()
-                .orElseThrow()
-                .value;
     }
 
     private void screenshot(String name) {

@@ -102,6 +102,14 @@ abstract class ShoppingTest extends BrowserTest {
         button("Order and pay " + total).click();
     }
 
+    /// Opens the login link that was sent to an address without an account, and creates one.
+    void signUpWithLink(String address) {
+        page.navigate(shop.awaitLink(address, "/login-link"));
+        button("Continue").click();
+        page.locator("[name=name]").fill("Kim Seoyeon");
+        button("Create an account").click();
+    }
+
     /// Waits for the window of the payment simulator, and goes back from there to the order.
     Order leavePayment(Shopper customer) {
         link("Go back without paying").click();

@@ -10,12 +10,14 @@ import com.winemall.local.client.MallClient;
 import com.winemall.local.wines.SampleShop;
 import com.winemall.test.TestClock;
 import java.io.PrintWriter;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
@@ -32,6 +34,7 @@ public final class Shop implements AutoCloseable {
     private final Programs programs = new Programs();
     private final Caches caches = programs.caches();
     private final MallClient gateway = new MallClient(programs.address("gateway")).withRetries();
+    private final AtomicInteger networks = new AtomicInteger();
     private final Merchant merchant =
             new Merchant(
                     this, Login.recent(gateway, Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD));
@@ -116,6 +119,40 @@ public final class Shop implements AutoCloseable {
     /// Returns the customer who has signed up with this address and password.
     public Shopper shopper(String address, String password) {
         return new Shopper(this, new Login(gateway, address, password));
+    }
+
+    /// Returns a client on a network of its own, which shares no limit with other tests.
+    public MallClient newNetwork() {
+        var address = InetAddress.ofLiteral("127.0.1." + networks.incrementAndGet());
+        return new MallClient(programs.address("gateway"), address).withRetries();
+    }
+
+    /// Returns a guest whose session lasts for as long as an access token.
+    public Shopper guest(String address, MallClient network) {
+        var token =
+                network.openSession(
+                        "/api/session/guest",
+                        Map.of("email", address, "name", "Guest Roe", "locale", "en"));
+        return new Shopper(this, new Login(network, address, "", token));
+    }
+
+    /// Proves an address that has no account with a login link, and returns the new account.
+    public Shopper signUpWithLink(String address) {
+        gateway.post("/api/auth/login-links", null, Map.of("email", address, "locale", "en"))
+                .expect(202);
+        var link =
+                Map.of(
+                        "token",
+                        awaitToken(address, "/login-link"),
+                        "signUp",
+                        Map.of("name", "Owner Roe", "locale", "en"));
+        return new Shopper(
+                this,
+                new Login(
+                        gateway,
+                        address,
+                        "",
+                        gateway.openSession("/api/session/login-link", link)));
     }
 
     /// The emails that have reached the simulator of Amazon SES.

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 enum Customer {
     KIM("Kim"),
     LEE("Lee"),
+    /// Also stands for a guest who typed Kim's email address.
     PARK("Park");
 
     private final String label;

@@ -11,6 +11,7 @@ import static com.winemall.simulation.Action.in;
 import com.winemall.contracts.CancelReason;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.fulfilment.Pickup;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
@@ -21,9 +22,11 @@ import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.WithdrawalRules;
 import com.winemall.simulation.SimulatedProvider.Card;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// What customers and their banks do in a [History].
 final class CustomerActions {
@@ -59,6 +62,16 @@ final class CustomerActions {
                             1,
                             in(SHIPPING, DELIVERED, COLLECTED),
                             CustomerActions::keepBottles),
+                    withAccount(
+                            "claim a guest's order",
+                            3,
+                            CustomerActions::isGuestOrder,
+                            CustomerActions::claim),
+                    withAccount(
+                            "correct a guest's address",
+                            2,
+                            CustomerActions::isGuestOrder,
+                            CustomerActions::correctEmail),
                     new Action(
                             "dispute a payment",
                             2,
@@ -157,6 +170,61 @@ final class CustomerActions {
                     .filter(it -> it.customer == customer)
                     .forEach(it ->
                             shop.run(shop.orders.change(it.id, LockedOrder::customerDeleted)));
+        }
+    }
+
+    /// Sales and offline payments need a confirmed address.
+    private static boolean isGuestOrder(Order order) {
+        return Customer.of(order) == Customer.PARK
+                && order.saleId() == null
+                && order.offlinePayment() == null;
+    }
+
+    private static void claim(ActionContext context) {
+        var shop = context.shop();
+        var claimed = context.notes();
+        var related = shop.boxOf(claimed).stream().map(it -> shop.orders.get(it.id)).toList();
+        if (!related.stream().allMatch(CustomerActions::isGuestOrder)
+                || shop.formerCustomers.contains(Customer.KIM)) {
+            return;
+        }
+        shop.run(shop.orders.claim(claimed.id, Customer.KIM.id()));
+        context.log("%s claims %s of the guest %s.", Customer.KIM, claimed, claimed.customer);
+        for (var notes : shop.notes()) {
+            var order = shop.orders.get(notes.id);
+            notes.customer = Customer.of(order);
+            for (var other :
+                    Stream.of(order.handover().boxId(), order.replaces())
+                            .filter(Objects::nonNull)
+                            .toList()) {
+                if (Customer.of(shop.orders.get(other)) != notes.customer) {
+                    throw new Violation(
+                            notes
+                                    + " and "
+                                    + shop.notesOf(other)
+                                    + " belong together, but have two owners");
+                }
+            }
+        }
+    }
+
+    private static void correctEmail(ActionContext context) {
+        if (!isGuestOrder(context.order()) || context.order().status().isEnded()) {
+            return;
+        }
+        var code = Pickup.codeOf(context.dice().nextLong());
+        context.shop()
+                .run(
+                        context.shop()
+                                .orders
+                                .change(
+                                        context.notes().id,
+                                        it -> it.guest().emailCorrected(2, code)));
+        context.log(
+                "%s corrects the email address of %s.", context.notes().customer, context.notes());
+        if (context.order().status() == READY && !code.equals(context.order().handover().code())) {
+            throw new Violation(
+                    context.notes() + " has kept the code that went to a wrong address");
         }
     }
 

@@ -18,7 +18,10 @@ import java.util.UUID;
 final class OrderNotes {
 
     final OrderId id;
-    final Customer customer;
+
+    /// It changes if the order is claimed.
+    Customer customer;
+
     final Bottles ordered;
     private final String name;
 

@@ -32,7 +32,8 @@ final class SimulatedCoupons implements SimulatedService {
 
     static final PromoCode DISCOUNT_CODE = new PromoCode("WELCOME10");
 
-    /// The customers who know the discount code. It has two uses, and one per customer.
+    /// The customers who know the discount code. It has two uses, and one per customer. A
+    /// customer's mailbox is the text of its ID.
     static final List<CustomerId> CODE_USERS =
             List.of(OWNER, new CustomerId(new UUID(2, 1)), new CustomerId(new UUID(2, 2)));
 
@@ -82,7 +83,11 @@ final class SimulatedCoupons implements SimulatedService {
         var users = discountCodeUsers();
         var usages =
                 discountCodes.stream()
-                        .map(code -> new DiscountCodeUsage(code, users.size(), oneEach(users)))
+                        .map(code ->
+                                new DiscountCodeUsage(
+                                        code,
+                                        users.size(),
+                                        oneEach(users.stream().map(CustomerId::toString).toList())))
                         .toList();
         var batch = new RedemptionBatch(network.now(), coupons, usages, redemptions.values());
         batch.limitAttempts(oneEach(CODE_USERS));
@@ -119,7 +124,7 @@ final class SimulatedCoupons implements SimulatedService {
         return users;
     }
 
-    private static Map<CustomerId, Integer> oneEach(List<CustomerId> customers) {
+    private static <T> Map<T, Integer> oneEach(List<T> customers) {
         return customers.stream().collect(Collectors.toMap(customer -> customer, _ -> 1));
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -190,6 +191,14 @@ final class SimulatedOrders implements SimulatedService {
     boolean hasLostItsHold(OrderId id) {
         return extensions.containsKey(id)
                 && extensions.get(id).status() == PaymentExtension.Status.REJECTED;
+    }
+
+    /// As `GuestOrderService`, which locks all orders of the guest.
+    Following claim(OrderId id, CustomerId account) {
+        var guest = orders.get(id).customerId();
+        return transaction(
+                orders.values().stream().filter(it -> it.customerId().equals(guest)).toList(),
+                batch -> batch.get(id).guest().claimFor(account));
     }
 
     Following addToBox(OrderId id, OrderId first) {

@@ -154,6 +154,7 @@ final class SimulatedShop {
                                 null,
                                 null,
                                 null,
+                                null,
                                 staff),
                         place.fulfilment,
                         orders.times(),

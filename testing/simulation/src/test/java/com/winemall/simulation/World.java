@@ -280,7 +280,9 @@ final class World {
                 customer,
                 List.of(line),
                 random.nextInt(3) == 0 ? WhenOutOfStock.BACKORDER : WhenOutOfStock.CANCEL,
-                hasCoupon ? new Checkout(code, null, null, null, null) : Checkout.NONE,
+                hasCoupon
+                        ? new Checkout(code, customer.toString(), null, null, null, null)
+                        : Checkout.NONE,
                 random.nextInt(3) == 0 ? null : TO_ADDRESS,
                 ORDER_TIMES,
                 orders.now());

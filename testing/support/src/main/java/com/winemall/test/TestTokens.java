@@ -151,6 +151,7 @@ public final class TestTokens {
                 .issuer(ISSUER)
                 .subject(id.toString())
                 .claim("name", "Tester")
+                .claim("mailbox", "mailbox of " + id)
                 .claim("roles", roles)
                 .issueTime(Date.from(expiry.minus(LIFETIME)))
                 .expirationTime(Date.from(expiry))

@@ -8,16 +8,14 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
-/// A request to create an account without a password.
+/// A request to check out as a guest.
 ///
-/// @param email the email address
+/// @param email the contact address for the guest's orders
 /// @param name the customer's name
 /// @param locale the preferred language
 /// @param proof the ALTCHA proof-of-work payload, after a `PROOF_REQUIRED` response
-/// @param marketing whether the customer opted in to marketing emails
 public record GuestSignUp(
         @NotNull @ValidEmailAddress String email,
         @NotNull @PersonName String name,
         @NotNull @ShopLanguage Language locale,
-        @Nullable @Size(max = 1_000) String proof,
-        @Nullable Boolean marketing) {}
+        @Nullable @Size(max = 1_000) String proof) {}

@@ -16,7 +16,8 @@ import com.winemall.user.password.PasswordHasher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds a user who logs in at a provider, or a guest. The age is checked as for all others.
+/// Adds a guest, or a user who logs in at a provider or with a link. The age is checked as for all
+/// others.
 @Component
 @Transactional
 public class SignUpWithoutPasswordHandler {
@@ -73,16 +74,24 @@ public class SignUpWithoutPasswordHandler {
         return user;
     }
 
-    /// Never returns an existing account, because the caller has only typed the address.
-    ///
-    /// @throws EmailTakenException if any account has the address
+    /// Always adds a new guest, whoever else has the address.
     public User handle(GuestSignUp guest) {
         var email = new EmailAddress(guest.email());
         proofs.require(email, guest.proof()).ifPresent(proofs::spend);
-        var user = registerUsers.addGuest(newUser(email, guest.name(), guest.locale()));
+        return registerUsers.addGuest(newUser(email, guest.name(), guest.locale()));
+    }
+
+    /// Creates the account for an address that a login link has proved.
+    ///
+    /// @throws ProblemException `PROOF_REQUIRED`, or `EMAIL_TAKEN` if another account has confirmed
+    ///   the same mailbox
+    public User handle(EmailAddress email, LinkSignUp signUp) {
+        proofs.require(email, signUp.proof()).ifPresent(proofs::spend);
+        var user = registerUsers.handle(newUser(email, signUp.name(), signUp.locale()));
+        user.markBeganWithLink();
+        confirmEmail.confirm(user, email);
         consents.decide(
-                user, Boolean.TRUE.equals(guest.marketing()), MarketingChoice.Source.SIGN_UP);
-        confirmEmail.request(user, email);
+                user, Boolean.TRUE.equals(signUp.marketing()), MarketingChoice.Source.SIGN_UP);
         return user;
     }
 

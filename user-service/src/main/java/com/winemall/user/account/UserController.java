@@ -206,6 +206,16 @@ class UserController {
                 user.id(), user.role(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
     }
 
+    /// @param id the customer ID
+    @Operation(summary = "List a customer's sessions", description = "For a data export by staff.")
+    @RolesAllowed("ADMIN")
+    @GetMapping("/{id}/logins")
+    List<LoginHistoryRepository.Login> loginsOfCustomer(@PathVariable UUID id) {
+        return users.findOneById(id)
+                .map(user -> loginHistory.of(user.id(), user.role(), null))
+                .orElse(List.of());
+    }
+
     /// This needs the password, so that an intruder's login cannot end those of the owner. It needs
     /// no code, because the app may be on the device that was lost.
     ///

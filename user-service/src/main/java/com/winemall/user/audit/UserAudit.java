@@ -27,8 +27,8 @@ class UserAudit {
     }
 
     /// `PROFILE` has a hash of what notification-service's read model keeps, which `CustomerAudit`
-    /// there computes in the same way. The consent is the one that [User#accountState] publishes.
-    /// The email to a VIP is expected only for 30 days, because it is deleted later.
+    /// there computes in the same way. The consent is the one that [User#marketingDecision]
+    /// publishes. The email to a VIP is expected only for 30 days, because it is deleted later.
     @Bean
     AuditFacts userProfiles() {
         return new AuditFacts(

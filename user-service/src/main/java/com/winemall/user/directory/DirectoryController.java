@@ -43,7 +43,7 @@ class DirectoryController implements DirectoryApi {
     }
 
     private static DirectoryEntry entryOf(User user) {
-        var decision = user.accountState().marketing();
+        var decision = user.marketingDecision();
         return new DirectoryEntry(
                 user.getId(),
                 user.email(),

@@ -25,7 +25,10 @@ class DirectoryRepository {
     private static final String TEXT = "lower(replace(name, ' ', '') || ' ' || email)";
 
     private static final String EXACT =
-            "where lower(name) = lower(:text) or email_key = lower(:text)";
+            """
+            where lower(name) = lower(:text) or email_key = lower(:text)
+               or guest and lower(email collate "C") = lower(:text)
+            """;
     private static final String NEWEST = "order by id desc limit 1000";
 
     private final JdbcClient jdbc;

@@ -1,5 +1,6 @@
 package com.winemall.user.domain;
 
+import com.winemall.contracts.Mailbox;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -33,18 +34,9 @@ public record EmailAddress(String value) {
         return value.toLowerCase(Locale.ROOT);
     }
 
-    /// Returns the address without its `+tag`, because many providers deliver `a+x@` to `a@`.
+    /// See [Mailbox].
     public String mailbox() {
-        return key().replaceFirst("\\+[^@]*", "");
-    }
-
-    /// Returns the mailbox without dots in its local part, which Gmail also ignores. Other
-    /// providers do not, so a match is only a hint, and no reason to reject an account.
-    public String probableMailbox() {
-        var parts = mailbox().split("@", 2);
-        return parts[0].replace(".", "")
-                + "@"
-                + (parts[1].equals("googlemail.com") ? "gmail.com" : parts[1]);
+        return Mailbox.of(value);
     }
 
     @Override

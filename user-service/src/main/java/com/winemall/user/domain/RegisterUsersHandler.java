@@ -1,7 +1,5 @@
 package com.winemall.user.domain;
 
-import com.winemall.contracts.user.UserEvent;
-import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.starter.IdGenerator;
 import java.time.Clock;
 import java.util.List;
@@ -44,11 +42,14 @@ public class RegisterUsersHandler {
         return add(newUsers.stream().map(one -> new User(ids.next(), one, now)).toList());
     }
 
-    /// @throws EmailTakenException if the address belongs to a user
+    /// Adds a guest. It takes no lock and looks nothing up, so neither its result nor its duration
+    /// shows whether the address is known.
     public User addGuest(NewUser newUser) {
         var user = new User(ids.next(), newUser, clock.instant());
-        user.markGuest();
-        return add(List.of(user)).getFirst();
+        user.becomeGuest(newUser.passwordHash());
+        users.saveAndFlush(user);
+        events.publishRegistrations(List.of(user));
+        return user;
     }
 
     /// Returns an account that its owner has yet to claim. It is not stored until it is
@@ -65,18 +66,7 @@ public class RegisterUsersHandler {
             throw new EmailTakenException();
         }
         EmailTakenException.translate(() -> users.saveAllAndFlush(added));
-        events.publish(
-                added.stream()
-                        .map(user ->
-                                new CustomerRegistered(
-                                        user.id(),
-                                        user.version(),
-                                        user.email(),
-                                        user.name(),
-                                        user.locale().code(),
-                                        user.createdAt(),
-                                        user.accountState()))
-                        .toArray(UserEvent[]::new));
+        events.publishRegistrations(added);
         return added;
     }
 }

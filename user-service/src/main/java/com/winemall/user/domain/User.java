@@ -28,8 +28,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A user of the shop. A user is changed only while [UserRepository#findLockedById] locks the row,
-/// which is deleted with the account.
+/// An account, or a [guest][#isGuest]. A user is changed only while [UserRepository#findLockedById]
+/// locks the row, which is deleted with the account.
 @Entity
 @Table(name = "user_account")
 public final class User extends EntityWithAssignedId<UUID> {
@@ -40,13 +40,17 @@ public final class User extends EntityWithAssignedId<UUID> {
     /// The longest note, in characters.
     public static final int NOTE_LENGTH_MAX = 2_000;
 
+    /// How often a guest can correct the address. Each correction sends emails to a typed address.
+    public static final int EMAIL_CORRECTIONS_MAX = 3;
+
     private static final long FIRST_VERSION = 1;
 
     @Id private UUID id;
     private Instant createdAt;
     private String email;
 
-    /// The address in lower case, which the database generates. It is mapped only for queries.
+    /// The address in lower case, which the database generates for accounts. It is mapped only for
+    /// queries.
     @Column(insertable = false, updatable = false)
     @SuppressWarnings("UnusedVariable")
     private @Nullable String emailKey;
@@ -68,7 +72,7 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     private boolean emailConfirmed;
 
-    /// The address without its tag, once confirmed. It is unique, so that one mailbox confirms only
+    /// The mailbox, once the address is confirmed. It is unique, so that one mailbox confirms only
     /// one account.
     @SuppressWarnings("UnusedVariable")
     private @Nullable String confirmedMailbox;
@@ -95,7 +99,9 @@ public final class User extends EntityWithAssignedId<UUID> {
     private @Nullable String blockReason;
     private @Nullable Instant importedAt;
     private boolean unclaimed;
-    private boolean beganAsGuest;
+    private boolean beganWithLink;
+    private boolean guest;
+    private int emailCorrections;
     private @Nullable Boolean marketingAgreed;
     private @Nullable Instant marketingDecidedAt;
 
@@ -155,7 +161,8 @@ public final class User extends EntityWithAssignedId<UUID> {
         return passwordHash;
     }
 
-    /// False for a user who began as a guest, at a provider or in an import, and has not set one.
+    /// False for a guest, and for a user who began with a login link, at a provider or in an
+    /// import, and has not set one.
     public boolean hasPassword() {
         return !PasswordHasher.isNone(passwordHash);
     }
@@ -201,6 +208,12 @@ public final class User extends EntityWithAssignedId<UUID> {
         if (countsFrom != null) {
             countFrom(countsFrom);
         }
+    }
+
+    /// Records a guest's age verification. It binds no person, because a guest lasts for one
+    /// session.
+    public void markAdult() {
+        adult = true;
     }
 
     public AccountPeriod period() {
@@ -286,31 +299,41 @@ public final class User extends EntityWithAssignedId<UUID> {
                 createdAt,
                 hasPassword() ? null : true,
                 isUnclaimed() ? true : null,
+                guest ? true : null,
+                guest ? correctionsLeft() : null,
                 choice != null && choice.agreed() ? choice.decidedAt() : null,
                 groups().isEmpty() ? null : groups());
     }
 
     /// Leaves out a decision that a stranger may have made with this address. It also leaves out
     /// that of the age check, because an email would confirm it as the user's own choice.
-    public AccountState accountState() {
+    public @Nullable MarketingDecision marketingDecision() {
         var choice = marketing();
-        var decision =
-                choice == null
-                                || choice.source() == MarketingChoice.Source.AGE_CHECK
-                                || (choice.needsConfirmedAddress() && !emailConfirmed)
-                        ? null
-                        : new MarketingDecision(
-                                choice.agreed(),
-                                choice.decidedAt(),
-                                choice.source() == MarketingChoice.Source.IMPORT,
-                                Objects.requireNonNull(unsubscribeToken));
+        return choice == null
+                        || choice.source() == MarketingChoice.Source.AGE_CHECK
+                        || (choice.needsConfirmedAddress() && !emailConfirmed)
+                ? null
+                : new MarketingDecision(
+                        choice.agreed(),
+                        choice.decidedAt(),
+                        choice.source() == MarketingChoice.Source.IMPORT,
+                        Objects.requireNonNull(unsubscribeToken));
+    }
+
+    AccountState accountState(MailboxHasher mailboxes) {
         return new AccountState(
                 groups(),
                 isUnclaimed(),
-                !emailConfirmed && !isUnclaimed(),
-                decision,
+                isUnconfirmed(),
+                marketingDecision(),
                 isKnownMinor() ? true : null,
-                blockedAt != null ? true : null);
+                blockedAt != null ? mailboxes.hash(this) : null,
+                guest ? true : null);
+    }
+
+    /// Whether a visitor typed the address, which may therefore be another person's.
+    public boolean isUnconfirmed() {
+        return !emailConfirmed && !unclaimed;
     }
 
     /// Marks a new user as an imported account, which its customer has to claim by a link.
@@ -319,16 +342,39 @@ public final class User extends EntityWithAssignedId<UUID> {
         unclaimed = true;
     }
 
-    /// Makes a new or unclaimed account a [guest][#isGuest].
-    public void markGuest() {
-        beganAsGuest = true;
+    /// Frees the address of a new user or an unconfirmed customer, and leaves the user no way to
+    /// log in.
+    public void becomeGuest(String noPassword) {
+        guest = true;
+        passwordHash = noPassword;
+        identityHash = null;
     }
 
-    /// Whether the mailbox is the account's only credential. A guest cannot have a passkey, a login
-    /// provider or two-factor authentication, because adding one needs a password or a provider
-    /// login.
+    /// Whether the user is one browser session that has checked out. Its address is only the
+    /// contact for its orders, and no password or link opens it (ADR 113).
     public boolean isGuest() {
-        return beganAsGuest && !hasPassword() && role == Role.CUSTOMER;
+        return guest;
+    }
+
+    public int correctionsLeft() {
+        return EMAIL_CORRECTIONS_MAX - emailCorrections;
+    }
+
+    /// Replaces a guest's address. Corrections by staff do not count towards the limit.
+    public void correctEmail(EmailAddress corrected, boolean byStaff) {
+        email = corrected.value();
+        emailCorrections += byStaff ? 0 : 1;
+    }
+
+    public void markBeganWithLink() {
+        beganWithLink = true;
+    }
+
+    /// Whether the mailbox is the account's only credential. Such an account cannot have a passkey,
+    /// a login provider or two-factor authentication, because adding one needs a password or a
+    /// provider login.
+    public boolean logsInByLink() {
+        return (beganWithLink || unclaimed) && !hasPassword() && role == Role.CUSTOMER;
     }
 
     public void claim() {

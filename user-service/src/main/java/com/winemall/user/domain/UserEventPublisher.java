@@ -4,6 +4,8 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
+import com.winemall.contracts.user.UserEvent.CustomerRegistered;
+import com.winemall.contracts.user.UserEvent.GuestEmailCorrected;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.messaging.Outgoing;
@@ -25,24 +27,56 @@ public class UserEventPublisher {
     private final LinkTokenCipher links;
     private final IdGenerator ids;
     private final Clock clock;
+    private final MailboxHasher mailboxes;
 
     UserEventPublisher(
             Outbox outbox,
             UserChangeRepository userChangeRepository,
             ServiceKeys keys,
             IdGenerator ids,
-            Clock clock) {
+            Clock clock,
+            MailboxHasher mailboxes) {
         this.outbox = outbox;
         this.userChangeRepository = userChangeRepository;
         this.links = new LinkTokenCipher(keys);
         this.ids = ids;
         this.clock = clock;
+        this.mailboxes = mailboxes;
     }
 
     /// @param changes each made a new version of its user
     public void publish(UserEvent... changes) {
         userChangeRepository.record(Stream.of(changes).map(UserEvent::customerId).toList());
         outbox.add(Stream.of(changes).map(change -> outgoing(change)).toList());
+    }
+
+    void publishRegistrations(List<User> users) {
+        publish(
+                users.stream()
+                        .map(user ->
+                                new CustomerRegistered(
+                                        user.id(),
+                                        user.version(),
+                                        user.email(),
+                                        user.name(),
+                                        user.locale().code(),
+                                        user.createdAt(),
+                                        user.accountState(mailboxes)))
+                        .toArray(UserEvent[]::new));
+    }
+
+    /// @param guest the guest, flushed with the new address
+    public void publishEmailCorrection(User guest) {
+        publishChange(guest);
+        outbox.add(
+                Outgoing.to(
+                        Topics.USER_EVENTS,
+                        guest.id() + "/" + guest.version() + "/correction",
+                        new GuestEmailCorrected(
+                                guest.id(),
+                                guest.version(),
+                                mailboxes.hash(guest),
+                                clock.instant())));
     }
 
     public void publishChange(User user) {
@@ -66,7 +100,7 @@ public class UserEventPublisher {
                                         user.name(),
                                         user.locale().code(),
                                         now,
-                                        user.accountState(),
+                                        user.accountState(mailboxes),
                                         (staff == null || staff.equals(user.id()))
                                                 ? null
                                                 : Boolean.TRUE))

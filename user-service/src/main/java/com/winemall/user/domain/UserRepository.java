@@ -13,13 +13,15 @@ import org.springframework.data.repository.Repository;
 public interface UserRepository extends Repository<User, UUID> {
 
     /// The SQL condition that a row of `user_account` may be sent marketing. It says the same as
-    /// [User#accountState].
+    /// [User#marketingDecision].
     String CONSENTS_TO_MARKETING =
             "marketing_agreed and (email_confirmed or marketing_source = 'IMPORT')";
 
     /// This is a query, because `findById` would report a lost connection as a missing user.
     Optional<User> findOneById(UUID id);
 
+    /// Finds an account, and never a guest.
+    ///
     /// @param key an [EmailAddress#key()]
     Optional<User> findByEmailKey(String key);
 

@@ -1,7 +1,10 @@
 package com.winemall.user.email;
 
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
+import com.winemall.starter.IdGenerator;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.User;
 import com.winemall.user.domain.UserEventPublisher;
@@ -20,16 +23,19 @@ class AccessLinkSender {
     private final MailboxQuota quota;
     private final UserEventPublisher events;
     private final Clock clock;
+    private final IdGenerator ids;
 
     AccessLinkSender(
             EmailTokenRepository tokens,
             MailboxQuota quota,
             UserEventPublisher events,
-            Clock clock) {
+            Clock clock,
+            IdGenerator ids) {
         this.tokens = tokens;
         this.quota = quota;
         this.events = events;
         this.clock = clock;
+        this.ids = ids;
     }
 
     void sendResetLink(User user) {
@@ -41,24 +47,36 @@ class AccessLinkSender {
                                 user.email(),
                                 user.locale().code(),
                                 token,
+                                !user.hasPassword(),
                                 clock.instant()))
                 .ifPresent(events::publishRequest);
     }
 
-    /// @return false if no link was sent, because the limit of links is reached
-    boolean sendLoginLink(User user) {
-        var request =
-                sealedToken(user, Purpose.LOG_IN)
-                        .map(token ->
-                                new LoginLinkRequested(
-                                        user.id(),
-                                        user.version(),
-                                        user.email(),
-                                        user.locale().code(),
-                                        token,
-                                        clock.instant()));
-        request.ifPresent(events::publishRequest);
-        return request.isPresent();
+    void sendLoginLink(User user) {
+        sealedToken(user, Purpose.LOG_IN)
+                .map(token ->
+                        new LoginLinkRequested(
+                                user.id(),
+                                user.version(),
+                                user.email(),
+                                user.locale().code(),
+                                token,
+                                clock.instant()))
+                .ifPresent(events::publishRequest);
+    }
+
+    /// Sends a login link to an address that has no account. Using it creates one.
+    void sendSignUpLink(EmailAddress email, Language language) {
+        if (quota.take(email)) {
+            events.publishRequest(
+                    new LoginLinkRequested(
+                            new CustomerId(ids.next()),
+                            0,
+                            email.value(),
+                            language.code(),
+                            events.seal(tokens.createForSignUp(email)),
+                            clock.instant()));
+        }
     }
 
     private Optional<String> sealedToken(User user, Purpose purpose) {
@@ -67,10 +85,7 @@ class AccessLinkSender {
                         purpose,
                         user.email(),
                         Requester.VISITOR,
-                        () ->
-                                user.emailConfirmed()
-                                        || user.isUnclaimed()
-                                        || quota.take(new EmailAddress(user.email())))
+                        () -> !user.isUnconfirmed() || quota.take(new EmailAddress(user.email())))
                 .map(events::seal);
     }
 }

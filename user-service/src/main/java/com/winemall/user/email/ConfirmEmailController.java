@@ -6,8 +6,10 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLaterException;
+import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.PasswordVerifier;
+import com.winemall.user.domain.UserRepository;
 import com.winemall.user.domain.ValidEmailAddress;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.password.PasswordLength;
@@ -37,10 +39,18 @@ class ConfirmEmailController {
 
     private final ConfirmEmailHandler confirmEmail;
     private final PasswordVerifier verifier;
+    private final LoginLinkHandler loginLinks;
+    private final UserRepository users;
 
-    ConfirmEmailController(ConfirmEmailHandler confirmEmail, PasswordVerifier verifier) {
+    ConfirmEmailController(
+            ConfirmEmailHandler confirmEmail,
+            PasswordVerifier verifier,
+            LoginLinkHandler loginLinks,
+            UserRepository users) {
         this.confirmEmail = confirmEmail;
         this.verifier = verifier;
+        this.loginLinks = loginLinks;
+        this.users = users;
     }
 
     /// Sends a link to the new address, which replaces the old one once it is confirmed. If the
@@ -85,14 +95,19 @@ class ConfirmEmailController {
             summary = "Resend the confirmation email",
             description =
                     """
-                    Returns 429 after five requests in a day, or after ten links were sent to
-                    unconfirmed addresses of the same mailbox.
+                    A guest gets what `POST /api/auth/login-links` sends, and always 202. For an
+                    account, returns 429 after five requests in a day, or after the client has
+                    requested ten links to unconfirmed addresses of the same mailbox.
                     """)
     @RolesAllowed("CUSTOMER")
     @PostMapping("/me/confirmations")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void resendConfirmation(Caller caller) {
-        if (!confirmEmail.resendLink(caller.id())) {
+        var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var email = new EmailAddress(user.email());
+        if (user.isGuest()) {
+            loginLinks.send(email, user.locale());
+        } else if (!user.emailConfirmed() && !confirmEmail.request(user, email)) {
             throw new RetryLaterException(
                     CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());
         }

@@ -39,7 +39,6 @@ public class ConfirmEmailHandler {
     private final PasswordVerifier verifier;
     private final EmailTokenRepository tokens;
     private final MailboxQuota quota;
-    private final AccessLinkSender links;
     private final FormerMailboxRepository mailboxes;
     private final UserEventPublisher events;
     private final Clock clock;
@@ -50,7 +49,6 @@ public class ConfirmEmailHandler {
             PasswordVerifier verifier,
             EmailTokenRepository tokens,
             MailboxQuota quota,
-            AccessLinkSender links,
             FormerMailboxRepository mailboxes,
             UserEventPublisher events,
             Clock clock) {
@@ -59,7 +57,6 @@ public class ConfirmEmailHandler {
         this.verifier = verifier;
         this.tokens = tokens;
         this.quota = quota;
-        this.links = links;
         this.mailboxes = mailboxes;
         this.events = events;
         this.clock = clock;
@@ -77,11 +74,11 @@ public class ConfirmEmailHandler {
     /// required instead, because the owner of the new address can take over the account.
     ///
     /// @param providerLogin when the caller came back from a provider, if the access token says so
-    /// @return false if the user has a password or a confirmed address
+    /// @return false if the user is a guest, or has a password or a confirmed address
     /// @throws ProblemException `FRESH_LOGIN_REQUIRED`
     boolean correct(CustomerId id, EmailAddress email, @Nullable Instant providerLogin) {
         var user = users.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
-        if (user.hasPassword() || user.emailConfirmed()) {
+        if (user.isGuest() || user.hasPassword() || user.emailConfirmed()) {
             return false;
         }
         FreshLoginRequiredException.check(providerLogin, clock.instant());
@@ -98,20 +95,9 @@ public class ConfirmEmailHandler {
         request(user, email);
     }
 
-    /// Sends the link to the user's own address once more, unless it is confirmed.
-    ///
-    /// @return false if no link was sent, because the limit of links is reached
-    boolean resendLink(CustomerId id) {
-        var user = users.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
-        return user.emailConfirmed() || request(user, new EmailAddress(user.email()));
-    }
-
+    /// @param user an account, not a guest
     /// @return false if no link was sent, because the limit of links is reached
     public boolean request(User user, EmailAddress email) {
-        if (user.isGuest()) {
-            // A confirmation link would leave a stranger who typed the address logged in.
-            return links.sendLoginLink(user);
-        }
         var request =
                 tokens.create(
                                 user.id(),
@@ -177,13 +163,13 @@ public class ConfirmEmailHandler {
         } else if (user.emailConfirmed() && changed) {
             mailboxes.add(new EmailAddress(user.email()));
         }
-        var accountStateBefore = user.accountState();
+        boolean wasConfirmed = user.emailConfirmed();
         user.confirmEmail(email, clock.instant());
         EmailTakenException.translate(() -> users.saveAndFlush(user));
         if (changed) {
             tokens.deleteAll(user.id());
         }
-        if (changed || !user.accountState().equals(accountStateBefore)) {
+        if (changed || !wasConfirmed) {
             events.publishChange(user);
         }
         log.atInfo()

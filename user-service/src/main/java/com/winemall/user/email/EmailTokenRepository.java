@@ -7,6 +7,7 @@ import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
+import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.secret.RandomToken;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -51,6 +53,17 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                 || !mailboxQuota.getAsBoolean()) {
             return Optional.empty();
         }
+        return Optional.of(insert(customerId, purpose, email, requester));
+    }
+
+    /// Creates a login link for an address that has no account. The caller checks the
+    /// [MailboxQuota].
+    Secret createForSignUp(EmailAddress email) {
+        return insert(null, Purpose.LOG_IN, email.value(), Requester.VISITOR);
+    }
+
+    private Secret insert(
+            @Nullable CustomerId customerId, Purpose purpose, String email, Requester requester) {
         var token = RandomToken.next();
         jdbc.sql(
                         """
@@ -59,13 +72,13 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                         values (:hash, :customer, :purpose, :email, :expiresAt, :byStaff)
                         """)
                 .param("hash", Sha256.of(token.value()))
-                .param("customer", customerId.value())
+                .param("customer", customerId == null ? null : customerId.value())
                 .param("purpose", purpose.name())
                 .param("email", email)
                 .param("expiresAt", utc(clock.instant().plus(purpose.lifetime)))
                 .param("byStaff", requester == Requester.STAFF)
                 .update();
-        return Optional.of(token);
+        return token;
     }
 
     /// Locks the user first, so that concurrent requests see each other's tokens.
@@ -105,6 +118,8 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                 .single();
     }
 
+    /// Finds the link of an account.
+    ///
     /// @return empty if the token is unknown, expired or already used
     Optional<EmailToken> find(Secret token, Purpose purpose) {
         return jdbc.sql(
@@ -112,11 +127,28 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                         select customer_id, email
                         from email_token
                         where token_hash = :hash and purpose = :purpose and expires_at > :now
+                          and customer_id is not null
                         """)
                 .param("hash", Sha256.of(token.value()))
                 .param("purpose", purpose.name())
                 .param("now", utc(clock.instant()))
                 .query(EmailToken.class)
+                .optional();
+    }
+
+    /// Uses up a link from [#createForSignUp]. A rollback restores it.
+    ///
+    /// @return its address; empty if the token is unknown, expired, already used or an account's
+    Optional<EmailAddress> consumeForSignUp(Secret token) {
+        return jdbc.sql(
+                        """
+                        delete from email_token
+                        where token_hash = :hash and customer_id is null and expires_at > :now
+                        returning email
+                        """)
+                .param("hash", Sha256.of(token.value()))
+                .param("now", utc(clock.instant()))
+                .query((row, _) -> new EmailAddress(row.getString("email")))
                 .optional();
     }
 

@@ -3,6 +3,7 @@ package com.winemall.user.email;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.security.FixedWindowCounter;
+import com.winemall.starter.web.ClientNetwork;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
@@ -11,13 +12,21 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /// Limits the links to addresses that are not confirmed. One mailbox has any number of addresses,
 /// so a stranger could otherwise flood it by signing up with each.
+///
+/// Each client network has a quota of its own, so that a stranger cannot use up the owner's links.
 @Component
 class MailboxQuota implements RetentionPolicyProvider {
 
+    /// The links to one mailbox that one client network can request in a day.
     static final int LINKS_MAX = 10;
+
+    /// The links to one mailbox in a day, from all networks.
+    static final int TOTAL_LINKS_MAX = 100;
 
     private final FixedWindowCounter links;
     private final ServiceSecret secret;
@@ -28,14 +37,18 @@ class MailboxQuota implements RetentionPolicyProvider {
         this.secret = secret;
     }
 
-    /// Counts a link against the mailbox's quota. Addresses with a `+tag` share a separate quota,
-    /// so that they cannot use up the links of the mailbox's owner.
+    /// Counts a link that the current request sends.
     ///
     /// @return false if the mailbox has had its links for today
     boolean take(EmailAddress email) {
-        var tagged = email.key().equals(email.mailbox()) ? "" : "+";
-        var mailbox = secret.hmac(Purpose.MAILBOXES, tagged + email.probableMailbox());
-        return links.add(FixedWindowCounter.keyOf(mailbox)) <= LINKS_MAX;
+        var request = (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
+        var network = ClientNetwork.of(request.getRequest());
+        return count(network + " " + email.mailbox()) <= LINKS_MAX
+                && count(email.mailbox()) <= TOTAL_LINKS_MAX;
+    }
+
+    private long count(String key) {
+        return links.add(FixedWindowCounter.keyOf(secret.hmac(Purpose.MAILBOXES, key)));
     }
 
     @Override

@@ -1,12 +1,17 @@
 package com.winemall.user.email;
 
+import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.tokens.Role;
 import com.winemall.user.domain.AccountDeletedException;
 import com.winemall.user.domain.EmailAddress;
+import com.winemall.user.domain.NewUser;
+import com.winemall.user.domain.RegisterUsersHandler;
 import com.winemall.user.domain.User;
+import com.winemall.user.domain.UserEventPublisher;
 import com.winemall.user.domain.UserRepository;
 import com.winemall.user.domain.ValidEmailAddress;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
@@ -46,6 +51,8 @@ class ResetPasswordController {
     private final LoginAttemptLimiter attempts;
     private final PasswordChangeService passwordChanges;
     private final TransactionOperations transaction;
+    private final RegisterUsersHandler registerUsers;
+    private final UserEventPublisher events;
 
     ResetPasswordController(
             UserRepository users,
@@ -56,7 +63,9 @@ class ResetPasswordController {
             PasswordHasher passwords,
             LoginAttemptLimiter attempts,
             PasswordChangeService passwordChanges,
-            TransactionOperations transaction) {
+            TransactionOperations transaction,
+            RegisterUsersHandler registerUsers,
+            UserEventPublisher events) {
         this.users = users;
         this.tokens = tokens;
         this.links = links;
@@ -66,6 +75,8 @@ class ResetPasswordController {
         this.attempts = attempts;
         this.passwordChanges = passwordChanges;
         this.transaction = transaction;
+        this.registerUsers = registerUsers;
+        this.events = events;
     }
 
     /// The response does not reveal whether the address has an account.
@@ -101,17 +112,22 @@ class ResetPasswordController {
     @Operation(
             summary = "Reset a password",
             description =
-                    "Confirms the email address with the reset token, and revokes all sessions.")
+                    """
+                    Sets a new or a first password, confirms the email address and revokes all
+                    sessions. Returns the profile, whose `email` a client needs to log in.
+
+                    An unconfirmed customer account may be a stranger's, so the address gets a new
+                    account instead. The earlier one becomes a guest, whose orders can be claimed.
+                    """)
     @PermitAll
     @ProblemCodes({"400 INVALID_LINK", "400 PASSWORD_TOO_COMMON"})
     @PutMapping
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void reset(@Valid @RequestBody Reset body, HttpServletRequest request) {
+    Profile reset(@Valid @RequestBody Reset body, HttpServletRequest request) {
         var link =
                 tokens.find(body.token(), Purpose.RESET_PASSWORD)
                         .orElseThrow(InvalidLinkException::new);
         var hash = passwords.hash(body.password());
-        transaction.executeWithoutResult(_ -> {
+        return transaction.execute(_ -> {
             attempts.reset(link.email(), ClientNetwork.of(request));
             var user =
                     users.findLockedById(link.customerId())
@@ -121,10 +137,29 @@ class ResetPasswordController {
                 throw new InvalidLinkException();
             }
             passwordChanges.change(user, hash);
-            users.saveAndFlush(user);
-            confirmEmail.confirmIfFree(user);
-            log.atInfo().addKeyValue("customerId", user.id()).log("password reset");
+            var account =
+                    user.isUnconfirmed() && user.role() == Role.CUSTOMER ? replace(user) : user;
+            users.saveAndFlush(account);
+            confirmEmail.confirmIfFree(account);
+            log.atInfo().addKeyValue("customerId", account.id()).log("password reset");
+            return account.profile();
         });
+    }
+
+    /// Gives the owner of the address a new account, so that they inherit no age verification,
+    /// consent, order or block from a stranger who signed up with it (account pre-hijacking).
+    private User replace(User unconfirmed) {
+        var newUser =
+                new NewUser(
+                        new EmailAddress(unconfirmed.email()),
+                        unconfirmed.name(),
+                        unconfirmed.passwordHash(),
+                        unconfirmed.locale(),
+                        Role.CUSTOMER,
+                        false);
+        unconfirmed.becomeGuest(passwords.none());
+        events.publishChange(users.saveAndFlush(unconfirmed));
+        return registerUsers.handle(newUser);
     }
 
     /// A request for a password reset link.

@@ -71,6 +71,23 @@ public class OrderBottleRepository {
         return lower(List.of(order)).stream().findAny();
     }
 
+    /// Moves a large paid order to the account that has claimed it.
+    ///
+    /// @return false if there is no such order or account
+    boolean reassign(OrderId order, CustomerId account) {
+        return jdbc.sql(
+                                """
+                                update order_bottles set user_id = user_account.id, recorded_at = :now
+                                from user_account
+                                where order_id = :order and user_id <> user_account.id and user_account.id = :account
+                                """)
+                        .param("now", utc(clock.instant()))
+                        .param("order", order.value())
+                        .param("account", account.value())
+                        .update()
+                > 0;
+    }
+
     /// The user's oldest paid order that still has so many bottles.
     public Optional<OrderId> withAtLeast(int bottles, UUID user) {
         return jdbc.sql(

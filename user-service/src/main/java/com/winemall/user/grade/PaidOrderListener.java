@@ -8,6 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderClaimed;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
@@ -66,7 +67,8 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
                 || type == OrderAdjusted.class
                 || type == OrderRefunded.class
                 || type == PaymentChargedBack.class
-                || type == OrderCancelRequested.class;
+                || type == OrderCancelRequested.class
+                || type == OrderClaimed.class;
     }
 
     /// The events go through the outbox, because handling an order a second time would not produce
@@ -82,6 +84,10 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
             orders.lower(rows.values())
                     .forEach(id -> users.findLockedById(id).ifPresent(this::grade));
         }
+        only(OrderClaimed.class, messages).stream()
+                .filter(claim -> orders.reassign(claim.orderId(), claim.customerId()))
+                .forEach(claim ->
+                        users.findLockedById(claim.customerId().value()).ifPresent(this::grade));
     }
 
     /// Makes up for lost events about an order, and grades its customer again.
@@ -123,7 +129,11 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
         return paid.purchase().replaces() != null;
     }
 
+    /// A guest's order counts only once an account has claimed it.
     private void grade(User user) {
+        if (user.isGuest()) {
+            return;
+        }
         var order = orders.withAtLeast(Grade.VIP_BOTTLES_MIN, user.id().value());
         if (order.isPresent() && user.changeGrade(Grade.VIP)) {
             store(user, order.get());

@@ -68,7 +68,7 @@ class IdentificationController {
                     Marks the user as `adult`. Until then, orders are rejected with
                     `ADULT_CHECK_REQUIRED`, unless `age.adultCheck` is `OFF`. If a person has
                     several accounts, only one is eligible for each sale and campaign; the
-                    others receive `INELIGIBLE`.
+                    others receive `INELIGIBLE`. A guest's verification covers only that session.
 
                     `UNDER_AGE` also withdraws marketing consent. `IDENTIFICATION_INCOMPLETE` means
                     that the certificate has no connecting information (CI); another certificate may

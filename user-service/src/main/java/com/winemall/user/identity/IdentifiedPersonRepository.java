@@ -53,7 +53,8 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Records that a user is this person, and an adult.
+    /// Records that a user is this person, and an adult. A guest is only marked as an adult, which
+    /// starts or ends no period of the person's accounts.
     ///
     /// @return empty if the account has been deleted
     @Transactional
@@ -62,7 +63,10 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
     }
 
     private User identifyLocked(User user, String person) {
-        if (!user.isIdentified()) {
+        if (user.isGuest()) {
+            user.markAdult();
+            users.saveAndFlush(user);
+        } else if (!user.isIdentified()) {
             var hash = secret.hmac(Purpose.IDENTITIES, person);
             boolean wasMinor = user.isKnownMinor();
             user.identifyAsAdult(hash, changeAccount(hash));

@@ -1,5 +1,6 @@
 package com.winemall.user.login;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -104,6 +105,14 @@ class PasskeyController {
     @GetMapping(MY_PASSKEYS)
     List<Passkey> list(Caller caller) {
         return passkeys.of(caller.id());
+    }
+
+    /// @param id the customer ID
+    @Operation(summary = "List a customer's passkeys", description = "For a data export by staff.")
+    @RolesAllowed("ADMIN")
+    @GetMapping("/api/users/{id}/passkeys")
+    List<Passkey> listOfCustomer(@PathVariable UUID id) {
+        return passkeys.of(new CustomerId(id));
     }
 
     @Operation(

@@ -1,5 +1,6 @@
 package com.winemall.user.login;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
@@ -24,6 +25,7 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -206,6 +208,16 @@ class ProviderController {
     @GetMapping("/api/users/me/providers")
     List<ProviderLink> providerLinks(Caller caller) {
         return links.of(caller.id());
+    }
+
+    /// @param id the customer ID
+    @Operation(
+            summary = "List a customer's login providers",
+            description = "For a data export by staff.")
+    @RolesAllowed("ADMIN")
+    @GetMapping("/api/users/{id}/providers")
+    List<ProviderLink> providerLinksOfCustomer(@PathVariable UUID id) {
+        return links.of(new CustomerId(id));
     }
 
     /// @param id the provider ID

@@ -11,16 +11,13 @@ import com.winemall.tokens.KeyExchange;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.tokens.TokenDecoder;
-import com.winemall.user.domain.EmailAddress;
+import com.winemall.user.domain.MailboxHasher;
 import com.winemall.user.domain.User;
-import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.UUID;
@@ -35,16 +32,14 @@ public class AccessTokenIssuer {
     /// The gateways reject a token sooner if it is revoked.
     public static final Duration LIFETIME = Duration.ofMinutes(15);
 
-    private static final int MAILBOX_BYTES = 9;
-
     private final SigningKeyStore keys;
-    private final ServiceSecret secret;
     private final Clock clock;
+    private final MailboxHasher mailboxes;
 
-    AccessTokenIssuer(SigningKeyStore keys, ServiceSecret secret, Clock clock) {
-        this.secret = secret;
+    AccessTokenIssuer(SigningKeyStore keys, Clock clock, MailboxHasher mailboxes) {
         this.keys = keys;
         this.clock = clock;
+        this.mailboxes = mailboxes;
     }
 
     /// @param role the token's role, which may have fewer rights than the user's own role
@@ -79,13 +74,14 @@ public class AccessTokenIssuer {
                         .subject(user.id().toString())
                         .claim("name", user.name())
                         .claim("locale", user.locale().code())
+                        .claim("mailbox", mailboxes.hash(user))
                         .claim(Revocation.VERSION_CLAIM, user.version())
                         .claim("roles", roles(role));
         var confirmedAt = user.confirmedAt();
         if (confirmedAt == null) {
             claims.claim("email_verified", false);
         } else {
-            claims.claim("confirmed_at", Date.from(confirmedAt)).claim("mailbox", mailboxOf(user));
+            claims.claim("confirmed_at", Date.from(confirmedAt));
         }
         if (user.adult()) {
             claims.claim("adult", true);
@@ -106,15 +102,6 @@ public class AccessTokenIssuer {
             claims.claim(AccountPeriod.UNTIL, Date.from(period.until()));
         }
         return claims;
-    }
-
-    /// A keyed hash, so that services can compare mailboxes without learning an address.
-    private String mailboxOf(User user) {
-        var hash =
-                secret.hmac(
-                        ServiceSecret.Purpose.MAILBOX_CLAIMS,
-                        new EmailAddress(user.email()).probableMailbox());
-        return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(hash, MAILBOX_BYTES));
     }
 
     /// Staff are customers, too.

@@ -13,7 +13,7 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.context.DynamicPropertyRegistrar;
 
-/// Serves order-service's lookup of running sales. It returns 404 for any other customer.
+/// Serves order-service's lookups. It returns 404 for those that a test has not prepared.
 public final class FakeOrderService implements AutoCloseable {
 
     private final Map<String, String> bodiesByPath = new ConcurrentHashMap<>();
@@ -27,6 +27,10 @@ public final class FakeOrderService implements AutoCloseable {
 
     void setRunningSales(String customer, String json) {
         bodiesByPath.put("/lookups/customers/" + customer + "/running-sales", json);
+    }
+
+    public void setCustomersWithOrders(String json) {
+        bodiesByPath.put("/lookups/customers-with-orders", json);
     }
 
     private void respond(HttpExchange exchange) throws IOException {

@@ -47,6 +47,13 @@ final class Browser {
         return post("/login-link", Map.of("token", token));
     }
 
+    /// Creates the account if the link's address has none.
+    Response signUpWithLink(String token) {
+        return post(
+                "/login-link",
+                Map.of("token", token, "signUp", Map.of("name", "Owner", "locale", "en")));
+    }
+
     Response refresh() {
         return post("/refresh", Map.of());
     }

@@ -3,6 +3,8 @@ package com.winemall.user.login;
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.user.LinkRequest;
+import com.winemall.contracts.user.UserEvent;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
@@ -11,13 +13,15 @@ import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The threat model of guest checkout in `docs/operations/security.md`.
 @UserServiceTest
@@ -48,42 +52,70 @@ class GuestIT {
     }
 
     @Test
-    void a_guest_is_logged_in_but_neither_confirmed_nor_an_adult() {
+    void a_guest_is_logged_in_and_gets_no_email() {
         assertThat(owner.signUpAsGuest(email).outcome()).isEqualTo("204");
 
         assertThat(owner.refresh().outcome()).isEqualTo("204");
         assertThat(owner.me().body())
-                .contains("\"emailConfirmed\":false", "\"adult\":false", "\"passwordless\":true");
+                .contains("\"emailConfirmed\":false", "\"adult\":false", "\"guest\":true");
+        assertThat(events.requests(owner.me().text("id"))).isEmpty();
+        assertThat(api.profileOf(email).isMissingNode()).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"guest", "imported"})
-    void a_customer_without_a_password_returns_by_link_again_and_again(String kind) {
-        createAccount(kind);
-
-        for (int visit = 0; visit < 2; visit++) {
-            var device = new Browser(api);
-            assertThat(device.logInWithLink(requestLink()).outcome()).isEqualTo("204");
-            assertThat(api.isRevoked(device.cookies.get("access"))).isFalse();
-            assertThat(device.me().body())
-                    .contains(id(), "\"emailConfirmed\":true", "\"adult\":false")
-                    .doesNotContain("unclaimed");
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"guest", "imported", "password", "provider", "staff"})
+    @ValueSource(strings = {"link", "imported", "password", "provider", "staff"})
     void typing_the_address_of_an_account_shows_and_changes_nothing(String kind) {
         createAccount(kind);
         var before = api.profileOf(email);
 
-        var response = stranger.signUpAsGuest(email.toUpperCase(Locale.ROOT));
+        assertThat(stranger.signUpAsGuest(email).outcome()).isEqualTo("204");
 
-        assertThat(response.outcome()).isEqualTo("409 EMAIL_TAKEN");
-        assertThat(response.text("detail")).isEqualTo("Log in, or use another address");
-        assertThat(response.body()).doesNotContain(id(), "unclaimed");
-        assertThat(stranger.cookies).isEmpty();
+        var unknown = new Browser(api);
+        unknown.signUpAsGuest(Api.anAddress());
+        assertThat(withoutIdentifiers(stranger.me())).isEqualTo(withoutIdentifiers(unknown.me()));
+        assertThat(stranger.me().text("id")).isNotEqualTo(id());
         assertThat(api.profileOf(email)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"link", "imported", "password", "provider"})
+    void a_guest_does_not_keep_the_owner_from_getting_an_account(String kind) {
+        stranger.signUpAsGuest(email);
+
+        createAccount(kind);
+
+        assertThat(id()).isNotEqualTo(stranger.me().text("id"));
+        assertThat(stranger.me().text("emailConfirmed")).isEqualTo("false");
+    }
+
+    @Test
+    void a_link_to_a_new_address_asks_for_a_name_and_then_creates_a_confirmed_account() {
+        var token = requestSignUpLink();
+
+        var first = owner.logInWithLink(token);
+        var second = owner.signUpWithLink(token);
+
+        assertThat(first.outcome()).isEqualTo("422 SIGN_UP_REQUIRED");
+        assertThat(first.text("email")).isEqualTo(email);
+        assertThat(second.outcome()).isEqualTo("204");
+        assertThat(owner.me().body()).contains("Owner", "\"emailConfirmed\":true");
+        assertThat(stranger.signUpWithLink(token).outcome()).isEqualTo(INVALID);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"link", "imported"})
+    void a_customer_without_a_password_logs_in_by_link_on_several_devices(String kind) {
+        createAccount(kind);
+        var devices = List.of(new Browser(api), new Browser(api));
+
+        devices.forEach(device -> device.logInWithLink(requestLink()));
+
+        for (var device : devices) {
+            assertThat(device.refresh().outcome()).isEqualTo("204");
+            assertThat(device.me().body())
+                    .contains(id(), "\"emailConfirmed\":true")
+                    .doesNotContain("unclaimed");
+        }
     }
 
     @ParameterizedTest
@@ -93,76 +125,72 @@ class GuestIT {
 
         var token = requestLink();
 
-        assertThat(owner.logInWithLink(token).outcome()).isEqualTo(INVALID);
-        assertThat(resetPassword(token)).isEqualTo("204");
+        assertThat(events.requests(id()).getLast())
+                .isInstanceOfSatisfying(
+                        LinkRequest.PasswordResetRequested.class,
+                        link -> assertThat(link.first()).isEqualTo(!kind.equals("password")));
+        assertThat(owner.signUpWithLink(token).outcome()).isEqualTo(INVALID);
+        assertThat(resetPassword(token).outcome()).isEqualTo("200");
+    }
+
+    @Test
+    void a_link_from_before_the_sign_up_does_not_bypass_its_password() {
+        var token = requestSignUpLink();
+
+        api.aUser(email);
+
+        assertThat(stranger.signUpWithLink(token).outcome()).isEqualTo(INVALID);
     }
 
     @Test
     void a_link_request_does_not_reveal_whether_the_account_exists() {
         var unknown = api.post("/api/auth/login-links", Map.of("email", email));
-        owner.signUpAsGuest(email);
+        api.aUser(email);
         var known = api.post("/api/auth/login-links", Map.of("email", email));
 
         assertThat(unknown.status()).isEqualTo(known.status()).isEqualTo(202);
         assertThat(unknown.body()).isEqualTo(known.body());
-        assertThat(owner.refresh().outcome()).isEqualTo("204");
     }
 
     @Test
-    void a_stranger_loses_all_tokens_when_the_owner_uses_a_link() {
-        stranger.signUpAsGuest(email);
-        var firstToken = stranger.cookies.get("access");
-        stranger.refresh();
-
-        owner.logInWithLink(lastLink());
-
-        assertThat(api.isRevoked(firstToken)).isTrue();
-        assertLoggedOut(stranger);
-        assertThat(owner.refresh().outcome()).isEqualTo("204");
-    }
-
-    @Test
-    void a_stranger_loses_all_tokens_when_the_owner_registers_later() {
-        stranger.signUpAsGuest(email);
-        var loginLink = lastLink();
-        assertThat(api.post("/api/users", Api.signUpOf(email)).outcome())
-                .isEqualTo("409 EMAIL_TAKEN");
-
-        api.post("/api/auth/password-resets", Map.of("email", email));
-        assertThat(resetPassword(lastLink())).isEqualTo("204");
-
-        assertLoggedOut(stranger);
-        assertThat(owner.logInWithLink(loginLink).outcome()).isEqualTo(INVALID);
-        assertThat(owner.logInWithLink(requestLink()).outcome()).isEqualTo(INVALID);
-    }
-
-    @Test
-    void a_stranger_cannot_make_the_owner_confirm_the_strangers_session() {
+    void a_guest_who_confirms_the_address_gets_a_link_that_upgrades_no_guest_session() {
         stranger.signUpAsGuest(email);
 
         api.post("/api/users/me/confirmations", Map.of(), stranger.bearer());
+        owner.signUpWithLink(events.loginTokens(email, 1).getFirst());
 
-        assertThat(events.tokens(id()))
-                .map(token ->
-                        api.post("/api/users/confirmations", Map.of("token", token)).outcome())
-                .containsExactly(INVALID, INVALID);
+        stranger.refresh();
+        assertThat(stranger.me().body()).contains("\"emailConfirmed\":false").doesNotContain(id());
     }
 
     @Test
-    void a_guest_session_can_add_no_credential_and_no_other_address() {
+    void the_owner_inherits_nothing_from_a_stranger_who_signed_up_with_the_address() {
+        var squatter = api.aUser(email);
+        api.post("/api/users/me/identification", Map.of("token", "tok_adult"), squatter.bearer());
+        api.put("/api/users/me/marketing", Map.of("agreed", true), squatter.bearer());
+
+        var account = resetPassword(requestLink());
+
+        assertThat(account.body())
+                .contains("\"emailConfirmed\":true", "\"adult\":false")
+                .doesNotContain(squatter.id(), "marketingConsentAt");
+        assertThat(api.login(email, PASSWORD).status()).isEqualTo(200);
+        assertThat(api.isRevoked(squatter.accessToken())).isTrue();
+        assertThat(events.accountState(squatter.id()).guest()).isTrue();
+    }
+
+    @Test
+    void a_guest_session_can_add_no_credential() {
         stranger.signUpAsGuest(email);
         var bearer = stranger.bearer();
         logInWithProvider(stranger);
 
+        assertThat(new Device().addTo(api, bearer, Map.of()).outcome())
+                .isEqualTo("403 FRESH_LOGIN_REQUIRED");
         assertThat(
-                        List.of(
-                                new Device().addTo(api, bearer, Map.of()),
-                                api.post(
-                                        "/api/users/me/email",
-                                        Map.of("email", Api.anAddress()),
-                                        bearer)))
-                .map(Api.Response::outcome)
-                .containsOnly("403 FRESH_LOGIN_REQUIRED");
+                        api.post("/api/users/me/email", Map.of("email", Api.anAddress()), bearer)
+                                .outcome())
+                .isEqualTo("400 INVALID_REQUEST");
         assertThat(
                         List.of(
                                 stranger.link(email, PASSWORD),
@@ -176,23 +204,49 @@ class GuestIT {
                                         bearer)))
                 .map(Api.Response::outcome)
                 .containsOnly("401 BAD_CREDENTIALS");
-        assertThat(stranger.signUp(email).outcome()).isEqualTo("409 EMAIL_TAKEN");
     }
 
     @Test
-    void a_later_import_adds_nothing_to_a_strangers_account() {
+    void a_guest_corrects_the_address_three_times_and_staff_after_that() {
+        owner.signUpAsGuest(email);
         stranger.signUpAsGuest(email);
+        var id = owner.me().text("id");
+        var path = "/api/users/" + id + "/guest-email";
 
-        var report = api.importCustomers("", "Email,Name\n" + email + ",Owner");
+        var outcomes =
+                Stream.of("a", "a", "b", "c", "d")
+                        .map(prefix ->
+                                api.put(path, Map.of("email", prefix + email), owner.bearer())
+                                        .outcome())
+                        .toList();
 
-        assertThat(report.body()).contains("NOT_CONFIRMED");
-        assertThat(stranger.me().text("name")).isEqualTo("Guest");
+        assertThat(outcomes)
+                .containsExactly("200", "200", "200", "200", "409 CORRECTION_LIMIT_REACHED");
+        assertThat(api.put(path, Map.of("email", email), stranger.bearer()).outcome())
+                .isEqualTo("404 NOT_FOUND");
+        assertThat(api.put(path, Map.of("email", "e" + email), administrator()).text("email"))
+                .isEqualTo("e" + email);
+        assertThat(events.about(id))
+                .filteredOn(UserEvent.GuestEmailCorrected.class::isInstance)
+                .hasSize(4);
+    }
+
+    @Test
+    void staff_cannot_change_the_address_of_an_account() {
+        var account = api.aUser(email);
+
+        var response =
+                api.put(
+                        "/api/users/" + account.id() + "/guest-email",
+                        Map.of("email", "a" + email),
+                        administrator());
+
+        assertThat(response.outcome()).isEqualTo("409 NOT_A_GUEST");
     }
 
     @Test
     void a_link_from_before_a_promotion_does_not_log_staff_in() {
-        owner.signUpAsGuest(email);
-        owner.logInWithLink(lastLink());
+        createAccount("link");
         var token = requestLink();
 
         promote(owner);
@@ -203,22 +257,24 @@ class GuestIT {
 
     @Test
     void a_link_works_once_and_for_one_day() {
-        owner.signUpAsGuest(email);
-        var token = lastLink();
-
-        var responses = AtOnce.run(4, _ -> new Browser(api).logInWithLink(token));
+        var signUpToken = requestSignUpLink();
+        var signUps = AtOnce.run(4, _ -> new Browser(api).signUpWithLink(signUpToken));
+        var token = requestLink();
+        var logins = AtOnce.run(4, _ -> new Browser(api).logInWithLink(token));
         var late = requestLink();
         clock.advance(Duration.ofDays(1));
 
-        assertThat(responses)
-                .map(Api.Response::outcome)
-                .containsExactlyInAnyOrder("204", INVALID, INVALID, INVALID);
+        for (var responses : List.of(signUps, logins)) {
+            assertThat(responses)
+                    .map(Api.Response::outcome)
+                    .containsExactlyInAnyOrder("204", INVALID, INVALID, INVALID);
+        }
         assertThat(owner.logInWithLink(late).outcome()).isEqualTo(INVALID);
     }
 
     @Test
     void a_flood_of_requests_sends_five_links_which_stay_valid() {
-        owner.signUpAsGuest(email);
+        createAccount("link");
 
         AtOnce.run(8, _ -> api.post("/api/auth/login-links", Map.of("email", email)));
 
@@ -228,32 +284,28 @@ class GuestIT {
     }
 
     @Test
-    void a_blocked_guest_cannot_log_in() {
-        owner.signUpAsGuest(email);
+    void a_blocked_customer_cannot_log_in_by_link() {
+        createAccount("link");
 
-        api.put(
-                "/api/users/" + id() + "/block",
-                Map.of("reason", "Resells wine"),
-                Api.bearer(api.administratorToken()));
+        api.put("/api/users/" + id() + "/block", Map.of("reason", "Resells wine"), administrator());
 
         assertThat(owner.logInWithLink(requestLink()).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
     }
 
     @Test
-    void a_second_address_of_a_mailbox_logs_in_but_stays_unconfirmed() {
-        owner.signUpAsGuest(email);
-        owner.logInWithLink(lastLink());
-        owner.signUpAsGuest(email.replace("@", "+wine@"));
+    void a_second_address_of_a_mailbox_gets_no_account() {
+        createAccount("link");
+        var tagged = email.replace("@", "+wine@");
+        api.post("/api/auth/login-links", Map.of("email", tagged));
 
-        var login = owner.logInWithLink(events.tokens(owner.me().text("id")).getLast());
+        var signUp = stranger.signUpWithLink(events.loginTokens(tagged, 1).getFirst());
 
-        assertThat(login.outcome()).isEqualTo("204");
-        assertThat(owner.me().text("emailConfirmed")).isEqualTo("false");
+        assertThat(signUp.outcome()).isEqualTo("409 EMAIL_TAKEN");
     }
 
     private void createAccount(String kind) {
         switch (kind) {
-            case "guest" -> owner.signUpAsGuest(email);
+            case "link" -> owner.signUpWithLink(requestSignUpLink());
             case "imported" -> api.importCustomers("", "Email\n" + email);
             case "password" -> api.aUser(email);
             case "provider" -> {
@@ -261,12 +313,24 @@ class GuestIT {
                 owner.signUp(email);
             }
             case "staff" -> {
-                owner.signUpAsGuest(email);
-                owner.logInWithLink(lastLink());
+                createAccount("link");
                 promote(owner);
             }
             default -> throw new IllegalArgumentException(kind);
         }
+    }
+
+    private static JsonNode withoutIdentifiers(Api.Response profile) {
+        return ((ObjectNode) profile.json()).without(List.of("id", "email", "createdAt"));
+    }
+
+    private String[] administrator() {
+        return Api.bearer(api.administratorToken());
+    }
+
+    private String requestSignUpLink() {
+        api.post("/api/auth/login-links", Map.of("email", email));
+        return events.loginTokens(email, 1).getFirst();
     }
 
     private void logInWithProvider(Browser browser) {
@@ -289,9 +353,8 @@ class GuestIT {
         assertThat(browser.refresh().outcome()).isEqualTo("401 BAD_CREDENTIALS");
     }
 
-    private String resetPassword(String token) {
-        return api.put("/api/auth/password-resets", Map.of("token", token, "password", PASSWORD))
-                .outcome();
+    private Api.Response resetPassword(String token) {
+        return api.put("/api/auth/password-resets", Map.of("token", token, "password", PASSWORD));
     }
 
     private String requestLink() {

@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.starter.clients.ReadTimeout;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -26,5 +27,7 @@ public interface CouponRepairApi {
             @PathVariable UUID id, @RequestBody LostRedemption body, @RequestParam boolean preview);
 
     /// @param discount the discount in minor units
-    record LostRedemption(PromoCode promoCode, long discount, CustomerId customerId) {}
+    /// @param mailbox the keyed hash of the customer's mailbox; null if it was unconfirmed
+    record LostRedemption(
+            PromoCode promoCode, long discount, CustomerId customerId, @Nullable String mailbox) {}
 }

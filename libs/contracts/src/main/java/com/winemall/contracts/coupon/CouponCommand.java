@@ -5,6 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
+import org.jspecify.annotations.Nullable;
 
 /// A saga command for an order's coupon.
 public sealed interface CouponCommand extends Message {
@@ -21,17 +22,25 @@ public sealed interface CouponCommand extends Message {
     }
 
     /// Check whether the customer could use the coupon now. Other orders may use it meanwhile.
+    ///
+    /// @param mailbox the keyed hash of the customer's mailbox; absent if it is unconfirmed
     record CheckCoupon(
-            CommandId commandId, OrderId orderId, CustomerId customerId, PromoCode promoCode)
+            CommandId commandId,
+            OrderId orderId,
+            CustomerId customerId,
+            @Nullable String mailbox,
+            PromoCode promoCode)
             implements CouponCommand {}
 
     /// Redeem the coupon for the order.
     ///
+    /// @param mailbox the keyed hash of the customer's mailbox; absent if it is unconfirmed
     /// @param subtotal the price of all lines in minor units, from which the discount is calculated
     record RedeemCoupon(
             CommandId commandId,
             OrderId orderId,
             CustomerId customerId,
+            @Nullable String mailbox,
             PromoCode promoCode,
             long subtotal)
             implements CouponCommand {}

@@ -39,6 +39,8 @@ public sealed interface OrderEvent extends Message {
     /// @param paymentWindow the time to pay, counted from the payment request
     /// @param unattendedPaymentWindow the time to pay if the order was backordered
     /// @param waitUntil when the order leaves the backorder queue without stock
+    /// @param mailbox the keyed hash of the customer's confirmed mailbox, by which a discount code
+    ///   counts its uses per customer; absent without a promo code or a confirmed address
     /// @param delivery the delivery rate, fixed when the order is placed; absent if the order is
     ///   not shipped or delivery is free
     /// @param zone the shop's time zone, such as Asia/Seoul; a window of an hour or more never ends
@@ -50,6 +52,7 @@ public sealed interface OrderEvent extends Message {
             CustomerId customerId,
             List<OrderLine> lines,
             @Nullable PromoCode promoCode,
+            @Nullable String mailbox,
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
             Duration paymentWindow,
@@ -64,11 +67,50 @@ public sealed interface OrderEvent extends Message {
             lines = List.copyOf(lines);
         }
 
+        /// Returns the same order with another customer, after [OrderClaimed].
+        public OrderPlaced withCustomer(CustomerId customer) {
+            return new OrderPlaced(
+                    orderId,
+                    version,
+                    customer,
+                    lines,
+                    promoCode,
+                    mailbox,
+                    whenOutOfStock,
+                    saleId,
+                    paymentWindow,
+                    unattendedPaymentWindow,
+                    waitUntil,
+                    placedAt,
+                    delivery,
+                    zone,
+                    won);
+        }
+
         /// Returns whether this is a replacement order. No other order has an agreed price of 0.
         public boolean replacesEarlierOrder() {
             return lines.stream().anyMatch(line -> Objects.equals(line.unitPrice(), 0L));
         }
     }
+
+    /// The owner of a guest's email address added the guest's order to their account. This happens
+    /// to an order at most once.
+    ///
+    /// @param customerId the account that owns the order from now on
+    record OrderClaimed(OrderId orderId, long version, CustomerId customerId, Instant claimedAt)
+            implements OrderEvent {}
+
+    /// The email address of the order's guest was corrected. If the order is ready for pick-up, an
+    /// `OrderReady` with a new code follows. The saga does not read this event.
+    ///
+    /// @param customerVersion the version of the guest that has the new address
+    record OrderEmailCorrected(
+            OrderId orderId,
+            long version,
+            CustomerId customerId,
+            long customerVersion,
+            Instant correctedAt)
+            implements OrderEvent {}
 
     /// The payment deadline was extended.
     ///

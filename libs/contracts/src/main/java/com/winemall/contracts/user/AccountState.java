@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 ///   confirm their address
 /// @param minor true if the age check has found a minor and has not been passed since; otherwise
 ///   absent
-/// @param blocked true if staff have blocked the account; otherwise absent
+/// @param blockedMailbox the keyed hash of the user's mailbox, as in the JWT claim `mailbox`, if
+///   staff have blocked the account; otherwise absent
+/// @param guest true if the address is only the contact for a guest's orders; otherwise absent
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AccountState(
         List<CustomerGroupId> groups,
@@ -22,7 +24,8 @@ public record AccountState(
         boolean unconfirmed,
         @Nullable MarketingDecision marketing,
         @Nullable Boolean minor,
-        @Nullable Boolean blocked) {
+        @Nullable String blockedMailbox,
+        @Nullable Boolean guest) {
 
     public AccountState {
         groups = List.copyOf(groups);
@@ -33,6 +36,6 @@ public record AccountState(
             boolean unclaimed,
             boolean unconfirmed,
             @Nullable MarketingDecision marketing) {
-        this(groups, unclaimed, unconfirmed, marketing, null, null);
+        this(groups, unclaimed, unconfirmed, marketing, null, null, null);
     }
 }

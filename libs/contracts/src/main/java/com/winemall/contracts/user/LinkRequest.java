@@ -36,20 +36,23 @@ public sealed interface LinkRequest extends Message {
             Instant at)
             implements LinkRequest {}
 
-    /// A user requested a password reset.
+    /// A user requested a link that sets a password.
     ///
     /// @param token the encrypted token for the link `/reset?token=`
+    /// @param first true if the user has no password yet
     record PasswordResetRequested(
             CustomerId customerId,
             long version,
             String email,
             String locale,
             String token,
+            boolean first,
             Instant at)
             implements LinkRequest {}
 
-    /// A customer without a password has checked out, or has requested a login link.
+    /// A visitor requested a login link.
     ///
+    /// @param customerId the user, or an unused ID if the address has no account yet
     /// @param token the encrypted token for the link `/login-link?token=`
     record LoginLinkRequested(
             CustomerId customerId,

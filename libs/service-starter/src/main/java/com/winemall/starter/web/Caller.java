@@ -27,8 +27,7 @@ import org.springframework.security.oauth2.server.resource.authentication.JwtAut
 /// @param adult whether a provider has verified the caller's age
 /// @param period the period in which a sale or campaign must open for this account to take part
 /// @param confirmedAt when the email address was first confirmed; null if the token lacks the claim
-/// @param mailbox an opaque value that is the same for email addresses that probably reach the same
-///   mailbox; null if the token does not have it
+/// @param mailbox the keyed hash of the caller's mailbox, confirmed or not; null for an API key
 /// @param groups the merchant's groups that the caller was in when the token was issued
 public record Caller(
         CustomerId id,
@@ -72,6 +71,11 @@ public record Caller(
 
     private static boolean isStaff(Set<Role> roles) {
         return roles.stream().anyMatch(role -> role != Role.CUSTOMER);
+    }
+
+    /// Returns the keyed hash of the caller's mailbox, or null if the address is unconfirmed.
+    public @Nullable String confirmedMailbox() {
+        return emailConfirmed ? mailbox : null;
     }
 
     /// Guards endpoints that have a per-person limit. Without this check, one person could use many

@@ -37,7 +37,8 @@ class SagaEventListener implements PollListener<OrderEvent> {
     public boolean listensFor(Class<? extends Message> type) {
         return type != OrderEvent.PaymentPageOpened.class
                 && type != OrderEvent.PaymentRequestRevised.class
-                && type != OrderEvent.OrderUpdated.class;
+                && type != OrderEvent.OrderUpdated.class
+                && type != OrderEvent.OrderEmailCorrected.class;
     }
 
     @Override

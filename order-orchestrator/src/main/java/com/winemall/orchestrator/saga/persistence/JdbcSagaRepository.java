@@ -6,6 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.topic.Topic;
@@ -192,6 +193,19 @@ class JdbcSagaRepository implements SagaRepository {
             throw new ConcurrencyFailureException(
                     stored + " of " + started.size() + " sagas were new");
         }
+    }
+
+    @Override
+    public void changeCustomer(OrderId order, CustomerId customer) {
+        jdbc.sql(
+                        """
+                        update saga_order
+                        set order_placed = jsonb_set(order_placed, '{customerId}', to_jsonb(:customer::text))
+                        where order_id = :order
+                        """)
+                .param("customer", customer.toString())
+                .param("order", order.value())
+                .update();
     }
 
     private void addOrders(MapSqlParameterSource parameters, Collection<Saga> sagas) {

@@ -309,7 +309,10 @@ final class Timeline {
                 paid = it.inFull() ? 0 : paid - it.amount();
                 append(TimelineCode.PAYMENT_CHARGED_BACK, it.amount());
             }
-            case OrderPlaced _, PaymentDisputed _ -> {}
+            case OrderPlaced _,
+                    PaymentDisputed _,
+                    OrderEvent.OrderClaimed _,
+                    OrderEvent.OrderEmailCorrected _ -> {}
         }
     }
 

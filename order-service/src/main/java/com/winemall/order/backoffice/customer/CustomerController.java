@@ -15,11 +15,14 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 @RequestMapping("/api/customers")
 class CustomerController {
+
+    private static final int SALES_MAX = 20;
 
     private final RecipientRepository recipients;
     private final ParticipationRepository participations;
@@ -65,6 +68,7 @@ class CustomerController {
     }
 
     /// @param id the customer ID
+    /// @param all true to return all sales instead of the newest 20, for a data export
     @Operation(
             summary = "List a customer's sale activity",
             description =
@@ -77,8 +81,9 @@ class CustomerController {
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/{id}/participations")
-    List<Participation> listParticipations(@PathVariable UUID id) {
-        return participations.of(new CustomerId(id));
+    List<Participation> listParticipations(
+            @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean all) {
+        return participations.of(new CustomerId(id), all ? Integer.MAX_VALUE : SALES_MAX);
     }
 
     /// The customer search parameters.

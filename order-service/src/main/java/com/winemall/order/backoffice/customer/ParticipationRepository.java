@@ -35,8 +35,6 @@ import org.springframework.stereotype.Repository;
 @Repository
 class ParticipationRepository {
 
-    private static final int SALES_MAX = 20;
-
     private final JdbcClient jdbc;
     private final OrderRepository orders;
     private final Clock clock;
@@ -50,7 +48,7 @@ class ParticipationRepository {
     /// Returns the sales that the customer took part in, the newest first. The last three releases
     /// are listed even without an attempt, as long as their rejections are stored. Staff can then
     /// tell the customer that no entry arrived.
-    List<Participation> of(CustomerId customer) {
+    List<Participation> of(CustomerId customer, int max) {
         var attempts = attempts(customer);
         var ordered = orders(customer);
         return jdbc.sql(
@@ -103,7 +101,7 @@ class ParticipationRepository {
                                 .map(UUID::toString)
                                 .toArray(String[]::new))
                 .param("now", utc(clock.instant()))
-                .param("max", SALES_MAX)
+                .param("max", max)
                 .query((row, _) -> {
                     var id = row.getObject("id", UUID.class);
                     return participation(

@@ -3,14 +3,16 @@ package com.winemall.order.orders.accounts;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
+import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Records the last block of each account. A blocked customer cannot pay, so a ballot has to
-/// distinguish such a winner from one who let the order lapse (ADR 96).
+/// distinguish such a winner from one who let the order lapse (ADR 96). The orders of unconfirmed
+/// customers with a blocked account's mailbox are held for staff (ADR 113).
 @Component
-class AccountBlockRepository {
+public class AccountBlockRepository {
 
     private final JdbcClient jdbc;
 
@@ -23,18 +25,41 @@ class AccountBlockRepository {
         end(changes.stream().filter(it -> !isBlocked(it)).toList());
     }
 
+    /// @param mailbox the keyed hash of a mailbox
+    public boolean isMailboxBlocked(String mailbox) {
+        return jdbc.sql("select exists (select from account_block where mailbox = ?)")
+                .param(mailbox)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// A deleted account keeps no mailbox, and so blocks none.
+    void eraseMailboxes(List<CustomerDeleted> deletions) {
+        jdbc.sql(
+                        """
+                        update account_block set mailbox = null, version = greatest(account_block.version, deleted.version)
+                        from unnest(:ids::uuid[], :versions::bigint[]) as deleted (id, version)
+                        where customer_id = deleted.id
+                        """)
+                .param("ids", texts(deletions, CustomerDeleted::customerId))
+                .param("versions", texts(deletions, CustomerDeleted::version))
+                .update();
+    }
+
     private static boolean isBlocked(CustomerChanged change) {
-        return Boolean.TRUE.equals(change.accountState().blocked());
+        return change.accountState().blockedMailbox() != null;
     }
 
     private void begin(CustomerChanged change) {
         jdbc.sql(
                         """
-                        insert into account_block (customer_id, version) values (?, ?)
-                        on conflict (customer_id) do update set version = excluded.version, ended_at = null
+                        insert into account_block (customer_id, version, mailbox) values (?, ?, ?)
+                        on conflict (customer_id) do update
+                        set version = excluded.version, ended_at = null, mailbox = excluded.mailbox
                         where account_block.version < excluded.version
                         """)
                 .params(change.customerId().value(), change.version())
+                .param(change.accountState().blockedMailbox())
                 .update();
     }
 
@@ -50,7 +75,7 @@ class AccountBlockRepository {
                         insert into account_block (customer_id, version, ended_at)
                         select id, version, '-infinity' from changed
                         on conflict (customer_id) do update
-                        set version = excluded.version,
+                        set version = excluded.version, mailbox = null,
                             ended_at = coalesce(account_block.ended_at,
                                                 (select at from changed where id = excluded.customer_id))
                         where account_block.version < excluded.version

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -148,8 +149,23 @@ class FormerCustomerCleanupJob {
     }
 
     private void cancel(JdbcClient.StatementSpec orders) {
+        changeIfStillFormer(ids(orders), LockedOrder::customerDeleted);
+    }
+
+    /// An account may have claimed a deleted guest's order before this transaction got its lock.
+    private void changeIfStillFormer(Set<OrderId> ids, Consumer<LockedOrder> rule) {
         orderChanges.changeAll(
-                ids(orders), batch -> batch.all().forEach(LockedOrder::customerDeleted));
+                ids,
+                batch -> {
+                    var former =
+                            buyers.findDeleted(
+                                    batch.all().stream()
+                                            .map(it -> it.order().customerId())
+                                            .toList());
+                    batch.all().stream()
+                            .filter(it -> former.contains(it.order().customerId()))
+                            .forEach(rule);
+                });
     }
 
     private static Set<OrderId> ids(JdbcClient.StatementSpec orders) {
@@ -178,8 +194,7 @@ class FormerCustomerCleanupJob {
                             jdbc.sql(WITH_PERSONAL_DATA)
                                     .param("before", before)
                                     .param("max", ERASE_BATCH_SIZE));
-            orderChanges.changeAll(
-                    due, batch -> batch.all().forEach(LockedOrder::erasePersonalData));
+            changeIfStillFormer(due, LockedOrder::erasePersonalData);
             logErased(due.size());
         } while (due.size() == ERASE_BATCH_SIZE);
     }

@@ -5,12 +5,14 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
+import com.winemall.contracts.user.UserEvent.GuestEmailCorrected;
 import com.winemall.order.orders.changes.StaffInvolvementRepository;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Consumes the events of accounts that were blocked, changed by staff or deleted.
+/// Consumes the events of accounts that were blocked, changed by staff or deleted, and of guests
+/// whose address was corrected.
 @Component
 class UserEventListener extends BatchListener<UserEvent> {
 
@@ -20,20 +22,25 @@ class UserEventListener extends BatchListener<UserEvent> {
     private final AccountBlockRepository blocks;
     private final StaffInvolvementRepository involvement;
     private final FormerCustomerCleanupJob formerCustomers;
+    private final GuestOrderService guestOrders;
 
     UserEventListener(
             AccountBlockRepository blocks,
             StaffInvolvementRepository involvement,
-            FormerCustomerCleanupJob formerCustomers) {
+            FormerCustomerCleanupJob formerCustomers,
+            GuestOrderService guestOrders) {
         super(Topics.USER_EVENTS, NAME);
         this.blocks = blocks;
         this.involvement = involvement;
         this.formerCustomers = formerCustomers;
+        this.guestOrders = guestOrders;
     }
 
     @Override
     public boolean listensFor(Class<? extends Message> type) {
-        return type == CustomerDeleted.class || type == CustomerChanged.class;
+        return type == CustomerDeleted.class
+                || type == CustomerChanged.class
+                || type == GuestEmailCorrected.class;
     }
 
     @Override
@@ -41,8 +48,10 @@ class UserEventListener extends BatchListener<UserEvent> {
         var changes = only(CustomerChanged.class, events);
         blocks.record(changes);
         involvement.addAccounts(changes);
+        only(GuestEmailCorrected.class, events).forEach(guestOrders::emailCorrected);
         var deletedAccounts = only(CustomerDeleted.class, events);
         if (!deletedAccounts.isEmpty()) {
+            blocks.eraseMailboxes(deletedAccounts);
             formerCustomers.handle(deletedAccounts);
         }
     }

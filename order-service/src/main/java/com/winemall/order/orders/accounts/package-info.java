@@ -1,4 +1,4 @@
-/// What becomes of the orders of customers who delete their accounts.
+/// What becomes of orders when an account is blocked or deleted, or a guest's orders are claimed.
 @NullMarked
 package com.winemall.order.orders.accounts;
 

@@ -7,17 +7,36 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.order.orders.UnpaidOrderRepository;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 @Repository
-class JdbcUnpaidOrderRepository implements UnpaidOrderRepository {
+class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolicyProvider {
+
+    /// Longer than the longest pause that a merchant can set, plus the time to pay.
+    private static final Duration NETWORK_RETENTION = Duration.ofDays(8);
+
+    /// This many cancellations within a minute of ordering are taken for corrected mistakes.
+    /// Further ones count as lapsed, or ordering and cancelling in a loop would hold the stock for
+    /// ever.
+    private static final int QUICK_CANCELLATIONS_FREE = 3;
+
+    private static final String UNPAID = "status in ('PENDING', 'NOTPAYED', 'PAYING')";
+    private static final String OF_CUSTOMERS =
+            "customer_order where customer_id = any(:holders::uuid[]) and ";
 
     private final JdbcClient jdbc;
 
@@ -27,14 +46,23 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository {
 
     @Override
     public void lock(Set<CustomerId> customers) {
+        lock(texts(customers, CustomerId::value));
+    }
+
+    @Override
+    public void lockNetworks(Set<String> networks) {
+        lock(texts(networks, network -> network));
+    }
+
+    private void lock(@Nullable String[] holders) {
         jdbc.sql(
                         """
                         select pg_advisory_xact_lock(lock)
-                        from (select hashtextextended(customer, 7302) as lock
-                              from unnest(:customers::text[]) as customer
+                        from (select hashtextextended(holder, 7302) as lock
+                              from unnest(:holders::text[]) as holder
                               order by lock) as locks
                         """)
-                .param("customers", texts(customers, CustomerId::value))
+                .param("holders", holders)
                 .query((_, _) -> true)
                 .list();
     }
@@ -43,60 +71,120 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository {
     /// holder of the lock has committed.
     @Override
     public Map<CustomerId, Unpaid> of(Set<CustomerId> customers, int lapsedMax, Instant since) {
-        return count("sale_id is null", customers, lapsedMax, since);
+        return count("customer_id", OF_CUSTOMERS + "sale_id is null", customers, lapsedMax, since)
+                .entrySet()
+                .stream()
+                .collect(
+                        Collectors.toMap(
+                                it -> new CustomerId(UUID.fromString(it.getKey())),
+                                Map.Entry::getValue));
     }
 
     @Override
     public Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since) {
-        return count("offline_payment is not null", Set.of(customer), lapsedMax, since)
-                .getOrDefault(customer, Unpaid.NOTHING);
+        return count(
+                        "customer_id",
+                        OF_CUSTOMERS + "offline_payment is not null",
+                        Set.of(customer),
+                        lapsedMax,
+                        since)
+                .getOrDefault(customer.toString(), Unpaid.NOTHING);
     }
 
-    private Map<CustomerId, Unpaid> count(
-            String condition, Set<CustomerId> customers, int lapsedMax, Instant since) {
+    @Override
+    public Unpaid ofNetwork(String network, int lapsedMax, Instant since) {
+        var orders =
+                "unconfirmed_order join customer_order on id = order_id where network = any(:holders::text[])";
+        return count("network", orders, Set.of(network), lapsedMax, since)
+                .getOrDefault(network, Unpaid.NOTHING);
+    }
+
+    /// @param holder the column by which orders are counted together
+    /// @param orders the `from` and `where` clauses, which select the orders of `:holders`
+    private Map<String, Unpaid> count(
+            String holder, String orders, Set<?> holders, int lapsedMax, Instant since) {
         return jdbc
                 .sql(
                         """
                         with counted as (
-                            select customer_id, updated_at,
+                            select %s as holder, updated_at,
                                    (select sum((line ->> 'quantity')::integer * coalesce(pack_size.bottles, 1))
                                     from jsonb_array_elements(lines) as line
                                     left join pack_size on product_id = (line ->> 'productId')::uuid) as bottles,
-                                   status in ('PENDING', 'NOTPAYED', 'PAYING') as unpaid,
+                                   %s as unpaid,
                                    updated_at > :since and reinstated_as is null
                                    and (status = 'TIMEOUT'
-                                        -- Orders cancelled within a minute do not count.
                                         or status = 'CANCELLED'
                                            and reason = 'CUSTOMER_REQUEST'
-                                           and payment_due_at is not null
-                                           and updated_at > placed_at + interval '1 minute'
                                            and not exists (select 1
                                                            from payment
                                                            where order_id = customer_order.id
-                                                             and captured_at is not null)) as lapsed
-                            from customer_order
-                            where customer_id = any(:customers::uuid[]) and %s)
-                        select customer_id,
+                                                             and captured_at is not null)) as ended_unpaid,
+                                   status = 'CANCELLED'
+                                   and (payment_due_at is null
+                                        or updated_at <= customer_order.placed_at + interval '1 minute') as quick
+                            from %s),
+                        numbered as (
+                            select holder, updated_at, bottles, unpaid,
+                                   ended_unpaid and (not quick or :free < row_number() over (
+                                       partition by holder, ended_unpaid, quick order by updated_at)) as lapsed
+                            from counted
+                            where unpaid or ended_unpaid)
+                        select holder::text,
                                coalesce(sum(bottles) filter (where unpaid), 0) as bottles,
                                (array_agg(updated_at order by updated_at desc)
                                     filter (where lapsed))[:lapsedMax] as lapsed_at
-                        from counted
-                        where unpaid or lapsed
-                        group by customer_id
+                        from numbered
+                        group by holder
                         """
-                                .formatted(condition))
-                .param("customers", texts(customers, CustomerId::value))
+                                .formatted(holder, UNPAID, orders))
+                .param("holders", texts(holders, it -> it))
                 .param("lapsedMax", lapsedMax)
+                .param("free", QUICK_CANCELLATIONS_FREE)
                 .param("since", utc(since))
                 .query((row, _) ->
                         Map.entry(
-                                new CustomerId(row.getObject("customer_id", UUID.class)),
+                                row.getString("holder"),
                                 new Unpaid(
                                         new Bottles(row.getInt("bottles")),
                                         instantOrNull(row, "lapsed_at"))))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public List<PromoCode> unpaidCodesOfNetwork(String network) {
+        return jdbc.sql(
+                        """
+                        select promo_code from unconfirmed_order join customer_order on id = order_id
+                        where network = ? and promo_code is not null and
+                        """
+                                + UNPAID)
+                .param(network)
+                .query((row, _) -> new PromoCode(row.getString("promo_code")))
+                .list();
+    }
+
+    @Override
+    public void addToNetwork(String network, List<Order> orders) {
+        jdbc.sql(
+                        """
+                        insert into unconfirmed_order (order_id, placed_at, network)
+                        select id, placed_at, :network
+                        from unnest(:ids::uuid[], :times::timestamptz[]) as placed (id, placed_at)
+                        """)
+                .param("network", network)
+                .param("ids", texts(orders, Order::id))
+                .param("times", texts(orders, Order::placedAt))
+                .update();
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable(
+                        "unconfirmed_order", "placed_at < :before", NETWORK_RETENTION));
     }
 
     @Override

@@ -56,6 +56,8 @@ final class OrderRowMapper {
                             column("status", "text", Order::status),
                             column("lines", "jsonb", it -> json(it.lines())),
                             column("promo_code", "text", it -> it.checkout().promoCode()),
+                            column("mailbox", "text", it -> it.checkout().mailbox()),
+                            column("hold", "text", Order::storedHold),
                             column("minimum_bottles", "integer", Order::minimumBottles),
                             column("when_out_of_stock", "text", Order::whenOutOfStock),
                             column(
@@ -105,6 +107,7 @@ final class OrderRowMapper {
                     "id",
                     List.of(
                             column("id", "uuid", Order::id),
+                            column("customer_id", "uuid", Order::customerId),
                             column("status", "text", Order::status),
                             column("reason", "text", Order::reason),
                             column("lines", "jsonb", it -> json(it.lines())),
@@ -229,6 +232,7 @@ final class OrderRowMapper {
         var checkout =
                 new Checkout(
                         convert(row.getString("promo_code"), PromoCode::new),
+                        row.getString("mailbox"),
                         row.getString("terms_version"),
                         row.getObject("confirmed_age", Integer.class),
                         row.getString("traceparent"),

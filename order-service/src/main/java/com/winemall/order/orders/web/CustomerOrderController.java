@@ -118,7 +118,10 @@ class CustomerOrderController {
         var customer = new CustomerId(id);
         duties.requireNotBarredFrom(customer);
         requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
-        var order = newOrders.buildOrder(body, customer, new Order.Staff(staff.id(), staff.name()));
+        var mailbox = body.promoCode() == null ? null : users.confirmedEmailOf(customer).mailbox();
+        var order =
+                newOrders.buildOrder(
+                        body, customer, mailbox, new Order.Staff(staff.id(), staff.name()));
         var accepted =
                 ResponseEntity.accepted()
                         .location(URI.create("/api/orders/" + order.id()))

@@ -6,6 +6,8 @@ import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;
+import com.winemall.order.orders.accounts.AccountBlockRepository;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.OrderSettings;
@@ -14,6 +16,7 @@ import com.winemall.order.shop.TermsVersionResolver;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.messaging.MessageTracing;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.idempotency.IdempotencyService;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
@@ -36,6 +39,7 @@ class NewOrderService {
 
     private final IdGenerator ids;
     private final Clock clock;
+    private final AccountBlockRepository blocks;
 
     NewOrderService(
             TermsVersionResolver termsVersions,
@@ -45,7 +49,8 @@ class NewOrderService {
             MessageTracing tracing,
             Supplier<OrderSettings> settings,
             IdGenerator ids,
-            Clock clock) {
+            Clock clock,
+            AccountBlockRepository blocks) {
         this.termsVersions = termsVersions;
         this.placeOrderHandler = placeOrderHandler;
         this.idempotency = idempotency;
@@ -55,11 +60,17 @@ class NewOrderService {
 
         this.ids = ids;
         this.clock = clock;
+        this.blocks = blocks;
     }
 
+    /// @param mailbox the keyed hash of the customer's mailbox; null if it is unconfirmed
     /// @param placedBy the staff member, or null if the customer places the order
     /// @throws ProblemException if the shop does not offer its fulfilment, or has no such terms
-    Order buildOrder(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
+    Order buildOrder(
+            NewOrder body,
+            CustomerId customer,
+            @Nullable String mailbox,
+            Order.@Nullable Staff placedBy) {
         // The customer of an order by staff accepts the terms when paying.
         var terms = placedBy == null ? termsVersions.resolve(body.termsVersion()) : null;
         var promoCode = body.promoCode() == null ? null : new PromoCode(body.promoCode());
@@ -72,6 +83,7 @@ class NewOrderService {
                 Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
                 new Checkout(
                         promoCode,
+                        promoCode == null ? null : mailbox,
                         terms,
                         body.confirmedAge(),
                         tracing.sampledTraceparent(),
@@ -100,12 +112,18 @@ class NewOrderService {
         if (body.promoCode() != null) {
             dataLossGate.requireNoCouponDataLoss();
         }
+        var network =
+                caller.emailConfirmed() || caller.isStaff() ? null : ClientNetwork.of(request);
+        var mailbox = caller.mailbox();
+        if (network != null && mailbox != null && blocks.isMailboxBlocked(mailbox)) {
+            order.holdFromStart(FulfilmentHold.BLOCKED_MAILBOX);
+        }
         var key = idempotency.keyOf(caller, request);
         var response =
                 key == null
                         ? null
                         : idempotency.stored(key, idempotency.fingerprint(request, body), accepted);
-        return switch (placeOrderHandler.handle(new PlaceOrder(order, response))) {
+        return switch (placeOrderHandler.handle(new PlaceOrder(order, response, network))) {
             case PlaceOrder.Outcome.Placed _ -> null;
             case PlaceOrder.Outcome.Replayed(var stored) ->
                     idempotency.replay(stored, idempotency.fingerprint(request, body));

@@ -94,6 +94,9 @@ class OrderController {
                       the limit on unpaid bottles.
                     - `ORDERING_PAUSED` (with `until`): several of the customer's orders ended
                       unpaid.
+                    - `NETWORK_LIMIT_REACHED`: the customer's email address is unconfirmed, and such
+                      customers at this IP address have too many unpaid or lapsed orders. Confirming
+                      the address lifts this limit.
                     - `FULFILMENT_NOT_POSSIBLE`: the shop does not offer the fulfilment method.
                     """)
     @RolesAllowed("CUSTOMER")
@@ -102,6 +105,7 @@ class OrderController {
         "403 EMAIL_NOT_CONFIRMED",
         "409 COUNTRY_NOT_SERVED",
         "409 FULFILMENT_NOT_POSSIBLE",
+        "409 NETWORK_LIMIT_REACHED",
         "409 ORDERING_PAUSED",
         "409 BACKORDER_LIMIT_REACHED",
         "409 SHOP_ON_HOLIDAY",
@@ -124,7 +128,7 @@ class OrderController {
         if (body.whenOutOfStock() == WhenOutOfStock.BACKORDER) {
             caller.requireConfirmedEmail();
         }
-        var order = newOrders.buildOrder(body, caller.id(), null);
+        var order = newOrders.buildOrder(body, caller.id(), caller.confirmedMailbox(), null);
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {
             var accepted = accepted(order, null);

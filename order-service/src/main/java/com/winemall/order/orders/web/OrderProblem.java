@@ -83,6 +83,9 @@ public interface OrderProblem {
             new Problem("WRONG_STATUS", 409, "The order's status does not allow this");
     Problem UNPAID_LIMIT_REACHED =
             new Problem("UNPAID_LIMIT_REACHED", 409, "Too many bottles are unpaid");
+    Problem NETWORK_LIMIT_REACHED =
+            new Problem(
+                    "NETWORK_LIMIT_REACHED", 409, "Too many unpaid orders come from this network");
     Problem ORDERING_PAUSED = new Problem("ORDERING_PAUSED", 409, "Orders are paused");
     Problem OTHERS_WAITING =
             new Problem("OTHERS_WAITING", 409, "Other customers are waiting for this wine");
@@ -102,6 +105,10 @@ public interface OrderProblem {
                                     .formatted(max, backordered),
                             Map.of("max", max, "backordered", backordered));
             case PlaceOrder.Outcome.OnHoliday(var holiday) -> holiday.rejection();
+            case PlaceOrder.Outcome.NetworkLimitReached _ ->
+                    new ProblemException(
+                            NETWORK_LIMIT_REACHED,
+                            "Confirm your email address to order now, or try again later");
             case PlaceOrder.Outcome.InProgress _ -> IdempotencyService.inProgress();
             case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
                     new ProblemException(

@@ -65,7 +65,8 @@ import org.jspecify.annotations.Nullable;
 ///   response that creates the order
 /// @param placedBy the staff member who placed the order on the customer's behalf
 /// @param hold why fulfilment is blocked. `DISPUTE`: its payment is disputed, or the bank reversed
-///   its transfer. `REVIEW`: related to another customer's order. `IN_DOUBT`: flagged by
+///   its transfer. `REVIEW`: related to another customer's order. `BLOCKED_MAILBOX` (staff only):
+///   placed with the unconfirmed address of a blocked customer. `IN_DOUBT`: flagged by
 ///   reconciliation or the audit. `SHORT`: its stock was sold at the point of sale. `UNPAID`: its
 ///   payment entry was voided
 /// @param addressChangedAt when the address or delivery instructions last changed after payment
@@ -168,7 +169,7 @@ public record OrderView(
                 order.checkout().confirmedAge(),
                 order.isPlaced() ? AgreedConditions.of(order.conditions()) : null,
                 placedBy == null ? null : placedBy.name(),
-                order.hold(),
+                forStaff || order.hold() != FulfilmentHold.BLOCKED_MAILBOX ? order.hold() : null,
                 order.handover().addressChangedAt(),
                 order.handover().packedAt(),
                 order.handover().boxId(),
@@ -241,11 +242,14 @@ public record OrderView(
     /// @param collectBy the pick-up deadline
     /// @param collectedAt when the order was collected
     /// @param handedOverBy the staff member who checked the customer's identity document
+    /// @param withoutCode true if staff handed it over on the identity document alone; otherwise
+    ///   absent
     public record PickupView(
             StoreId storeId,
             Instant collectBy,
             @Nullable Instant collectedAt,
-            @Nullable String handedOverBy) {
+            @Nullable String handedOverBy,
+            @Nullable Boolean withoutCode) {
 
         static @Nullable PickupView of(@Nullable Pickup pickup) {
             if (pickup == null) {
@@ -256,7 +260,8 @@ public record OrderView(
                     pickup.storeId(),
                     pickup.collectBy(),
                     collection == null ? null : collection.at(),
-                    collection == null ? null : collection.staffName());
+                    collection == null ? null : collection.staffName(),
+                    (collection != null && collection.withoutCode()) ? true : null);
         }
     }
 

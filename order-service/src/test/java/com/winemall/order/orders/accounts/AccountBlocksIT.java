@@ -53,7 +53,9 @@ class AccountBlocksIT {
     }
 
     private CustomerChanged change(long version, boolean isBlocked) {
-        var accountState = new AccountState(List.of(), false, false, null, null, isBlocked);
+        var accountState =
+                new AccountState(
+                        List.of(), false, false, null, null, isBlocked ? "mailbox" : null, null);
         var at = START.plusSeconds(version);
         return new CustomerChanged(
                 customer, version, "jane@example.com", "Jane", "en", at, accountState);

@@ -1,6 +1,8 @@
 package com.winemall.local.client;
 
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// Reads the emails that the mall has sent.
@@ -19,7 +21,7 @@ public final class MailboxClient {
 
     /// Newest first.
     public List<Email> to(String address) {
-        return emails("to=" + address);
+        return emails("to=" + URLEncoder.encode(address, StandardCharsets.UTF_8));
     }
 
     private List<Email> emails(String query) {

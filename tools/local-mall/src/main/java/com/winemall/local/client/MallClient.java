@@ -2,6 +2,7 @@ package com.winemall.local.client;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.CookieManager;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -148,6 +149,24 @@ public final class MallClient {
                 .body()
                 .get("accessToken")
                 .asString();
+    }
+
+    /// Starts a browser's session, such as a guest's.
+    ///
+    /// @param path a path below `/api/session`
+    /// @return the access token from the session's cookie
+    public String openSession(String path, Object body) {
+        var cookies = new CookieManager();
+        try (var browser = builder().cookieHandler(cookies).build()) {
+            new MallClient(gateway, browser, attemptsMax)
+                    .post(path, null, body, Map.of("Sec-Fetch-Site", "same-origin"))
+                    .expect(204);
+        }
+        return cookies.getCookieStore().getCookies().stream()
+                .filter(cookie -> cookie.getName().equals("access"))
+                .findAny()
+                .orElseThrow()
+                .getValue();
     }
 
     /// Pays an order by card. If the shop has no store, it gives an address for the delivery.

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// @param createdAt the creation time
 /// @param passwordless true if the user has no password; otherwise absent
 /// @param unclaimed true if the account was imported and has not been claimed; otherwise absent
+/// @param guest true for a guest, whose address is only the contact for their orders; otherwise
+///   absent
+/// @param correctionsLeft how often a guest can still correct the address; absent for an account
 /// @param marketingConsentAt when the user consented to marketing; absent without consent
 /// @param groups the IDs of the user's customer groups; absent if there are none
 public record Profile(
@@ -38,5 +41,7 @@ public record Profile(
         Instant createdAt,
         @Nullable Boolean passwordless,
         @Nullable Boolean unclaimed,
+        @Nullable Boolean guest,
+        @Nullable Integer correctionsLeft,
         @Nullable Instant marketingConsentAt,
         @Nullable List<CustomerGroupId> groups) {}

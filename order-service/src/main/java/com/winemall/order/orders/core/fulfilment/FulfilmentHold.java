@@ -13,6 +13,10 @@ public enum FulfilmentHold {
     /// card. Staff either clear the order or cancel it.
     REVIEW,
 
+    /// An unconfirmed customer used the mailbox of a blocked account. Staff either clear the order
+    /// or cancel it. The customer does not see this hold, which would reveal that account.
+    BLOCKED_MAILBOX,
+
     /// The order differs from the provider's ledger, or the audit names it. The hold ends when the
     /// finding is repaired or acknowledged. The holds above take precedence.
     IN_DOUBT,

@@ -60,5 +60,7 @@ public record Pickup(
 
     /// @param staffId the ID of the staff member who checked the customer's identity document and
     ///   handed the order over
-    public record Collection(CustomerId staffId, String staffName, Instant at) {}
+    /// @param withoutCode whether the customer had no pick-up code
+    public record Collection(
+            CustomerId staffId, String staffName, Instant at, boolean withoutCode) {}
 }

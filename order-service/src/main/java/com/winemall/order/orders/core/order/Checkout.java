@@ -5,28 +5,31 @@ import org.jspecify.annotations.Nullable;
 
 /// The checkout data submitted with an order.
 ///
+/// @param mailbox the keyed hash of the customer's confirmed mailbox, by which a discount code
+///   counts its uses; null without a promo code or a confirmed address
 /// @param termsVersion the version of the terms shown to the customer, or else of those in force
 /// @param confirmedAge the minimum age that the customer confirmed, in years
 /// @param traceparent the W3C trace context of the request, if it was sampled
 /// @param placedBy the staff member who placed the order for the customer, if any
 public record Checkout(
         @Nullable PromoCode promoCode,
+        @Nullable String mailbox,
         @Nullable String termsVersion,
         @Nullable Integer confirmedAge,
         @Nullable String traceparent,
         Order.@Nullable Staff placedBy) {
 
-    public static final Checkout NONE = new Checkout(null, null, null, null, null);
+    public static final Checkout NONE = new Checkout(null, null, null, null, null, null);
 
     static Checkout byStaff(Order.Staff staff) {
-        return new Checkout(null, null, null, null, staff);
+        return new Checkout(null, null, null, null, null, staff);
     }
 
     Checkout withTerms(String version) {
-        return new Checkout(promoCode, version, confirmedAge, traceparent, placedBy);
+        return new Checkout(promoCode, mailbox, version, confirmedAge, traceparent, placedBy);
     }
 
     Checkout withConfirmedAge(int age) {
-        return new Checkout(promoCode, termsVersion, age, traceparent, placedBy);
+        return new Checkout(promoCode, mailbox, termsVersion, age, traceparent, placedBy);
     }
 }

@@ -31,7 +31,7 @@ public final class Order {
     /// The maximum number of lines in an order request.
     public static final int LINES_MAX = 20;
 
-    private final Placement placement;
+    private Placement placement;
     private final OrderState state;
     private final OrderStatus statusBefore;
 
@@ -143,6 +143,21 @@ public final class Order {
     @Internal
     public void setDeliveryRate(DeliveryRate rate) {
         revision.edit().conditions = conditions().with(rate);
+    }
+
+    /// Puts an order on hold before it is placed.
+    public void holdFromStart(FulfilmentHold hold) {
+        if (isPlaced()) {
+            throw new IllegalStateException("order " + id() + " is already placed");
+        }
+        state.hold = hold;
+    }
+
+    /// Gives a guest's order to the account that has claimed it.
+    @Internal
+    public void transferTo(CustomerId account) {
+        revision.touch();
+        placement = placement.withCustomer(account);
     }
 
     // The saga's outcomes.

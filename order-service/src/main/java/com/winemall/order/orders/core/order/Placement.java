@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The immutable part of an order.
+/// How an order was placed. Only the customer can change, when a guest's order is claimed.
 ///
 /// @param waitUntil the backorder's expiry time
 public record Placement(
@@ -17,6 +17,10 @@ public record Placement(
     public static Placement of(
             OrderId id, CustomerId customer, Terms terms, OrderTimes times, Instant now) {
         return new Placement(id, customer, terms, now, now.plus(times.waitMax()));
+    }
+
+    Placement withCustomer(CustomerId customer) {
+        return new Placement(id, customer, terms, at, waitUntil);
     }
 
     /// Where an order comes from, and how it gets its stock.

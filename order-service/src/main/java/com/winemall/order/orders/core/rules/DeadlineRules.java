@@ -165,6 +165,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     boolean isSuspended() {
         return order.hold() == FulfilmentHold.DISPUTE
                 || order.hold() == FulfilmentHold.REVIEW
+                || order.hold() == FulfilmentHold.BLOCKED_MAILBOX
                 || order.hold() == FulfilmentHold.SHORT
                 || order.hold() == FulfilmentHold.IN_DOUBT;
     }

@@ -20,9 +20,19 @@ public record HoldRules(Order order, OrderBatch batch) {
         return new Outcome.Done(order);
     }
 
-    /// Ends the hold that [#holdForReview] has set. A hold for any other reason stays.
+    /// Puts an order on hold that can still leave the shop. Any other stored hold takes precedence.
+    public void holdForBlockedMailbox() {
+        if (order.storedHold() == null
+                && !order.status().isEnded()
+                && !order.status().isDispatched()) {
+            set(FulfilmentHold.BLOCKED_MAILBOX);
+        }
+    }
+
+    /// Ends a hold that waits for a decision of staff. A hold for any other reason stays.
     public Outcome endReview() {
-        if (order.hold() == FulfilmentHold.REVIEW) {
+        if (order.hold() == FulfilmentHold.REVIEW
+                || order.hold() == FulfilmentHold.BLOCKED_MAILBOX) {
             set(null);
         }
         return new Outcome.Done(order);

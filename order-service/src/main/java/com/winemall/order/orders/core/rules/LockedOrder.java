@@ -79,6 +79,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new DisputeRules(order, batch);
     }
 
+    public GuestRules guest() {
+        return new GuestRules(order, batch);
+    }
+
     public RepairRules repairs() {
         return new RepairRules(order, batch);
     }

@@ -203,7 +203,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
 
     /// Records a customer's payment at pick-up, unless something would prevent the hand-over.
     /// [PickupRules#collect] follows when the saga has committed the stock.
-    public Outcome payAtPickup(String code, NewEntry entry) {
+    public Outcome payAtPickup(@Nullable String code, NewEntry entry) {
         if (order.offlinePayment() == null) {
             return new Outcome.NoOfflinePayment();
         }

@@ -50,6 +50,7 @@ final class OrderEvents {
                 order.customerId(),
                 order.lines().stream().map(line -> line(order, line, isFree)).toList(),
                 order.checkout().promoCode(),
+                order.checkout().mailbox(),
                 order.whenOutOfStock(),
                 order.saleId(),
                 order.origin().isUnattended() ? unattendedPaymentWindow : times.paymentWindow(),

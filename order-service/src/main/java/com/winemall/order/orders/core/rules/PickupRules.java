@@ -72,6 +72,18 @@ public record PickupRules(Order order, OrderBatch batch) {
         }
     }
 
+    /// Replaces the code of an order that is ready, because it went to a wrong email address.
+    void replaceCode(String code) {
+        var pickup = order.handover().pickup();
+        if (order.status() == OrderStatus.READY && pickup != null) {
+            order.handover().setPickup(new Pickup(pickup.storeId(), code, pickup.collectBy()));
+            order.revision().touch();
+            settings()
+                    .storeEvenIfRemoved(pickup.storeId())
+                    .ifPresent(store -> batch.publish(OrderEvents.ready(order, store, false)));
+        }
+    }
+
     /// Undoes [#ready]. The order gets a new code and a new deadline when it is really ready.
     public Outcome withdrawReadiness() {
         if (order.status() != OrderStatus.READY) {
@@ -82,8 +94,9 @@ public record PickupRules(Order order, OrderBatch batch) {
                 new ReadinessUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
 
+    /// @param code null if the customer has only an identity document, which the order records
     /// @param staffId the ID of the staff member who checked the customer's identity document
-    public Outcome collect(String code, CustomerId staffId, String staffName) {
+    public Outcome collect(@Nullable String code, CustomerId staffId, String staffName) {
         var pickup = order.handover().openPickup();
         if (!order.status().isInShop() || pickup == null) {
             return new Outcome.WrongStatus(order);
@@ -94,13 +107,16 @@ public record PickupRules(Order order, OrderBatch batch) {
             return rejection;
         }
         order.handover()
-                .collect(pickup.collected(new Pickup.Collection(staffId, staffName, batch.now)));
+                .collect(
+                        pickup.collected(
+                                new Pickup.Collection(
+                                        staffId, staffName, batch.now, code == null)));
         return done(new OrderCollected(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     /// Returns what prevents the hand-over apart from missing money, or null if nothing does. A
     /// wrong code is counted.
-    @Nullable Outcome checkAtPickup(String code) {
+    @Nullable Outcome checkAtPickup(@Nullable String code) {
         var pickup = order.handover().openPickup();
         if (pickup == null || order.isOverdue(batch.now)) {
             return new Outcome.WrongStatus(order);
@@ -114,6 +130,9 @@ public record PickupRules(Order order, OrderBatch batch) {
         }
         if (order.isInDoubt()) {
             return new Outcome.OnHold(FulfilmentHold.IN_DOUBT);
+        }
+        if (code == null) {
+            return null;
         }
         var pause = pickup.remainingLockout(batch.now);
         if (pause.isPositive()) {

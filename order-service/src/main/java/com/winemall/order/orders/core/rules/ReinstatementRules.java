@@ -95,7 +95,13 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
 
         var agreed = order.checkout();
         var checkout =
-                new Checkout(coupon(), agreed.termsVersion(), agreed.confirmedAge(), null, by);
+                new Checkout(
+                        coupon(),
+                        agreed.mailbox(),
+                        agreed.termsVersion(),
+                        agreed.confirmedAge(),
+                        null,
+                        by);
         var times = batch.settings.times();
 
         var terms =

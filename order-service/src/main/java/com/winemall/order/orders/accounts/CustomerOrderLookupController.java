@@ -1,0 +1,25 @@
+package com.winemall.order.orders.accounts;
+
+import com.winemall.starter.clients.api.CustomerOrderLookupApi;
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The gateway has no route to this endpoint.
+@RestController
+class CustomerOrderLookupController implements CustomerOrderLookupApi {
+
+    private final GuestOrderRepository guestOrders;
+
+    CustomerOrderLookupController(GuestOrderRepository guestOrders) {
+        this.guestOrders = guestOrders;
+    }
+
+    @RolesAllowed(AccessRules.SERVICE)
+    @Override
+    public Set<UUID> withOrders(Set<UUID> ids) {
+        return guestOrders.customersWithOrders(ids);
+    }
+}

@@ -1,0 +1,71 @@
+package com.winemall.order.orders.accounts;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The orders of guests, and those that accounts have declined.
+@Repository
+class GuestOrderRepository {
+
+    private final JdbcClient jdbc;
+
+    GuestOrderRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    Set<OrderId> ownedBy(CustomerId guest) {
+        return ids(
+                jdbc.sql("select id from customer_order where customer_id = ?")
+                        .param(guest.value()));
+    }
+
+    /// Returns the newest orders of these guests that the account has not declined. An order that
+    /// ended unpaid is of no use to anyone, and is left out.
+    Set<OrderId> offeredTo(CustomerId account, List<CustomerId> guests, int max) {
+        return ids(
+                jdbc.sql(
+                                """
+                                select id from customer_order
+                                where customer_id = any(:guests::uuid[])
+                                  and (status not in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
+                                       or exists (select from payment
+                                                  where order_id = id and captured_at is not null))
+                                  and not exists (select from declined_order
+                                                  where customer_id = :account and order_id = id)
+                                order by id desc
+                                limit :max
+                                """)
+                        .param("guests", texts(guests, CustomerId::value))
+                        .param("account", account.value())
+                        .param("max", max));
+    }
+
+    void decline(CustomerId account, OrderId order) {
+        jdbc.sql(
+                        "insert into declined_order (customer_id, order_id) values (?, ?) on conflict do nothing")
+                .params(account.value(), order.value())
+                .update();
+    }
+
+    Set<UUID> customersWithOrders(Set<UUID> among) {
+        return jdbc.sql(
+                        """
+                        select wanted.id from unnest(:ids::uuid[]) as wanted (id)
+                        where exists (select from customer_order where customer_id = wanted.id)
+                        """)
+                .param("ids", texts(among, id -> id))
+                .query((row, _) -> row.getObject("id", UUID.class))
+                .set();
+    }
+
+    private static Set<OrderId> ids(JdbcClient.StatementSpec query) {
+        return query.query((row, _) -> new OrderId(row.getObject("id", UUID.class))).set();
+    }
+}

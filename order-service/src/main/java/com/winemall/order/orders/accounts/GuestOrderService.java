@@ -1,0 +1,111 @@
+package com.winemall.order.orders.accounts;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.PickupCodeGenerator;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.order.shop.UserClient;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Offers the orders of guests to the account that has confirmed their email address, and applies a
+/// guest's corrected address (ADR 113).
+@Component
+public class GuestOrderService {
+
+    private static final int OFFERED_MAX = 100;
+
+    private final GuestOrderRepository guestOrders;
+    private final OrderRepository orders;
+    private final OrderChangeService orderChanges;
+    private final AccountBlockRepository blocks;
+    private final UserClient users;
+    private final TransactionOperations transaction;
+
+    GuestOrderService(
+            GuestOrderRepository guestOrders,
+            OrderRepository orders,
+            OrderChangeService orderChanges,
+            AccountBlockRepository blocks,
+            UserClient users,
+            TransactionOperations transaction) {
+        this.guestOrders = guestOrders;
+        this.orders = orders;
+        this.orderChanges = orderChanges;
+        this.blocks = blocks;
+        this.users = users;
+        this.transaction = transaction;
+    }
+
+    /// Returns up to 100 orders that the account has yet to claim or decline, newest first.
+    public List<Order> offeredTo(CustomerId account) {
+        var offered =
+                guestOrders.offeredTo(
+                        account, users.confirmedEmailOf(account).guests(), OFFERED_MAX);
+        return orders.findAll(offered).stream()
+                .sorted(Comparator.comparing(Order::placedAt).reversed())
+                .toList();
+    }
+
+    /// Gives a guest's order to the account. Idempotent, and also possible after [#decline].
+    ///
+    /// @return empty unless the order is the account's now
+    public Optional<Order> claim(CustomerId account, OrderId id) {
+        guestOf(id, account)
+                .ifPresent(guest ->
+                        transaction.executeWithoutResult(_ ->
+                                changeOrdersOf(
+                                        guest,
+                                        it -> {
+                                            if (it.order().id().equals(id)) {
+                                                it.guest().claimFor(account);
+                                            }
+                                        })));
+        return orders.find(id).filter(order -> order.customerId().equals(account));
+    }
+
+    /// Stops offering an order to the account. The guest keeps it.
+    ///
+    /// @return false if the account could not claim the order
+    public boolean decline(CustomerId account, OrderId id) {
+        boolean isOffered = guestOf(id, account).isPresent();
+        if (isOffered) {
+            guestOrders.decline(account, id);
+        }
+        return isOffered;
+    }
+
+    /// Call it in the transaction of the event's poll.
+    void emailCorrected(UserEvent.GuestEmailCorrected correction) {
+        boolean isBlocked = blocks.isMailboxBlocked(correction.mailbox());
+        changeOrdersOf(
+                correction.customerId(),
+                it -> {
+                    it.guest().emailCorrected(correction.version(), PickupCodeGenerator.next());
+                    if (isBlocked) {
+                        it.holds().holdForBlockedMailbox();
+                    }
+                });
+    }
+
+    /// Returns the order's customer if that is a guest with the account's confirmed address.
+    private Optional<CustomerId> guestOf(OrderId id, CustomerId account) {
+        var guests = users.confirmedEmailOf(account).guests();
+        return orders.find(id).map(Order::customerId).filter(guests::contains);
+    }
+
+    /// Applies a rule to the orders that the guest still owns once they are locked. They are listed
+    /// again under the locks, because staff may have added a replacement meanwhile.
+    private void changeOrdersOf(CustomerId guest, Consumer<LockedOrder> rule) {
+        orders.lock(guestOrders.ownedBy(guest));
+        orderChanges.changeAll(guestOrders.ownedBy(guest), batch -> batch.all().forEach(rule));
+    }
+}
