@@ -1199,6 +1199,8 @@ components:
           - method
           - amount
           - revisedAt
+          - lines
+          - discount
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1228,6 +1230,15 @@ components:
           revisedAt:
             type: string
             format: date-time
+          lines:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: the order's remaining lines
+          discount:
+            type: integer
+            format: int64
+            description: "the discount on these lines, in minor units"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1249,6 +1260,8 @@ components:
               number: "987-654"
               holder: Cellar Ltd
             revisedAt: "2026-01-02T03:04:05.006007Z"
+            lines: []
+            discount: 0
         - name: paid
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1258,6 +1271,8 @@ components:
             amount: 39000
             code: "123456"
             revisedAt: "2026-01-02T03:04:05.006007Z"
+            lines: []
+            discount: 0
     OrderUpdated:
       name: OrderUpdated
       description: "The order has changed in a way that no other message reports, for example because it was packed or put on hold. It only causes a webhook, and the saga does not read it."
@@ -5987,6 +6002,12 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             mailbox: kX3vQ9tLm2Zr
             promoCode: K7QW-3MXP-9TRE
+        - name: bare
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/check-coupon/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            promoCode: K7QW-3MXP-9TRE
     RedeemCoupon:
       name: RedeemCoupon
       description: Redeem the coupon for the order.
@@ -6036,6 +6057,13 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             mailbox: kX3vQ9tLm2Zr
+            promoCode: K7QW-3MXP-9TRE
+            subtotal: 989000
+        - name: bare
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
             promoCode: K7QW-3MXP-9TRE
             subtotal: 989000
     ReturnCoupon:
@@ -7796,7 +7824,7 @@ components:
           type: string
       additionalProperties:
         type: string
-      description: "A localised text, keyed by language code. It always contains `en`, the fallback for missing translations."
+      description: "A localised text, keyed by language code. It holds only the translations that exist, and the others fall back when they are read, so that no copy can go stale."
     MarketingDecision:
       title: MarketingDecision
       type: object

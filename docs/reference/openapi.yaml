@@ -127,7 +127,7 @@ paths:
   /api/addresses/rules:
     get:
       description: |-
-        Returns the ISO codes of the countries that the shop delivers to. Any endpoint that takes a delivery address fails with `COUNTRY_NOT_SERVED` for other countries, and for postal codes outside all zones. Address search requires a login, so anonymous responses omit `searchIn`.
+        Returns the ISO codes of the countries that the shop delivers to. Any endpoint that takes a delivery address fails with `COUNTRY_NOT_SERVED` for other countries, and for postal codes outside all zones.
 
         **Roles:** none; no authentication is required.
       operationId: addressRules
@@ -140,9 +140,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      security:
-      - {}
-      - token: []
+      security: []
       summary: Retrieve address rules
       tags:
       - Address
@@ -151,7 +149,7 @@ paths:
       description: |-
         Returns up to 10 addresses in the `searchIn` country of `GET /api/addresses/rules`, or 404 if address search is not configured.
 
-        **Roles:** `CUSTOMER`.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 404 `NOT_FOUND`; 422 `ADDRESS_SEARCH_TOO_VAGUE`; 503 `ADDRESS_SEARCH_UNAVAILABLE`.
       operationId: addressFind
@@ -170,6 +168,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
       summary: Search addresses
       tags:
       - Address
@@ -177,8 +176,6 @@ paths:
       - 404 NOT_FOUND
       - 422 ADDRESS_SEARCH_TOO_VAGUE
       - 503 ADDRESS_SEARCH_UNAVAILABLE
-      x-roles:
-      - CUSTOMER
   /api/addresses/{id}:
     delete:
       description: |-
@@ -5207,7 +5204,7 @@ paths:
         Returns the last 200 changes made by staff and API keys, newest first.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: staffActionList
+      operationId: staffActionList_1
       parameters:
       - description: The order ID.
         in: path
@@ -5945,6 +5942,80 @@ paths:
       - CELLAR
       - SUPPORT
       - ADMIN
+  /api/orders/{id}/notes:
+    get:
+      description: |-
+        Returns the last 200 notes, newest first.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: staffActionList
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/OrderNote"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List staff notes on an order
+      tags:
+      - StaffAction
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
+    post:
+      description: |-
+        Only staff can read it. It is erased with the order's other personal data.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
+      operationId: staffActionAdd
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewOrderNote"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderNote"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Add a staff note to an order
+      tags:
+      - StaffAction
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/packing:
     delete:
       description: |-
@@ -6020,6 +6091,37 @@ paths:
       - CELLAR
       - ADMIN
   /api/orders/{id}/payment:
+    get:
+      description: |-
+        Returns an empty object if no payment was attempted.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: paymentFind
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaymentDetails"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve an order's payment
+      tags:
+      - Payment
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
     post:
       description: |-
         Only the order's customer can pay. Returns 200 with a `PREPARING` order, or 202 with a `PAYING` order if committing stock and capturing the payment take longer than 5 s. The customer can retry after a 402 or 503. Errors about the order include `orderStatus`.
@@ -18315,7 +18417,7 @@ components:
           description: "The brand colour, as lowercase `#rrggbb`; absent for the default\
             \ colour."
         intro:
-          $ref: "#/components/schemas/Translations"
+          $ref: "#/components/schemas/LocalizedText"
           description: The home page introduction.
         logo:
           type: string
@@ -21479,23 +21581,17 @@ components:
           type: string
           description: The English text.
           maxLength: 300
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         fr:
           type: string
           description: The French text.
           maxLength: 300
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         ko:
           type: string
           description: The Korean text.
           maxLength: 300
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - en
-      - ko
+          minLength: 0
     HolidayView:
       type: object
       description: The shop's holiday status.
@@ -22469,7 +22565,7 @@ components:
           items:
             type: string
         text:
-          $ref: "#/components/schemas/Translations"
+          $ref: "#/components/schemas/LocalizedText"
           description: The text in each language.
         version:
           type: string
@@ -22488,29 +22584,23 @@ components:
           type: string
           description: The English text.
           maxLength: 60000
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         fr:
           type: string
           description: The French text.
           maxLength: 40000
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         ko:
           type: string
           description: The Korean text.
           maxLength: 40000
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - en
-      - ko
+          minLength: 0
     LegalTextView:
       type: object
       description: A version of the terms of sale or privacy policy.
       properties:
         text:
-          $ref: "#/components/schemas/Translations"
+          $ref: "#/components/schemas/LocalizedText"
           description: The text in each language.
         version:
           type: string
@@ -22830,7 +22920,8 @@ components:
       - ko
     LocalizedText:
       type: object
-      description: "A localised text, by language code."
+      description: "A localised text, by language code. For a missing language, use\
+        \ English, or else the first one."
       properties:
         en:
           type: string
@@ -22841,9 +22932,6 @@ components:
         ko:
           type: string
           description: The text in Korean.
-      required:
-      - en
-      - ko
     LogView:
       type: object
       description: A saga log entry.
@@ -23138,23 +23226,17 @@ components:
           type: string
           description: The English text.
           maxLength: 10000
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         fr:
           type: string
           description: The French text.
           maxLength: 10000
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         ko:
           type: string
           description: The Korean text.
           maxLength: 10000
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - en
-      - ko
+          minLength: 0
     MarketingChoice:
       type: object
       description: An entry in a customer's marketing consent history.
@@ -23215,23 +23297,17 @@ components:
           type: string
           description: The English text.
           maxLength: 40
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         fr:
           type: string
           description: The French text.
           maxLength: 40
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         ko:
           type: string
           description: The Korean text.
           maxLength: 40
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - en
-      - ko
+          minLength: 0
     Merchant:
       type: object
       description: "The seller's business details, shown on every page and in every\
@@ -23836,6 +23912,18 @@ components:
           - BACKORDER
       required:
       - lines
+    NewOrderNote:
+      type: object
+      description: A staff note to add.
+      properties:
+        text:
+          type: string
+          description: The note.
+          maxLength: 2000
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - text
     NewPasskey:
       type: object
       description: "A passkey registration, from `navigator.credentials.create`."
@@ -24994,6 +25082,24 @@ components:
       - addressChangeable
       - invoices
       - pending
+    OrderNote:
+      type: object
+      description: A staff note on an order.
+      properties:
+        at:
+          type: string
+          format: date-time
+          description: When the note was added.
+        by:
+          type: string
+          description: The name of the staff member.
+        text:
+          type: string
+          description: The note.
+      required:
+      - at
+      - by
+      - text
     OrderPaymentMethod:
       type: object
       description: An available payment method.
@@ -26417,6 +26523,20 @@ components:
       - customerId
       - id
       - outcome
+    PaymentDetails:
+      type: object
+      description: An order's latest payment attempt.
+      properties:
+        method:
+          type: string
+          description: The payment method.
+          enum:
+          - PROVIDER
+          - AT_PICKUP
+          - TRANSFER
+        reference:
+          type: string
+          description: "The provider's ID of the payment, as in its dashboard."
     PaymentMethodChoice:
       type: object
       description: A request to pay an order at pick-up or by bank transfer.
@@ -26727,14 +26847,14 @@ components:
       description: A pick-up location.
       properties:
         address:
-          $ref: "#/components/schemas/Translations"
+          $ref: "#/components/schemas/LocalizedText"
           description: The store address.
         closed:
           type: boolean
           description: Whether the store is closed to new orders; existing orders
             can still be picked up.
         hours:
-          $ref: "#/components/schemas/Translations"
+          $ref: "#/components/schemas/LocalizedText"
           description: The opening hours.
         id:
           type: string
@@ -26744,7 +26864,7 @@ components:
           type: string
           description: The store's alcohol licence number.
         name:
-          $ref: "#/components/schemas/Translations"
+          $ref: "#/components/schemas/LocalizedText"
           description: The store name.
       required:
       - address
@@ -30064,7 +30184,7 @@ components:
           description: "The first vintage whose ingredients and energy must be shown.\
             \ If present, the law also requires the allergens of every wine."
         intro:
-          $ref: "#/components/schemas/Translations"
+          $ref: "#/components/schemas/LocalizedText"
           description: The home page introduction.
         invoices:
           type: boolean
@@ -30183,23 +30303,17 @@ components:
           type: string
           description: The English text.
           maxLength: 400
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         fr:
           type: string
           description: The French text.
           maxLength: 400
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         ko:
           type: string
           description: The Korean text.
           maxLength: 400
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - en
-      - ko
+          minLength: 0
     Side:
       type: object
       description: A pool item's counts in one data store.
@@ -30841,23 +30955,17 @@ components:
           type: string
           description: The English text.
           maxLength: 2000
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         fr:
           type: string
           description: The French text.
           maxLength: 2000
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         ko:
           type: string
           description: The Korean text.
           maxLength: 2000
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - en
-      - ko
+          minLength: 0
     SubscribedProduct:
       type: object
       description: A product with a back-in-stock subscription.
@@ -31425,22 +31533,6 @@ components:
             $ref: "#/components/schemas/TransferResult"
       required:
       - transfers
-    Translations:
-      type: object
-      description: "A localised text, by language code."
-      properties:
-        en:
-          type: string
-          description: The text in English.
-        fr:
-          type: string
-          description: The text in French.
-        ko:
-          type: string
-          description: The text in Korean.
-      required:
-      - en
-      - ko
     TrialOrder:
       type: object
       description: The test order on the launch checklist.

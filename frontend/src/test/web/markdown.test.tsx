@@ -14,6 +14,7 @@ test.each([
   ["**Red** & *white* \\*", "<p><strong>Red</strong> &amp; <em>white</em> *</p>"],
   ["3. [Terms](/terms)", '<ol start="3"><li><a href="/terms">Terms</a></li></ol>'],
   ["[Call](tel:123)", '<p><a href="tel:123">Call</a></p>'],
+  ["![Cellar](https://example.com/a.png)", '<p><a href="https://example.com/a.png">Cellar</a></p>'],
 ])("%s is formatted", (source, html) => {
   expect(rendered(source).innerHTML).toBe(html);
 });
@@ -22,7 +23,6 @@ test.each([
   ["<b>Bold</b>", "<b>Bold</b>"],
   ["<script></script>", "<script></script>"],
   ["[Run](javascript:void)", "Run"],
-  ["![Cellar](https://example.com/a.png)", "Cellar"],
 ])("%s is only text", (source, text) => {
   const root = rendered(source);
 

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
-import { apiPath } from "./apiPath";
 import { delivery as text } from "../messages/later";
 import { countryName, placeIn } from "./address";
 import { AddressSearch } from "./AddressSearch";
 import type { Api, Fulfilment } from "./api";
+import { apiPath } from "./apiPath";
 import { CheckedField } from "./CheckedField";
 import { Failure } from "./Failure";
 import { Field } from "./Field";
@@ -19,6 +19,10 @@ const NEW = "new";
 
 /** The ids of removed addresses, which a checkout that was loaded earlier still lists. */
 const removed = new Set<string>();
+
+/** Returns the earlier addresses that a customer can choose. The first one is the default. */
+export const usableAddresses = (addresses: Api["RecentAddress"][] = [], countries: string[] = []) =>
+  addresses.filter(({ id, address }) => !removed.has(id) && countries.includes(address.country));
 
 type Known = Pick<Fulfilment, "address" | "note">;
 
@@ -38,6 +42,8 @@ type Props = {
   isCountryFixed?: boolean;
   /** The name with which a new address starts. */
   recipient?: string | undefined;
+  /** Whether `recipient` was entered on the same page, so that its field appears only on request. */
+  isRecipientKnown?: boolean;
   /** Renders something below the fields once they name a place. */
   forPlace?: ((place: Place) => ComponentChildren) | undefined;
 };
@@ -47,7 +53,14 @@ type Props = {
  * address.
  */
 export function AddressFields(props: Props) {
-  const { present, isForStaff, isCountryFixed, recipient, forPlace } = props;
+  const {
+    present,
+    isForStaff,
+    isCountryFixed,
+    recipient,
+    isRecipientKnown = false,
+    forPlace,
+  } = props;
   // A visitor who creates an account in the checkout has no earlier addresses to wait for.
   const [hasEarlier] = useState(!isForStaff && isLoggedIn());
   const loaded = useLoaded(hasEarlier && !props.addresses ? "/api/addresses" : undefined);
@@ -66,9 +79,7 @@ export function AddressFields(props: Props) {
   // If the country is fixed, only that one is offered, because the API would reject any other.
   const homeCountry = present?.address?.country;
   const countries = isCountryFixed && homeCountry ? [homeCountry] : (rules?.countries ?? []);
-  const earlier = (addresses ?? []).filter(
-    ({ id, address }) => !removed.has(id) && countries.includes(address.country),
-  );
+  const earlier = usableAddresses(addresses, countries);
   const chosen = choice ?? (present ? PRESENT : (earlier[0]?.id ?? NEW));
   const used = earlier.find((it) => it.id === chosen);
   const removeAddress = async () => {
@@ -108,6 +119,7 @@ export function AddressFields(props: Props) {
         known={(chosen === PRESENT ? present : used) ?? {}}
         rules={rules && { ...rules, countries }}
         recipient={recipient}
+        isRecipientKnown={isRecipientKnown}
         forPlace={forPlace}
         onInput={() => choose(chosen)}
       />
@@ -115,13 +127,23 @@ export function AddressFields(props: Props) {
   );
 }
 
-type FieldsProps = Pick<Props, "recipient" | "forPlace"> & {
+type FieldsProps = Pick<Props, "recipient" | "isRecipientKnown" | "forPlace"> & {
   known: Known;
   rules: Api["AddressRules"] | undefined;
   onInput: () => void;
 };
 
-function Fields({ known: { address, note }, rules, recipient, onInput, forPlace }: FieldsProps) {
+function Fields({
+  known: { address, note },
+  rules,
+  recipient,
+  isRecipientKnown,
+  onInput,
+  forPlace,
+}: FieldsProps) {
+  const [isForBuyer, setForBuyer] = useState(
+    isRecipientKnown && (!address?.recipient || address.recipient === recipient),
+  );
   const [country, setCountry] = useState(
     address?.country ??
       (!rules || rules.countries.includes(shop.country) ? shop.country : rules.countries[0]!),
@@ -141,6 +163,10 @@ function Fields({ known: { address, note }, rules, recipient, onInput, forPlace 
   useEffect(() => {
     if (isAbroad && country === shop.country) field("country").focus();
   }, [isAbroad]);
+  const askRecipient = () => {
+    setForBuyer(false);
+    setTimeout(() => field("recipient").select());
+  };
   const take = ({ postalCode, line1 }: Api["FoundAddress"]) => {
     setEnteredCode(postalCode);
     if (hasTown) field("town").value = "";
@@ -150,14 +176,23 @@ function Fields({ known: { address, note }, rules, recipient, onInput, forPlace 
   };
   return (
     <div class="stack" ref={fields} onInput={onInput}>
-      <Field
-        label={text.recipient}
-        name="recipient"
-        autocomplete="name"
-        maxLength={100}
-        defaultValue={address?.recipient || recipient}
-        required
-      />
+      {isForBuyer ? (
+        <p>
+          <input type="hidden" name="recipient" value={recipient} />
+          <button class="link" type="button" onClick={askRecipient}>
+            {text.someoneElse}
+          </button>
+        </p>
+      ) : (
+        <Field
+          label={text.recipient}
+          name="recipient"
+          autocomplete="name"
+          maxLength={100}
+          defaultValue={address?.recipient || recipient}
+          required
+        />
+      )}
       <CheckedField
         path="address.phone"
         advice={text.wrongPhone}

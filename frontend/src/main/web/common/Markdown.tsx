@@ -4,6 +4,12 @@ import { h, type ComponentChildren, type ComponentType } from "preact";
 /** An allow-list. Other links become text, including the runbook's relative links to documents. */
 const LINK = /^(https?:|mailto:|tel:|\/)/i;
 
+/** The content security policy allows only the shop's own pictures, so others become links. */
+const PICTURES = "/api/shop/pictures/";
+
+/** The options of marked's `lexer` for a merchant's text, in which a line break means one. */
+export const CONTENT = { gfm: true, breaks: true };
+
 type TableProps = { label: string; children: ComponentChildren };
 
 const ScrollingTable = ({ label, children }: TableProps) => (
@@ -76,8 +82,15 @@ export function Markdown({ tokens, label, Table = ScrollingTable }: Props) {
       case "text":
         return inside(token) ?? token.text;
       case "escape":
-      case "image":
         return token.text;
+      case "image":
+        if (token.href.startsWith(PICTURES))
+          return <img src={token.href} alt={token.text} loading="lazy" />;
+        return LINK.test(token.href) ? (
+          <a href={token.href}>{token.text || token.href}</a>
+        ) : (
+          token.text
+        );
       case "space":
       case "def":
         return null;

@@ -36,8 +36,9 @@ export const setLanguage = (next: string) => localStorage.setItem("language", ne
 /** A value of the API by language, such as a text of the merchant. */
 export type ByLanguage<T = string> = Partial<Record<Language, T>>;
 
-/** Returns the value in the reader's language, or else in English. */
-export const localized = <T>(values: { en: T }) => (values as ByLanguage<T>)[language] ?? values.en;
+/** Returns the value in the reader's language, or else in English, or else in the first one. */
+export const localized = <T>(values: { en?: T }) =>
+  (values as ByLanguage<T>)[language] ?? values.en ?? Object.values(values)[0]!;
 
 /** Returns the name of the API's field for a translation, such as `nameKo` for `name`. */
 export const fieldIn = (it: Language, field: string) =>

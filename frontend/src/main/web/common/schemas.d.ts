@@ -351,7 +351,7 @@ export interface paths {
         get: operations["orderFind"];
     };
     "/api/orders/{id}/actions": {
-        get: operations["staffActionList"];
+        get: operations["staffActionList_1"];
     };
     "/api/orders/{id}/address": {
         put: operations["fulfilmentChangeAddress"];
@@ -397,11 +397,16 @@ export interface paths {
     "/api/orders/{id}/money-entries/{entryId}": {
         delete: operations["moneyEntryWithdraw"];
     };
+    "/api/orders/{id}/notes": {
+        get: operations["staffActionList"];
+        post: operations["staffActionAdd"];
+    };
     "/api/orders/{id}/packing": {
         post: operations["fulfilmentPack"];
         delete: operations["fulfilmentUnpack"];
     };
     "/api/orders/{id}/payment": {
+        get: operations["paymentFind"];
         post: operations["paymentPay"];
     };
     "/api/orders/{id}/payment-extensions": {
@@ -1417,7 +1422,7 @@ export interface components {
         };
         Branding: {
             accent?: string;
-            intro?: components["schemas"]["Translations"];
+            intro?: components["schemas"]["LocalizedText"];
             logo?: string;
             name: string;
             picture?: string;
@@ -2154,9 +2159,9 @@ export interface components {
             until: string;
         };
         HolidayMessage: {
-            en: string;
+            en?: string;
             fr?: string;
-            ko: string;
+            ko?: string;
         };
         HolidayView: {
             closed: boolean;
@@ -2370,16 +2375,16 @@ export interface components {
         };
         LegalText: {
             earlierVersions: string[];
-            text: components["schemas"]["Translations"];
+            text: components["schemas"]["LocalizedText"];
             version: string;
         };
         LegalTextForm: {
-            en: string;
+            en?: string;
             fr?: string;
-            ko: string;
+            ko?: string;
         };
         LegalTextView: {
-            text: components["schemas"]["Translations"];
+            text: components["schemas"]["LocalizedText"];
             version: string;
             versions: string[];
         };
@@ -2450,9 +2455,9 @@ export interface components {
             ko: components["schemas"]["Names"];
         };
         LocalizedText: {
-            en: string;
+            en?: string;
             fr?: string;
-            ko: string;
+            ko?: string;
         };
         LogView: {
             actor?: string;
@@ -2515,9 +2520,9 @@ export interface components {
             receipt: string;
         };
         MarkdownText: {
-            en: string;
+            en?: string;
             fr?: string;
-            ko: string;
+            ko?: string;
         };
         MarketingChoice: {
             agreed: boolean;
@@ -2532,9 +2537,9 @@ export interface components {
             total: number;
         };
         MenuLabel: {
-            en: string;
+            en?: string;
             fr?: string;
-            ko: string;
+            ko?: string;
         };
         Merchant: {
             address?: string;
@@ -2673,6 +2678,9 @@ export interface components {
             promoCode?: string;
             termsVersion?: string;
             whenOutOfStock?: "CANCEL" | "BACKORDER";
+        };
+        NewOrderNote: {
+            text: string;
         };
         NewPasskey: {
             attestationObject: string;
@@ -2905,6 +2913,11 @@ export interface components {
             billingAddress?: components["schemas"]["BillingAddress"];
             invoices: components["schemas"]["InvoiceView"][];
             pending: boolean;
+        };
+        OrderNote: {
+            at: string;
+            by: string;
+            text: string;
         };
         OrderPaymentMethod: {
             method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
@@ -3248,6 +3261,10 @@ export interface components {
             orderId?: string;
             outcome: string;
         };
+        PaymentDetails: {
+            method?: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            reference?: string;
+        };
         PaymentMethodChoice: {
             confirmedAge?: number;
             expectedTotal?: number;
@@ -3317,12 +3334,12 @@ export interface components {
             means: "CASH" | "CARD" | "TRANSFER";
         };
         PickupStore: {
-            address: components["schemas"]["Translations"];
+            address: components["schemas"]["LocalizedText"];
             closed: boolean;
-            hours: components["schemas"]["Translations"];
+            hours: components["schemas"]["LocalizedText"];
             id: string;
             licence: string;
-            name: components["schemas"]["Translations"];
+            name: components["schemas"]["LocalizedText"];
         };
         PickupView: {
             collectBy: string;
@@ -4044,7 +4061,7 @@ export interface components {
             currencyDigits: number;
             email?: string;
             ingredientsFromVintage?: number;
-            intro?: components["schemas"]["Translations"];
+            intro?: components["schemas"]["LocalizedText"];
             invoices?: boolean;
             languages?: ("ko" | "en" | "fr")[];
             logo?: string;
@@ -4071,9 +4088,9 @@ export interface components {
             quantity: number;
         };
         ShortText: {
-            en: string;
+            en?: string;
             fr?: string;
-            ko: string;
+            ko?: string;
         };
         Side: {
             epoch: number;
@@ -4213,9 +4230,9 @@ export interface components {
             text?: components["schemas"]["StoryText"];
         };
         StoryText: {
-            en: string;
+            en?: string;
             fr?: string;
-            ko: string;
+            ko?: string;
         };
         SubscribedProduct: {
             productId: string;
@@ -4329,11 +4346,6 @@ export interface components {
         };
         TransferResults: {
             transfers: components["schemas"]["TransferResult"][];
-        };
-        Translations: {
-            en: string;
-            fr?: string;
-            ko: string;
         };
         TrialOrder: {
             id: string;
@@ -6612,7 +6624,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    staffActionList: {
+    staffActionList_1: {
         parameters: {
             path: {
                 id: string;
@@ -6913,6 +6925,41 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    staffActionList: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderNote"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    staffActionAdd: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOrderNote"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["OrderNote"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     fulfilmentPack: {
         parameters: {
             path: {
@@ -6938,6 +6985,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    paymentFind: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PaymentDetails"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -70,6 +70,9 @@ export const isRejection = (error: unknown, code: string): error is RejectedErro
 /** Whether the shop or the connection was down at the last request. */
 export const outage = createStore(false);
 
+/** Counts this page's successful writes. */
+export const ownChanges = createStore(0);
+
 /** The fields that the API named when it last rejected a request because of them. */
 export const invalidFields = createStore<NonNullable<Problem["errors"]>>([]);
 
@@ -178,6 +181,7 @@ export const call: <M extends Method, P extends PathFor<M>, Body extends BodyOf<
 /** Only for functions like [call], whose own signature checks the path and the body. */
 export async function uncheckedCall(method: Method, path: string, options: Call = {}) {
   const text = await requestText(method, path, options);
+  if (method !== "GET") ownChanges.set(ownChanges.get() + 1);
   return text ? JSON.parse(text) : undefined;
 }
 

@@ -1,12 +1,10 @@
 import type { Api } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
-import { holidays } from "../common/holiday";
 import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
-import { byLanguage, textOf } from "./textOf";
-import { instantOf, minuteOf } from "./timeInput";
+import { holidays } from "../common/holiday";
 import { language, languages, localized, type ByLanguage } from "../common/language";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
@@ -15,6 +13,8 @@ import { Board } from "./Board";
 import { languageName } from "./languageName";
 import { Section } from "./Section";
 import { text } from "./text";
+import { textOf } from "./textOf";
+import { instantOf, minuteOf } from "./timeInput";
 
 const PATH = "/api/holiday";
 const DAY = 86_400_000;
@@ -74,7 +74,7 @@ function HolidaysForm({ holiday }: { holiday: Holiday | undefined }) {
     const body = {
       from: instantOf(`${first}T00:00`),
       until: instantOf(`${dayAfter}T00:00`),
-      message: textOf(fields, "message") ?? byLanguage(() => ""),
+      message: textOf(fields, "message") ?? {},
     };
     void run(async () => holidays.set(await call("PUT", PATH, { body })));
   };

@@ -1,12 +1,11 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { apiPath } from "../common/apiPath";
 import { Failure } from "../common/Failure";
-import { call } from "../common/session";
 import { useAction } from "../common/useAction";
-import { scaled } from "./scaled";
 import { EditButton } from "./settings/controls";
 import { FileField } from "./stock/FileField";
 import { text } from "./text";
+import { uploadPicture } from "./uploadPicture";
 
 type Props = {
   /** The field of the form that gets the picture's name. */
@@ -27,11 +26,7 @@ export function PictureField({ name, label, hint, remove, saved, sideMax }: Prop
   useEffect(() => {
     field.current!.querySelector("input")!.setCustomValidity(isBusy ? text.story.uploading : "");
   }, [isBusy]);
-  const upload = async (chosen: File) => {
-    const body = await scaled(chosen, sideMax);
-    const options = { body, headers: { "Content-Type": body.type } };
-    setFile((await call("POST", "/api/settings/pictures", options)).name);
-  };
+  const upload = async (chosen: File) => setFile(await uploadPicture(chosen, sideMax));
   return (
     <div ref={field} class="stack" aria-busy={isBusy}>
       <FileField

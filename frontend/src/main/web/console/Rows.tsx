@@ -1,16 +1,17 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useRef, useEffect, useState } from "preact/hooks";
+import { announce } from "../common/announce";
 import type { PageOf } from "../common/api";
 import { atPage, entered, withoutExactTotal, type ListPath, type RowOf } from "../common/apiPath";
-import { announce } from "../common/announce";
 import { Failure } from "../common/Failure";
 import { number } from "../common/format";
+import { Pagination } from "../common/Pagination";
 import { useQuery } from "../common/router";
+import { ownChanges } from "../common/session";
 import { useLoaded, type Loaded } from "../common/useLoaded";
+import { Table } from "./Board";
 import { Section } from "./Section";
 import { text } from "./text";
-import { Table } from "./Board";
-import { Pagination } from "../common/Pagination";
 
 const POLL_MILLIS = 5_000;
 
@@ -45,8 +46,14 @@ type Props<P, T> = {
 /** Takes the named parameters of the page's URL, for a query of the API. */
 export const useSearch = <Name extends string>(names: Name[]) => entered(useQuery()[0], names);
 
-/** A list that is kept up to date without moving the rows: changed rows stay in their place, and
- * new ones are shown on request. */
+/** Whether the user is working in a list, so that its rows must not move. */
+const isInUse = (list: Element | null) =>
+  !!list?.matches(":focus-within, :has(:checked, dialog[open])");
+
+/**
+ * A list that is kept up to date. While the user works in it or points at it, its rows stay in place
+ * and new ones wait behind a button. The user's own changes elsewhere on the page appear at once.
+ */
 export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
   type T = RowOf<P>;
   const { title, span, path, idOf, columns, none, isPaged = false, isTop, aside } = props;
@@ -56,24 +63,41 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
   const fetched = useLoaded(props.loaded ? undefined : search, () => POLL_MILLIS) as Loaded<
     PageOf<T>
   >;
-  const { data, problem, isUnavailable } = props.loaded ?? fetched;
+  const { data, problem, isUnavailable, reload } = props.loaded ?? fetched;
   const [displayed, setDisplayed] = useState<{ search: string; rows: T[] }>();
+  const list = useRef<HTMLTableSectionElement>(null);
+  const isOwnChange = useRef(false);
+
+  const isWhole = data?.page.totalPages === 1 || data?.content.length === 0;
+  const changes = ownChanges.use();
+  const [changesAtStart] = useState(changes);
+  useEffect(() => {
+    if (changes === changesAtStart) return;
+    isOwnChange.current = !isInUse(list.current);
+    if (isOwnChange.current) void reload();
+  }, [changes]);
 
   useEffect(() => {
     if (!data) return;
+    const isHeld =
+      !isOwnChange.current && (isInUse(list.current) || list.current?.matches(":hover"));
+    isOwnChange.current = false;
     const latest = new Map(data.content.map((row) => [idOf(row), row]));
-    setDisplayed((before) =>
-      before?.search === search && before.rows.length > 0
-        ? { search, rows: before.rows.map((row) => latest.get(idOf(row)) ?? row) }
-        : { search, rows: data.content },
-    );
+    setDisplayed((before) => {
+      if (before?.search !== search) return { search, rows: data.content };
+      if (isHeld) return { search, rows: before.rows.map((row) => latest.get(idOf(row)) ?? row) };
+      // A row that has left the list stays, and says what has become of it.
+      const rows = [...data.content];
+      if (isWhole)
+        before.rows.forEach((row, index) => latest.has(idOf(row)) || rows.splice(index, 0, row));
+      return { search, rows };
+    });
   }, [data]);
 
   const rows = displayed?.rows ?? [];
   const displayedIds = new Set(rows.map(idOf));
   const listed = new Set(data?.content.map(idOf));
   const fresh = page === 0 ? [...listed].filter((id) => !displayedIds.has(id)).length : 0;
-  const isWhole = data?.page.totalPages === 1 || data?.content.length === 0;
   const isOver = (row: T) => isWhole && !listed.has(idOf(row));
   const update: Update<T> = (changed) =>
     setDisplayed({
@@ -101,10 +125,9 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
             <button
               class="button"
               type="button"
-              aria-label={text.showNew({ count: fresh })}
               onClick={() => setDisplayed({ search, rows: data!.content })}
             >
-              {fresh > 0 ? `+${fresh}` : text.refreshList}
+              {fresh > 0 ? text.showNew({ count: fresh }) : text.refreshList}
             </button>
           )}
           {aside}
@@ -122,7 +145,7 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
               ))}
             </tr>
           </thead>
-          <tbody>
+          <tbody ref={list}>
             {rows.map((row) => (
               <tr key={idOf(row)} class={isOver(row) ? "over" : ""}>
                 {columns.map((column) => (

@@ -1,4 +1,4 @@
-import { language, languages, type Language } from "../common/language";
+import { type ByLanguage, languages, type Language } from "../common/language";
 
 /** Makes a value for each of the shop's languages, and for the two fields that the API requires. */
 export const byLanguage = <T>(valueIn: (it: Language) => T) =>
@@ -10,10 +10,11 @@ export const byLanguage = <T>(valueIn: (it: Language) => T) =>
 
 /**
  * Returns the text of the fields `name.en`, `name.ko` and so on, or undefined if all are empty. An
- * empty field gets the English text, or else another one.
+ * empty field is left out, and falls back when it is read.
  */
-export function textOf(fields: Record<string, string>, name: string) {
-  const texts = byLanguage((it) => fields[`${name}.${it}`]?.trim());
-  const fallback = texts.en || texts[language] || Object.values(texts).find(Boolean);
-  return fallback ? byLanguage((it) => texts[it] || fallback) : undefined;
+export function textOf(fields: Record<string, string>, name: string): ByLanguage | undefined {
+  const texts = languages
+    .map((it) => [it, fields[`${name}.${it}`]?.trim()])
+    .filter(([, text]) => text);
+  return texts.length > 0 ? Object.fromEntries(texts) : undefined;
 }

@@ -3,20 +3,31 @@ import { Fact } from "../console/Fact";
 import { Section } from "../console/Section";
 import { text } from "../console/text";
 import { Alert } from "./Alert";
-import { usePolled } from "./panel";
+import { request, usePolled } from "./panel";
 
 const texts = text.faultPanel;
 
 type AuditCount = { broken: string[]; waiting: number; checkedAt: string | null };
-type Results = { purchases: Record<string, number>; audit: AuditCount };
+type Results = { ordering: boolean; purchases: Record<string, number>; audit: AuditCount };
 
-/** Keeps the simulated customers ordering, and shows their results and the audit. */
+/** Starts and stops the simulated customers, and shows their results and the audit. */
 export function Experiment() {
   const { data, error } = usePolled<Results>("POST", "/experiment");
   return (
     <>
       <Section title={texts.customers} span={3}>
         <Alert message={error} />
+        <p>
+          <button
+            class="button"
+            type="button"
+            onClick={() =>
+              void request("POST", data?.ordering ? "/customers/stop" : "/customers/start")
+            }
+          >
+            {data?.ordering ? texts.stopCustomers : texts.startCustomers}
+          </button>
+        </p>
         <dl class="facts" id="purchases">
           {Object.entries(texts.purchases).map(([result, label]) => (
             <Fact name={label}>{data ? (data.purchases[result] ?? 0) : "–"}</Fact>

@@ -14,6 +14,7 @@ export const {
   ballot: ballotTexts,
   delivery,
   food: foodTexts,
+  gallery: galleryTexts,
   invoice: invoiceTexts,
   login: loginTexts,
   offer: offerTexts,

@@ -2,7 +2,7 @@ import type { lexer } from "marked";
 import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../common/apiPath";
 import { localized } from "../common/language";
-import { Markdown } from "../common/Markdown";
+import { CONTENT, Markdown } from "../common/Markdown";
 import { Page } from "../common/Page";
 import { useLoaded } from "../common/useLoaded";
 import { Unloaded } from "./Unloaded";
@@ -21,7 +21,11 @@ export function ContentPage({ id }: { id: string }) {
     <Page title={title} class="message">
       <h1>{title}</h1>
       <div class="stack prose">
-        {parser === "failed" ? source : <Markdown tokens={parser.lexer(source)} label={title} />}
+        {parser === "failed" ? (
+          source
+        ) : (
+          <Markdown tokens={parser.lexer(source, CONTENT)} label={title} />
+        )}
       </div>
     </Page>
   );

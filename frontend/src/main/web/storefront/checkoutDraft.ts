@@ -9,8 +9,9 @@ type Draft = Partial<{
   billingAddress: BillingAddress;
   method: PaymentMethod;
   box: string;
-  coupon: string;
-  discountCode: string;
+  /** Empty if the customer has removed the code. */
+  promoCode: string;
+  typedCode: string;
   isAdult: boolean;
 }>;
 

@@ -66,7 +66,7 @@ export { ReleaseResults } from "./release/ReleaseResults";
 export { Choice } from "./release/Choice";
 export { InLottery, LotReceipt } from "./release/InLottery";
 export { FoodFacts } from "./wine/FoodFacts";
-export { FurtherPhotos } from "./wine/FurtherPhotos";
+export { Gallery } from "./wine/Gallery";
 export { ReleaseBox } from "./wine/ReleaseBox";
 export { SoldOutBox } from "./wine/SoldOutBox";
 export { Reminder } from "./release/Reminder";

@@ -1,25 +1,30 @@
 import type { ComponentChildren, Ref } from "preact";
 import { useState } from "preact/hooks";
-import { messages } from "../messages";
+import { placeIn } from "../common/address";
+import { usableAddresses } from "../common/AddressFields";
 import type { Address, Api, Fulfilment, OrderCheckout, Store } from "../common/api";
 import { money } from "../common/format";
 import { localized } from "../common/language";
 import { useLoaded } from "../common/useLoaded";
-import { PricedAddress, type Goods } from "./PricedAddress";
-import { costOfDelivery } from "./useDeliveryCost";
+import { user } from "../common/user";
+import { messages } from "../messages";
 import { delivery } from "../messages/later";
 import { useFormDraft } from "./checkoutDraft";
-import { user } from "../common/user";
+import { Collapsed } from "./Collapsed";
+import { PricedAddress, type Goods } from "./PricedAddress";
+import { costOfDelivery } from "./useDeliveryCost";
 
 const DELIVERY = "DELIVERY";
 
 /** What the checkout knows before it shows the fields. */
-type Start = Pick<OrderCheckout, "addressRules" | "addressQuote"> & {
+type Start = Pick<OrderCheckout, "addressQuote"> & {
+  addressRules?: OrderCheckout["addressRules"] | undefined;
   saved?: OrderCheckout["saved"] | undefined;
   /** Whether the customer may have saved choices that could not be loaded. */
   isSavedUnknown: boolean;
   /** The basket brings its own list, because only users can load `/api/stores`. */
   stores?: Store[] | undefined;
+  /** The name that the basket shows or asks for. */
   recipient?: string | undefined;
 };
 
@@ -62,8 +67,23 @@ export function useFulfilmentChoice(
     checked: value === place,
     onChange: () => choose(value),
   });
+  const store = stores?.find(({ id }) => id === place);
+  const [lastAddress] = usableAddresses(saved?.addresses, start?.addressRules?.countries);
+  const isKnown = !entered && !!place && place === last && !!(store ?? lastAddress);
+  const summary =
+    isKnown &&
+    (store ? (
+      <b>{text.collectAt({ store: localized(store.name) })}</b>
+    ) : (
+      <>
+        <b>{delivery.to({ recipient: lastAddress!.address.recipient })}</b> (
+        {priceOf(cost, offered.deliveryVaries && !quote)})<br />
+        {placeIn(lastAddress!.address)}
+        {quote?.export && <small> {delivery.export}</small>}
+      </>
+    ));
   const fields = (
-    <>
+    <Collapsed label={text.label} summary={summary}>
       {stores && (
         <form class="stack" ref={form} {...drafting} onSubmit={(event) => event.preventDefault()}>
           <fieldset class="places">
@@ -96,6 +116,7 @@ export function useFulfilmentChoice(
               addresses={saved?.addresses}
               rules={start?.addressRules}
               recipient={start?.recipient ?? user.get()?.name}
+              isRecipientKnown={start?.recipient !== undefined}
             />
           )}
         </form>
@@ -111,7 +132,7 @@ export function useFulfilmentChoice(
           </p>
         )
       )}
-    </>
+    </Collapsed>
   );
   return { deliveryCost, fields, isDelivery: place === DELIVERY };
 }

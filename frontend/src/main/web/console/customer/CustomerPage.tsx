@@ -1,4 +1,3 @@
-import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { day, deadline, longDay, ordinal, time } from "../../common/format";
@@ -32,7 +31,6 @@ export function CustomerPage({ id }: { id: string }) {
     reload,
   } = useLoaded(apiPath("/api/users/{id}", { id }), () => POLL_MILLIS);
   const record = useRecord(user?.id);
-  const [placed, setPlaced] = useState(0);
   if (!user && !problem && !isUnavailable) return <main id="main" class="page" aria-busy="true" />;
   const isUnconfirmed = user && !user.emailConfirmed && !user.unclaimed && !user.guest;
   return (
@@ -55,14 +53,9 @@ export function CustomerPage({ id }: { id: string }) {
       {user?.guest && <p class="notice">{words.guestDetail}</p>}
       {user?.unclaimed && <Unclaimed of={user} />}
       {problem && <FormerContact of={id} />}
-      <Participations of={id} />
-      {user && <CustomerRecord of={user} loaded={record} />}
       <Rows
-        // A new key renders the list afresh. Otherwise the order that was just placed would wait
-        // behind the "+1" button.
-        key={placed}
         title={text.areas.orders}
-        span={user?.emailConfirmed ? 8 : 12}
+        span={user ? 8 : 12}
         path={apiPath("/api/customers/{id}/orders", { id, size: 10 })}
         idOf={({ id }) => id}
         columns={[
@@ -93,9 +86,9 @@ export function CustomerPage({ id }: { id: string }) {
         none={words.noOrders}
         isPaged
       />
-      {user?.emailConfirmed && (
-        <PhoneOrder customer={user} onPlaced={() => setPlaced(placed + 1)} />
-      )}
+      {user && <CustomerRecord of={user} loaded={record} />}
+      <Participations of={id} />
+      {user?.emailConfirmed && <PhoneOrder customer={user} />}
       {user && (
         <Rows
           title={text.emails}
@@ -132,18 +125,32 @@ function Participations({ of }: { of: string }) {
     apiPath("/api/customers/{id}/participations", { id: of }),
     () => POLL_MILLIS,
   );
+  const entered = data?.filter((it) => !wasAbsent(it));
+  const missed = data?.filter(wasAbsent) ?? [];
   return (
     <Section title={words.sales} span={8}>
-      <ul class="stories">
-        {data?.map((participation) => (
-          <ParticipationSummary key={participation.saleId} participation={participation} />
-        ))}
-      </ul>
+      <ParticipationList of={entered ?? []} />
       {isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
-      {data?.length === 0 && <p class="soft">{words.noSales}</p>}
+      {entered?.length === 0 && <p class="soft">{words.noSales}</p>}
+      {missed.length > 0 && (
+        <details>
+          <summary>{words.notEntered({ count: missed.length })}</summary>
+          <ParticipationList of={missed} />
+        </details>
+      )}
     </Section>
   );
 }
+
+const wasAbsent = (it: Participation) => !it.share && stepsOf(it).length === 0;
+
+const ParticipationList = ({ of }: { of: Participation[] }) => (
+  <ul class="stories">
+    {of.map((it) => (
+      <ParticipationSummary key={it.saleId} participation={it} />
+    ))}
+  </ul>
+);
 
 function ParticipationSummary({ participation }: { participation: Participation }) {
   const { saleId, name, opensAt, endsAt, share, requested, cancellationMessage, isOver } =
@@ -152,9 +159,8 @@ function ParticipationSummary({ participation }: { participation: Participation 
   const area = share ? "allocations" : "sales";
   const [verdict, look] = verdictOf(participation);
   const isUntouched = share && share.quantity > 0 && !share.declined && steps.length === 0;
-  const wasAbsent = !share && steps.length === 0;
   return (
-    <li class={wasAbsent ? "soft" : ""}>
+    <li>
       <div class="row">
         <h3>{may(area) ? <a href={`/console/${area}/${saleId}`}>{name}</a> : name}</h3>
         <span class={`badge ${look}`}>{verdict}</span>
@@ -171,7 +177,7 @@ function ParticipationSummary({ participation }: { participation: Participation 
       {share?.removed && <p>{words.removed}</p>}
       {share?.declined && <p>{words.declined}</p>}
       {isUntouched && isOver && <p>{words.notTaken}</p>}
-      {wasAbsent && <p>{words.noAttempt}</p>}
+      {wasAbsent(participation) && <p>{words.noAttempt}</p>}
       {steps.map(({ story, order }) => (
         <p>
           {story} {order && <OrderLink id={order.id} />}

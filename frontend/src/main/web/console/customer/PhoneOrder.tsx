@@ -4,22 +4,22 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { money } from "../../common/format";
-import type { User } from "../../common/user";
 import { postOnce } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
+import type { User } from "../../common/user";
+import { titleOf } from "../../common/wineTexts";
 import { OrderLink } from "../order/OrdersPage";
 import { Section } from "../Section";
 import { text } from "../text";
 import { storyOf } from "./story";
-import { titleOf } from "../../common/wineTexts";
 
 const words = text.customers;
 
 type Line = { wine: Wine; quantity: number };
 
 /** Places an order for a customer who calls. The customer then pays on the shop's own pages. */
-export function PhoneOrder({ customer, onPlaced }: { customer: User; onPlaced: () => void }) {
+export function PhoneOrder({ customer }: { customer: User }) {
   const [input, setInput] = useState("");
   const [lines, setLines] = useState<Line[]>([]);
   const [placed, setPlaced] = useState<string>();
@@ -46,7 +46,6 @@ export function PhoneOrder({ customer, onPlaced }: { customer: User; onPlaced: (
         (await postOnce(apiPath("/api/customers/{id}/orders", { id: customer.id }), body)).id,
       );
       setLines([]);
-      onPlaced();
     });
   };
   const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);

@@ -1,6 +1,6 @@
 import { countryName } from "../../common/address";
-import { shop } from "../../common/shop";
 import type { Api, PageOf, Wine } from "../../common/api";
+import { shop } from "../../common/shop";
 import type { Loaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
 import { text } from "../text";
@@ -68,7 +68,7 @@ export function email(test: Loaded<Api["EmailTest"]>): Verdict {
   if (last.status === "SENT") {
     return done(
       words.emailSent({ to: last.recipient ?? "" }),
-      provider === "SIMULATOR" && words.simulated,
+      provider === "SIMULATOR" && words.simulated({ isTrial: shop.trial }),
     );
   }
   const fix = provider === "SMTP" ? words.fixSmtp : words.fixSes;
@@ -111,7 +111,10 @@ function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: st
   const name = names[provider] ?? provider;
   switch (state) {
     case "WORKS":
-      return done(words.providerWorks({ name }), provider === "SIMULATOR" && words.simulated);
+      return done(
+        words.providerWorks({ name }),
+        provider === "SIMULATOR" && words.simulated({ isTrial: shop.trial }),
+      );
     case "NOT_SET_UP":
       return toDo(notSetUp);
     case "KEY_REJECTED":

@@ -1,3 +1,4 @@
+import { useEffect } from "preact/hooks";
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { day, seconds, time } from "../../common/format";
@@ -24,6 +25,7 @@ import { Bill } from "./Bill";
 import { Destination } from "./Destination";
 import { Disputes } from "./Disputes";
 import { MoneyEntries } from "./MoneyEntries";
+import { Notes } from "./Notes";
 import { GONE_OUT, OrderActions } from "./OrderActions";
 import { OrderLink, shortId } from "./OrdersPage";
 import { stateOf } from "./OrderState";
@@ -120,8 +122,9 @@ export function OrderPage({ id }: { id: string }) {
       <Refunds orderId={id} refunds={refunds.data ?? []} reload={reload} />
       {may("invoices") && <OrderInvoices order={order.data} />}
       <Replacements orders={replacements.data ?? []} />
-      {it && <SagaSection saga={it} />}
+      <Notes id={id} isReadOnly={isBarred} />
       <StaffActions id={id} />
+      {it && <SagaSection saga={it} />}
     </Board>
   );
 }
@@ -134,6 +137,11 @@ function Facts({ order }: { order: Order }) {
   const { data: customer, problem: isGone } = useLoaded(
     order.customerId && apiPath("/api/users/{id}", { id: order.customerId }),
   );
+  const { data: payment, reload } = useLoaded(
+    apiPath("/api/orders/{id}/payment", { id: order.id }),
+  );
+  useEffect(() => void reload(), [order.status]);
+  const method = order.offlinePayment?.method ?? payment?.method;
   return (
     <Section
       title={text.theOrder}
@@ -163,6 +171,12 @@ function Facts({ order }: { order: Order }) {
         <Fact name={text.placed}>
           {day(order.placedAt)}, {time(order.placedAt)}
         </Fact>
+        {method && <Fact name={text.paymentMethod}>{text.offline.methods[method]}</Fact>}
+        {payment?.reference && (
+          <Fact name={text.providerReference}>
+            <code>{payment.reference}</code>
+          </Fact>
+        )}
         {(order.fulfilment || order.pickup) && (
           <Fact name={text.goesTo}>
             <Destination order={order} stores={stores} />

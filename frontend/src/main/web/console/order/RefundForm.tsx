@@ -4,8 +4,8 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
-import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { useQuote } from "../../common/useQuote";
+import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { Action } from "../Action";
 import { CustomerMessage, Reason } from "../Board";
 import { amountOf, MoneyField } from "../MoneyField";
@@ -48,25 +48,22 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
     quote && otherAmount === undefined ? quote.discountLost + quote.deliveryCostAdded : 0;
 
   const refund = async ({ reason = "", message, restock, amountFor }: Record<string, string>) => {
-    const { amount: sum, state } = await postOnce(
-      apiPath("/api/orders/{id}/refunds", { id: order.id }),
-      {
-        ...units,
-        amount: otherAmount,
-        ...(amountFor &&
-          (amountFor === DELIVERY ? { forDelivery: true } : { forProductId: amountFor })),
-        reason,
-        ...(message && { message }),
-        restock: restock === "true",
-      },
-    );
+    const { amount: sum } = await postOnce(apiPath("/api/orders/{id}/refunds", { id: order.id }), {
+      ...units,
+      amount: otherAmount,
+      ...(amountFor &&
+        (amountFor === DELIVERY ? { forDelivery: true } : { forProductId: amountFor })),
+      reason,
+      ...(message && { message }),
+      restock: restock === "true",
+    });
     clear();
     setInput("");
     setWithdrawalReason("");
     setOthers(false);
     setMade(made + 1);
     await reload();
-    return `${money(sum)}${text.colon} ${text.refundStates[state]}`;
+    return text.refundCreated({ amount: money(sum) });
   };
   return (
     <Action

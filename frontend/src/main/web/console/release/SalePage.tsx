@@ -9,24 +9,24 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { MoreActions } from "../Action";
 import { AnnounceLink } from "../announcement/AnnounceLink";
+import { Board } from "../Board";
 import { Chart } from "../Chart";
 import { DeleteButton } from "../DeleteButton";
 import { Figure } from "../Fact";
-import paths from "../paths.json";
 import { EarningsLink } from "../reports/EarningsLink";
 import { Section } from "../Section";
 import { text } from "../text";
-import { CancelSaleButton, CancellationProgress } from "./CancelSale";
 import { Ballot } from "./Ballot";
+import { CancelSaleButton, CancellationProgress } from "./CancelSale";
 import { Entries, Winners } from "./Entries";
-import { SaleItems } from "./SaleItems";
-import { SaleState } from "./SaleState";
 import { RelatedEntries } from "./RelatedEntries";
-import { Board } from "../Board";
 import { ReleaseLink } from "./ReleaseLink";
 import { Reviews } from "./Reviews";
+import { SaleItems } from "./SaleItems";
+import { SaleState } from "./SaleState";
 import { SaleStory } from "./SaleStory";
 import { sumOf } from "./sumOf";
+import paths from "../paths.json";
 
 const SECONDS_MAX = 120;
 
@@ -90,6 +90,7 @@ export function SalePage({ id }: { id: string }) {
               <Figure name={label} value={statistics.data![name] ?? 0} />
             ))}
           </dl>
+          <p class="soft">{text.entriesAreTotals}</p>
         </Section>
       )}
     </Board>

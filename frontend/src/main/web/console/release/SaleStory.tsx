@@ -2,7 +2,7 @@ import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import type { Fields } from "../../common/Field";
-import { language, languages, localized, type ByLanguage } from "../../common/language";
+import { languages } from "../../common/language";
 import { call } from "../../common/session";
 import { Story } from "../../common/Story";
 import { useLoaded } from "../../common/useLoaded";
@@ -24,22 +24,12 @@ export function storyOf(fields: Fields) {
   return story.text || story.picture ? story : undefined;
 }
 
-/**
- * Returns the texts that the merchant has typed. `textOf` has copied one of them to the empty
- * fields, and such a copy would keep the old wording after a change.
- */
-function valuesOf(saved: ByLanguage & { en: string }): ByLanguage {
-  const original = localized(saved) === saved.en ? language : "en";
-  const storyLanguages = languages.filter((it) => it === original || saved[it] !== saved.en);
-  return Object.fromEntries(storyLanguages.map((it) => [it, saved[it] ?? saved.en]));
-}
-
 const StoryFields = ({ saved = {} }: { saved?: Api["SaleStory"] }) => (
   <div class="stack story-fields">
     <AllLanguages
       name="story"
       label={words.text}
-      value={saved.text && valuesOf(saved.text)}
+      value={saved.text}
       rows={5}
       maxLength={LENGTH_MAX}
     />

@@ -1,14 +1,18 @@
 import { apiPath } from "../../common/apiPath";
 import { useLoaded } from "../../common/useLoaded";
 import type { Saga } from "../api";
-import paths from "../paths.json";
 import { Section } from "../Section";
 import { text } from "../text";
 import { SagaSequence } from "./SagaSequence";
+import { isRejection } from "./stages";
+import paths from "../paths.json";
 
 const POLL_MILLIS = 15_000;
 
-/** An order's sequence diagram, with links to its trace and its dead letters. */
+const hasFailed = ({ stuckReason, paused, log = [] }: Saga) =>
+  !!stuckReason || paused || log.some(isRejection);
+
+/** An order's sequence diagram, which is folded unless a step has failed, its trace and its dead letters. */
 export const SagaSection = ({ saga }: { saga: Saga }) => (
   <Section
     title={text.saga.title}
@@ -20,7 +24,10 @@ export const SagaSection = ({ saga }: { saga: Saga }) => (
       </div>
     }
   >
-    <SagaSequence saga={saga} />
+    <details open={hasFailed(saga)}>
+      <summary>{text.saga.steps({ state: text.states[saga.state] })}</summary>
+      <SagaSequence saga={saga} />
+    </details>
   </Section>
 );
 

@@ -3,19 +3,22 @@ import { milliseconds, seconds } from "../../common/format";
 import type { Saga } from "../api";
 import { durationOf, Since } from "../Since";
 import { text } from "../text";
-import "./saga.css";
-import { between, isCompensating, isEnded, isSent, stagesOf, type Row, type Stage } from "./stages";
+import { dataOf, rejectionIn } from "./messageData";
+import {
+  isRejection,
+  between,
+  isCompensating,
+  isEnded,
+  isSent,
+  stagesOf,
+  type Row,
+  type Stage,
+} from "./stages";
 import { StateName, UndoIcon } from "./StateName";
+import "./saga.css";
 
 const ORCHESTRATOR = "order-orchestrator";
 const LANES = ["order-service", ORCHESTRATOR, "product-service", "coupon-service"];
-const FAILURES = [
-  "StockRejected",
-  "CouponRejected",
-  "StockCommitRejected",
-  "StockSoldAtPos",
-  "PaymentTimedOut",
-];
 
 /** A backorder is retried for days, so a long stage shows only this many rows at each end. */
 const END_ROWS = 4;
@@ -53,7 +56,11 @@ function StageItem({ stage: { state, from, to, rows }, saga }: { stage: Stage; s
         )}
       </p>
       <div class="lifelines">
-        {rows.length > 3 * END_ROWS ? <Folded rows={rows} /> : <Entries rows={rows} />}
+        {rows.length > 3 * END_ROWS ? (
+          <Folded rows={rows} saga={saga} />
+        ) : (
+          <Entries rows={rows} saga={saga} />
+        )}
         {isCurrent && saga.pendingCommand && saga.dueAt && (
           <Note>{text.nextAt({ at: seconds(saga.dueAt) })}</Note>
         )}
@@ -62,23 +69,34 @@ function StageItem({ stage: { state, from, to, rows }, saga }: { stage: Stage; s
   );
 }
 
-const Folded = ({ rows }: { rows: Row[] }) => (
+type RowsProps = { rows: Row[]; saga: Saga };
+
+const Folded = ({ rows, saga }: RowsProps) => (
   <>
-    <Entries rows={rows.slice(0, END_ROWS)} />
+    <Entries rows={rows.slice(0, END_ROWS)} saga={saga} />
     <details>
-      <summary>{text.saga.moreEntries({ count: rows.length - 2 * END_ROWS })}</summary>
-      <Entries rows={rows.slice(END_ROWS, -END_ROWS)} />
+      <summary class="note">{text.saga.moreEntries({ count: rows.length - 2 * END_ROWS })}</summary>
+      <Entries rows={rows.slice(END_ROWS, -END_ROWS)} saga={saga} />
     </details>
-    <Entries rows={rows.slice(-END_ROWS)} />
+    <Entries rows={rows.slice(-END_ROWS)} saga={saga} />
   </>
 );
 
-const Entries = ({ rows }: { rows: Row[] }) => (
+const Entries = ({ rows, saga }: RowsProps) => (
   <ol>
     {rows.map((row) => (
       <li>
         {row.isTimeout && <Note>{text.saga.timeout({ duration: durationOf(row.waited!) })}</Note>}
-        {row.service ? <Message row={row} service={row.service} /> : <Note>{noteOf(row)}</Note>}
+        {row.service ? (
+          <details>
+            <Message row={row} service={row.service} />
+            <pre class="message-data" lang="en">
+              {dataOf(row, saga)}
+            </pre>
+          </details>
+        ) : (
+          <Note>{noteOf(row)}</Note>
+        )}
         <time dateTime={row.at}>{milliseconds(row.at)}</time>
       </li>
     ))}
@@ -93,7 +111,8 @@ const noteOf = ({ kind, actor, note, messageType, step }: Row) =>
 function Message({ row, service }: { row: Row; service: string }) {
   const [from, to] = isSent(row) ? [ORCHESTRATOR, service] : [service, ORCHESTRATOR];
   const [start, end] = [LANES.indexOf(from), LANES.indexOf(to)];
-  const isFailure = FAILURES.includes(row.messageType ?? "");
+  const isFailure = isRejection(row) || row.messageType === "PaymentTimedOut";
+  const { problem, shortages = [] } = rejectionIn(row);
   const isUndo = isSent(row) && row.direction === "COMPENSATE";
   const looks = [
     end < start && "back",
@@ -101,7 +120,7 @@ function Message({ row, service }: { row: Row; service: string }) {
     isFailure && "failed",
   ];
   return (
-    <p
+    <summary
       class={["message", ...looks].filter(Boolean).join(" ")}
       style={{ "--first": Math.min(start, end), "--lanes": Math.abs(end - start) + 1 }}
     >
@@ -118,10 +137,14 @@ function Message({ row, service }: { row: Row; service: string }) {
           row.kind === "RESENT" && text.time({ count: row.attempt ?? 0 }),
           !isSent(row) && row.waited !== undefined && durationOf(row.waited),
           row.reason && row.direction !== "COMPENSATE" && text.reasons[row.reason],
+          problem && (text.saga.problems as Record<string, string>)[problem],
+          ...shortages.map((it) =>
+            text.saga.shortage({ requested: it.requested, available: it.available }),
+          ),
         ]
           .filter(Boolean)
           .join(" · ")}
       </small>
-    </p>
+    </summary>
   );
 }

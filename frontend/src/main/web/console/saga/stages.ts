@@ -16,6 +16,10 @@ export const isEnded = (state: SagaState) => state === "ORDER_PAID" || state ===
 
 export const isSent = ({ kind }: LogEntry) => ["COMMAND", "RESENT", "OUTCOME"].includes(kind);
 
+const REJECTIONS = ["StockRejected", "CouponRejected", "StockCommitRejected", "StockSoldAtPos"];
+
+export const isRejection = ({ messageType = "" }: LogEntry) => REJECTIONS.includes(messageType);
+
 export const between = (from: string, to: string) => Date.parse(to) - Date.parse(from);
 
 /**

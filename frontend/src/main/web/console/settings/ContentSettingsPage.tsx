@@ -4,9 +4,10 @@ import { Field, type Fields } from "../../common/Field";
 import { newId } from "../newId";
 import { text } from "../text";
 import { textOf } from "../textOf";
-import bounds from "./bounds.json";
 import { AllLanguages, EditButton, listOf } from "./controls";
+import { MarkdownFields } from "./MarkdownFields";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
+import bounds from "./bounds.json";
 
 const words = text.settings.content;
 
@@ -84,13 +85,6 @@ const PageFields = ({ page }: { page: Draft }) => (
       defaultValue={page.slug}
       required
     />
-    <AllLanguages
-      name={`${page.id}.text`}
-      label={words.text}
-      value={page.text}
-      rows={12}
-      maxLength={bounds.MarkdownText.en.max}
-      isRequired
-    />
+    <MarkdownFields name={`${page.id}.text`} value={page.text} />
   </>
 );

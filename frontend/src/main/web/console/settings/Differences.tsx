@@ -119,7 +119,7 @@ function inWords(section: SectionName, field: string, value: unknown): string {
       return Object.values(value as Api["BankAccount"]).join(", ");
     case "intro":
     case "closingText":
-      return versions(value as Api["Translations"]);
+      return versions(value as Api["LocalizedText"]);
     case "adultCheck":
       return words.adultChecks[value as Api["AgeRule"]["adultCheck"]];
     default:

@@ -133,6 +133,8 @@ export function AllLanguages(props: TextProps) {
     maxLength = bounds.ShortText.en.max,
     isRequired = false,
   } = props;
+  // The text may have been written in another language than the reader's.
+  const requiredIn = !value || value[language] ? language : languages.find((it) => value[it]);
   return (
     <div class="side-by-side">
       {languages.map((it) => {
@@ -142,7 +144,7 @@ export function AllLanguages(props: TextProps) {
           lang: it,
           maxLength,
           defaultValue: value?.[it],
-          required: isRequired && it === language,
+          required: isRequired && it === requiredIn,
         };
         return rows ? (
           <TextArea label={title} rows={rows} {...input} />

@@ -1,16 +1,22 @@
 import { Field } from "../../common/Field";
 
-type Props = { label: string; hint: string; accept: string; onChoose: (file: File) => void };
+type Props = {
+  label: string;
+  hint: string;
+  accept: string;
+  multiple?: boolean;
+  onChoose: (...files: [File, ...File[]]) => void;
+};
 
-/** Chooses a file. The same one can be chosen again after it was corrected. */
+/** Chooses a file, or with `multiple` several. The same one can be chosen again after it was corrected. */
 export const FileField = ({ onChoose, ...field }: Props) => (
   <Field
     {...field}
     type="file"
     onClick={({ currentTarget }) => (currentTarget.value = "")}
     onChange={({ currentTarget }) => {
-      const file = currentTarget.files?.[0];
-      if (file) onChoose(file);
+      const [file, ...more] = currentTarget.files ?? [];
+      if (file) onChoose(file, ...more);
     }}
   />
 );

@@ -1,6 +1,6 @@
-import { apiPath } from "../../common/apiPath";
 import { announce } from "../../common/announce";
 import type { Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Bottle, sourcesOf } from "../../common/pictures";
@@ -33,11 +33,14 @@ export function WinePhoto({ wine, reload }: { wine: Wine; reload: () => Promise<
       await reload();
       announce(text.saved);
     });
-  const upload = (file: File) =>
+  // Each photo appears as soon as it is stored, so that a failure shows where the upload stopped.
+  const upload = (files: File[]) =>
     run(async () => {
-      const body = await scaled(file, SIDE_MAX);
-      await call("POST", path, { body, headers: { "Content-Type": body.type } });
-      await reload();
+      for (const file of files) {
+        const body = await scaled(file, SIDE_MAX);
+        await call("POST", path, { body, headers: { "Content-Type": body.type } });
+        await reload();
+      }
       announce(text.saved);
     });
 
@@ -50,7 +53,8 @@ export function WinePhoto({ wine, reload }: { wine: Wine; reload: () => Promise<
             accept="image/*"
             label={text.choosePhoto}
             hint={text.photoHint}
-            onChoose={(file) => void upload(file)}
+            multiple
+            onChoose={(...files) => void upload(files)}
           />
           <Failure of={problem} />
         </div>

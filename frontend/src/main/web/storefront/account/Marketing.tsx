@@ -1,8 +1,9 @@
 import { useId } from "preact/hooks";
 import { Change } from "../../common/Change";
 import { date } from "../../common/format";
-import type { User } from "../../common/user";
 import { call } from "../../common/session";
+import { shop } from "../../common/shop";
+import type { User } from "../../common/user";
 import { marketingTexts as text } from "../../messages/later";
 
 /**
@@ -18,7 +19,7 @@ export function MarketingConsent({ isGiven = false }: { isGiven?: boolean }) {
         <span>{text.consent}</span>
       </label>
       <p class="hint" id={id}>
-        {text.consentHint}
+        {text.consentHint({ country: shop.country })}
       </p>
     </div>
   );

@@ -1,24 +1,25 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Order } from "../../common/api";
-import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
 import { bottlesOf, numberOf } from "../../common/orderFacts";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
 import { user } from "../../common/user";
+import { titleOf } from "../../common/wineTexts";
 import { orderTexts } from "../../messages/later";
 import { RetryNotice } from "../account/useAuthRetry";
 import { BuyerRights } from "../BuyerRights";
 import { discountOf } from "../coupons";
 import { useBoxChoice } from "../order/Box";
 import { useMethodChoice } from "../order/useMethodChoice";
+import { PayBar } from "../PayBar";
 import { useAgeConfirmation } from "../useAgeConfirmation";
 import { fulfilmentIn, useFulfilmentChoice } from "../useFulfilmentChoice";
-import { usePromoChoice } from "../usePromoChoice";
+import { usePromoCode } from "../usePromoCode";
 import { isInStock, type BasketLine } from "./basket";
 import { reportStock } from "./BasketLines";
-import { PromoCode } from "./PromoCode";
+import { quantityIn } from "./basketOrder";
 import { buy, interruptedPurchase, type Purchase } from "./purchase";
 import { Sum } from "./Sum";
 import { useBillingChoice } from "./useBillingChoice";
@@ -57,6 +58,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
   } = useFulfilmentChoice(form, { subtotal, bottles }, true, {
     stores: start.stores,
     saved: start.saved,
+    addressRules: start.addressRules,
     isSavedUnknown: start.isSavedUnknown,
     recipient: buyer.name,
   });
@@ -66,10 +68,12 @@ export function Checkout({ basket, onRejected, children }: Props) {
     movesDeadline: true,
     proposed: start.saved?.method,
   });
-  const coupons = usePromoChoice(subtotal);
-  const { coupon } = coupons;
+  // The customer may have lost sight of this order, and be about to place it again.
+  const unpaid = start.saved?.unpaidOrderId;
+  const code = usePromoCode(subtotal, { email: buyer.email, hasUnpaidOrder: !!unpaid });
+  const { promo } = code;
   const age = useAgeConfirmation(true, start.saved?.confirmedAge);
-  const discount = coupon ? discountOf(coupon, subtotal) : 0;
+  const discount = promo ? discountOf(promo, subtotal) : 0;
   const total = subtotal - discount + deliveryCost;
   // An order that costs nothing is paid at once, and only an unpaid one can be added to a box.
   const box = useBoxChoice(isDelivery && !!currentUser && total > 0);
@@ -82,9 +86,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
       if (!ended) return;
       setRejected(ended);
       onRejected();
-      if (ended.reason !== "PROMO_CODE_REJECTED") return;
-      coupons.choose("");
-      await coupons.reload();
+      if (ended.reason === "PROMO_CODE_REJECTED") await code.onRejected();
     });
   useEffect(() => {
     const interrupted = interruptedPurchase(basket);
@@ -94,7 +96,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
   const order = () => {
     if (!reportStock(lines)) return;
     if (!buyer.reportValidity() || (form.current && !form.current.reportValidity())) return;
-    if (!billing.reportValidity()) return;
+    if (!billing.reportValidity() || !code.reportValidity()) return;
     const confirmed = age.confirm();
     if (!confirmed) return;
     const fulfilment = fulfilmentIn(form.current);
@@ -106,15 +108,13 @@ export function Checkout({ basket, onRejected, children }: Props) {
           expectedPrice: wine.price,
         })),
         ...confirmed,
-        ...(coupon && { promoCode: coupon.code }),
+        ...(promo && { promoCode: promo.code }),
         ...(fulfilment && { fulfilment }),
       },
       plan: { total, method: method.chosen, box: box.chosen, billingAddress: billing.address() },
     });
   };
 
-  // The customer may have lost sight of this order, and be about to place it again.
-  const unpaid = start.saved?.unpaidOrderId;
   const isSoldOut = lines.length === 0;
   const isOffline = !!method.chosen && method.chosen !== "PROVIDER";
   return (
@@ -140,15 +140,12 @@ export function Checkout({ basket, onRejected, children }: Props) {
           <progress aria-label={text.details} />
         )}
       </div>
-      {isSoldOut && rejected && <Rejection of={rejected} />}
+      {isSoldOut && rejected && <Rejection of={rejected} basket={basket} />}
       {start.isLoaded && !isSoldOut && (
         <section class="stack summary" aria-label={orderTexts.basket.order}>
-          <div class="stack" inert={isBusy}>
-            {coupons.field}
-            <PromoCode {...coupons} email={buyer.email} />
-          </div>
+          <div inert={isBusy}>{code.field}</div>
           <Sum subtotal={subtotal} discount={discount} deliveryCost={deliveryCost} total={total} />
-          <div class="stack" hidden={buyer.isLoggingIn}>
+          <div class="stack finish" hidden={buyer.isLoggingIn}>
             {unpaid && !isBusy && (
               <p class="notice">
                 <a href={`/orders/${unpaid}`}>{text.unpaid({ order: numberOf({ id: unpaid }) })}</a>
@@ -156,16 +153,13 @@ export function Checkout({ basket, onRejected, children }: Props) {
             )}
             {age.field}
             {!shop.ageToConfirm && !currentUser?.adult && <p class="soft">{text.ageCheck}</p>}
-            {rejected && <Rejection of={rejected} />}
-            <Failure of={problem} />
-            <button
-              class="button primary large"
-              type="button"
-              aria-disabled={isBusy}
+            {rejected && <Rejection of={rejected} basket={basket} />}
+            <PayBar
+              label={text.orderAndPay({ amount: money(total) })}
+              isBusy={isBusy}
+              problem={problem}
               onClick={order}
-            >
-              {text.orderAndPay({ amount: money(total) })}
-            </button>
+            />
             <RetryNotice isBusy={isBusy && !currentUser} />
             <BuyerRights isCheckout />
           </div>
@@ -175,15 +169,24 @@ export function Checkout({ basket, onRejected, children }: Props) {
   );
 }
 
-function Rejection({ of: { reason = "OPERATOR" } }: { of: Order }) {
-  const { title, detail } = orderTexts.ended.reasons[reason];
+/** Says why the saga has rejected an order, and names each wine that was short. */
+function Rejection({ of: order, basket }: { of: Order; basket: BasketLine[] }) {
+  const { title, detail } = orderTexts.ended.reasons[order.reason ?? "OPERATOR"];
+  const notice = useRef<HTMLDivElement>(null);
+  useEffect(() => notice.current!.scrollIntoView({ block: "nearest" }), []);
+  const shortages = basket
+    .map((line) => ({ wine: line.wine, available: isInStock(line) ? line.wine.available : 0 }))
+    .filter(({ wine, available }) => available < quantityIn(order, wine.id));
   return (
-    <div class="notice danger" role="alert">
+    <div class="notice danger" role="alert" ref={notice}>
       <p>
         <strong>{title}</strong>
       </p>
+      {shortages.map(({ wine, available }) => (
+        <p>{text.shortage({ wine: titleOf(wine), available })}</p>
+      ))}
       <p>
-        {detail} {text.basketKept}
+        {detail} {text.notCharged}
       </p>
     </div>
   );

@@ -25,6 +25,7 @@ export function useCheckoutStart() {
       [options, offered, rules].every(isSettled),
     stores: options.data?.stores,
     methods: options.data?.methods ?? [],
+    addressRules: rules.data,
     saved: saved.data,
     isSavedUnknown,
   };

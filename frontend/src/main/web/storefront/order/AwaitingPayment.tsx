@@ -1,22 +1,22 @@
 import { useEffect, useState } from "preact/hooks";
-import { messages } from "../../messages";
 import { announce } from "../../common/announce";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
-import { deadline, duration } from "../../common/format";
-import { canPayOffline } from "../../common/shop";
-import { Tally } from "../../common/Tally";
 import { Failure } from "../../common/Failure";
-import { BuyerRights } from "../BuyerRights";
-import { StatusPanel } from "../StatusPanel";
-import { CancelButton } from "./CancelButton";
-import { MoreTimeButton } from "./MoreTimeButton";
-import { PayButton } from "./PayButton";
-import type { OrderProps } from "./OrderProps";
-import { InProgress } from "./InProgress";
+import { deadline, duration } from "../../common/format";
 import { bottlesOf } from "../../common/orderFacts";
 import type { Problem } from "../../common/session";
+import { canPayOffline } from "../../common/shop";
+import { Tally } from "../../common/Tally";
+import { messages } from "../../messages";
+import { BuyerRights } from "../BuyerRights";
+import { StatusPanel } from "../StatusPanel";
 import { AddToBox } from "./Box";
+import { CancelButton } from "./CancelButton";
+import { InProgress } from "./InProgress";
 import { MethodChoice } from "./MethodChoice";
+import { MoreTimeButton } from "./MoreTimeButton";
+import type { OrderProps } from "./OrderProps";
+import { PayButton } from "./PayButton";
 import { useOrderChoices } from "./useOrderChoices";
 
 /** Seconds left at which screen readers announce the time. */
@@ -78,23 +78,32 @@ export function AwaitingPayment({
       </p>
       {order.promoCode && order.discount === 0 && <p class="notice">{text.promoCodeLost}</p>}
       {!isDeclined && <Failure of={problem} />}
-      {/* Even an order with free delivery can earn the first order's delivery back. */}
-      {!order.boxId && choices.isDelivery && (
-        <AddToBox order={order} reload={reload} isFolded={title !== undefined} />
+      {choices.isLoading ? (
+        <progress aria-label={messages.fulfilment.label} />
+      ) : (
+        <>
+          {choices.fields}
+          {/* Even an order with free delivery can earn the first order's delivery back. */}
+          {!order.boxId && choices.isDelivery && (
+            <AddToBox order={order} reload={reload} isFolded={title !== undefined} />
+          )}
+          {canPayOffline ? (
+            <MethodChoice
+              order={order}
+              reload={reload}
+              choices={choices}
+              offered={choices.methods}
+            />
+          ) : (
+            <PayButton order={order} choices={choices} />
+          )}
+        </>
       )}
-      {!choices.isLoading && choices.fields}
       <div class="row">
-        {choices.isLoading ? (
-          <progress aria-label={messages.fulfilment.label} />
-        ) : canPayOffline ? (
-          <MethodChoice order={order} reload={reload} choices={choices} offered={choices.methods} />
-        ) : (
-          <PayButton order={order} choices={choices} />
-        )}
         {seconds <= OFFERS_MORE_TIME && !order.saleId && !order.graceEndsAt && (
           <MoreTimeButton order={order} reload={reload} />
         )}
-        <CancelButton order={order} reload={reload} label={messages.status.cancel} large />
+        <CancelButton order={order} reload={reload} label={messages.status.cancel} />
       </div>
       <BuyerRights
         version={order.termsVersion}

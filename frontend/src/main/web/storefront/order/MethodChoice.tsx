@@ -5,6 +5,7 @@ import { ResendLink } from "../../common/ResendLink";
 import { useAction } from "../../common/useAction";
 import { user } from "../../common/user";
 import { orderTexts } from "../../messages/later";
+import { PayBar } from "../PayBar";
 import { chooseOffline } from "./chooseOffline";
 import type { OrderProps } from "./OrderProps";
 import { PayButton } from "./PayButton";
@@ -66,10 +67,12 @@ function ChooseButton({
         </p>
       )}
       {choices.ageField}
-      <button class="button primary large" type="button" aria-disabled={isBusy} onClick={choose}>
-        {text.choose[method]({ amount: money(total) })}
-      </button>
-      <Failure of={problem} />
+      <PayBar
+        label={text.choose[method]({ amount: money(total) })}
+        isBusy={isBusy}
+        problem={problem}
+        onClick={choose}
+      />
     </>
   );
 }

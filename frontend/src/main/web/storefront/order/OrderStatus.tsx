@@ -1,17 +1,17 @@
-import { messages } from "../../messages";
 import type { Refund, TimelineEntry } from "../../common/api";
 import { longDay, ordinalEnding, time } from "../../common/format";
 import { Parcels } from "../../common/Parcels";
 import type { Problem } from "../../common/session";
+import { messages } from "../../messages";
 import { StatusPanel } from "../StatusPanel";
 import { AwaitingPayment } from "./AwaitingPayment";
 import { CancelButton } from "./CancelButton";
 import { Ended } from "./Ended";
+import { InProgress } from "./InProgress";
 import { MissingAddress } from "./MissingAddress";
 import { OnHold } from "./OnHold";
 import type { OrderProps } from "./OrderProps";
 import { PaymentInstructions } from "./PaymentInstructions";
-import { InProgress } from "./InProgress";
 
 type Props = OrderProps & {
   entries: TimelineEntry[];
@@ -69,7 +69,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
     case "PREPARING":
       return (
         <StatusPanel title={text.preparing.title} settled>
-          <p>{text.preparing.detail}</p>
+          <p>{text.preparing.detail({ isPickup: order.fulfilment?.type === "PICKUP" })}</p>
           {!order.fulfilment && <MissingAddress order={order} reload={reload} />}
           <div class="row">
             {order.fulfilment && (

@@ -1,8 +1,8 @@
-import { messages } from "../../messages";
 import type { Order } from "../../common/api";
 import { money } from "../../common/format";
-import { Failure } from "../../common/Failure";
 import { useAction } from "../../common/useAction";
+import { messages } from "../../messages";
+import { PayBar } from "../PayBar";
 import { redirectTo, startSession } from "./paymentSession";
 import type { OrderChoices } from "./useOrderChoices";
 
@@ -16,10 +16,12 @@ export function PayButton({ order, choices }: { order: Order; choices: OrderChoi
   return (
     <>
       {choices.ageField}
-      <button class="button primary large" type="button" aria-disabled={isBusy} onClick={pay}>
-        {messages.status.toPay.pay({ amount: money(choices.total) })}
-      </button>
-      <Failure of={problem} />
+      <PayBar
+        label={messages.status.toPay.pay({ amount: money(choices.total) })}
+        isBusy={isBusy}
+        problem={problem}
+        onClick={pay}
+      />
     </>
   );
 }

@@ -4,16 +4,16 @@ import { useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
 import { deadline, money } from "../../common/format";
 import { localized } from "../../common/language";
+import { numberOf } from "../../common/orderFacts";
 import type { Problem } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import { StatusPanel } from "../StatusPanel";
 import { CancelButton } from "./CancelButton";
-import { numberOf } from "../../common/orderFacts";
-import type { OrderProps } from "./OrderProps";
 import { InProgress } from "./InProgress";
 import { MethodChoice } from "./MethodChoice";
+import type { OrderProps } from "./OrderProps";
 import { useOrderChoices } from "./useOrderChoices";
 
 const text = orderTexts.methods;
@@ -84,7 +84,7 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
         <details onToggle={({ currentTarget }) => setChanging(currentTarget.open)}>
           <summary>{text.change}</summary>
           {isChanging && (
-            <div class="row">
+            <div class="stack">
               <MethodChoice order={order} reload={reload} choices={choices} offered={methods} />
             </div>
           )}

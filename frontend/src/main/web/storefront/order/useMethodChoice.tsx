@@ -2,6 +2,7 @@ import type { Api, PaymentMethod } from "../../common/api";
 import { duration, secondsOf } from "../../common/format";
 import { orderTexts } from "../../messages/later";
 import { useDraft } from "../checkoutDraft";
+import { Collapsed } from "../Collapsed";
 
 const text = orderTexts.methods;
 
@@ -28,26 +29,31 @@ export function useMethodChoice(
       ? within && movesDeadline && text.keptFor({ time: duration(secondsOf(within)) })
       : text.needsPickup;
   const field = methods.some(({ method }) => method !== "PROVIDER") && (
-    <fieldset class="stack methods">
-      <legend>{text.question}</legend>
-      {methods.map(({ method, within }) => (
-        <label class="check" key={method}>
-          <input
-            type="radio"
-            name="paymentMethod"
-            value={method}
-            checked={method === chosen}
-            disabled={!possible.includes(method)}
-            onChange={() => pick(method)}
-          />
-          <span>
-            {text.names[method]}
-            <br />
-            <small class="soft">{hintOf(method, within)}</small>
-          </span>
-        </label>
-      ))}
-    </fieldset>
+    <Collapsed
+      label={text.question}
+      summary={chosen && chosen === proposed && !picked && <b>{text.names[chosen]}</b>}
+    >
+      <fieldset class="stack methods">
+        <legend>{text.question}</legend>
+        {methods.map(({ method, within }) => (
+          <label class="check" key={method}>
+            <input
+              type="radio"
+              name="paymentMethod"
+              value={method}
+              checked={method === chosen}
+              disabled={!possible.includes(method)}
+              onChange={() => pick(method)}
+            />
+            <span>
+              {text.names[method]}
+              <br />
+              <small class="soft">{hintOf(method, within)}</small>
+            </span>
+          </label>
+        ))}
+      </fieldset>
+    </Collapsed>
   );
   return { chosen, field };
 }

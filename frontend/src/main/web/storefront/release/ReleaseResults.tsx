@@ -1,9 +1,9 @@
+import type { Sale, Statistics } from "../../common/api";
+import { isDrawn } from "../../common/lottery";
 import { messages } from "../../messages";
 import { releaseResultsTexts } from "../../messages/later";
-import type { Sale, Statistics } from "../../common/api";
-import { ReceiptCheck } from "./ReceiptCheck";
 import { ArrivalsChart } from "./ArrivalsChart";
-import { isDrawn } from "../../common/lottery";
+import { ReceiptCheck } from "./ReceiptCheck";
 
 type Props = { sale: Sale; data: Statistics; pack: number };
 
@@ -34,7 +34,7 @@ export function ReleaseResults({ sale, data, pack }: Props) {
           )}
           <div>
             <dt>{text.paid}</dt>
-            <dd>{messages.units({ count: paid, pack })}</dd>
+            <dd>{messages.units({ count: Math.min(paid, sale.quantity), pack })}</dd>
           </div>
         </dl>
       </section>

@@ -1,25 +1,25 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import { canPayOffline } from "../../common/shop";
-import { messages } from "../../messages";
 import type { Sale, Wine } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
-import { longDay, time, money } from "../../common/format";
-import { isLoggedIn } from "../../common/session";
-import { Tally } from "../../common/Tally";
 import { Failure } from "../../common/Failure";
+import { longDay, time, money } from "../../common/format";
+import { isDrawn, lotterySeconds } from "../../common/lottery";
+import { openingOf } from "../../common/openingOf";
+import { isLoggedIn } from "../../common/session";
+import { canPayOffline } from "../../common/shop";
+import { Tally } from "../../common/Tally";
 import { logInFirst } from "../../common/user";
+import { messages } from "../../messages";
+import { laterPart } from "../laterPart";
 import { InProgress } from "../order/InProgress";
+import { mayHaveEntry } from "../ownEntries";
 import { StatusPanel } from "../StatusPanel";
 import { useDeliveryCost } from "../useDeliveryCost";
+import { Cancelled, Checklist, LotteryRules } from "./parts";
 import { RemindMe } from "./RemindMe";
-import { openingOf } from "../../common/openingOf";
 import { useEntry } from "./useEntry";
 import { useQuantityChoice } from "./useQuantityChoice";
-import { Cancelled, Checklist, LotteryRules, Unpaid } from "./parts";
-import { laterPart } from "../laterPart";
-import { isDrawn, lotterySeconds } from "../../common/lottery";
-import { mayHaveEntry } from "../ownEntries";
 
 // These parts are in the later download. Only users see them, and their browsers have already
 // loaded that code.
@@ -100,9 +100,7 @@ function Status({
   if (entry?.outcome === "QUEUED")
     return <EntryQueue pack={wine.packSize} sale={sale} entry={entry} reload={reload} />;
   if (entry?.outcome === "WAITLISTED") {
-    return (
-      <Waitlisted pack={wine.packSize} sale={sale} position={entry.position} reload={reload} />
-    );
+    return <Waitlisted sale={sale} position={entry.position} reload={reload} />;
   }
   const isEarly = (sale.status === "SCHEDULED" || opensAt !== sale.startsAt) && secondsLeft > 0;
   if (isEarly && secondsLeft > lotterySeconds(sale) && entry?.outcome !== "IN_LOTTERY") {
@@ -137,8 +135,8 @@ function Status({
   }
   if (!isEarly && (sale.status === "SOLD_OUT" || isJustSoldOut)) {
     return (
-      <StatusPanel title={text.soldOut({ count: sale.quantity, pack: wine.packSize })} settled>
-        {!isJustSoldOut && <Unpaid sale={sale} />}
+      <StatusPanel title={text.soldOut} settled>
+        {!isJustSoldOut && !!sale.unpaid && <p>{text.unpaid}</p>}
         {sale.hasWaitlist && choice}
         <Failure of={problem} />
         <div class="row">

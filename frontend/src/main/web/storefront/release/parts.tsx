@@ -1,10 +1,10 @@
 /** What the pages of a release of one wine and of several wines share. */
 
-import { messages } from "../../messages";
 import type { Sale } from "../../common/api";
 import { duration, time } from "../../common/format";
 import { announcedHash, lotterySeconds } from "../../common/lottery";
 import { isLoggedIn } from "../../common/session";
+import { messages } from "../../messages";
 import { StatusPanel } from "../StatusPanel";
 
 const text = messages.release;
@@ -55,7 +55,3 @@ export function LotteryRules({ sale }: { sale: Sale }) {
     </>
   );
 }
-
-/** The number of bottles that may become available again. */
-export const Unpaid = ({ sale: { unpaid } }: { sale: Sale }) =>
-  unpaid === undefined ? null : <p>{text.unpaid({ count: unpaid, pack: 1 })}</p>;

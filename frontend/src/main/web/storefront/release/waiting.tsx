@@ -1,10 +1,9 @@
-import { messages } from "../../messages";
 import type { Entry, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { duration, ordinalEnding, secondsOf } from "../../common/format";
+import { messages } from "../../messages";
 import { LeaveButton } from "../LeaveButton";
 import { StatusPanel } from "../StatusPanel";
-import { Unpaid } from "./parts";
 
 export function EntryQueue(props: {
   /** Is absent for a release of several wines. */
@@ -40,21 +39,20 @@ export function EntryQueue(props: {
 }
 
 type WaitlistProps = {
-  pack: number;
   sale: Sale;
   position: number;
   reload: () => Promise<unknown>;
 };
 
-export function Waitlisted({ sale, position, reload, pack }: WaitlistProps) {
+export function Waitlisted({ sale, position, reload }: WaitlistProps) {
   const text = messages.release;
+  // `hasFields` keeps the dialog for leaving open when the position in the title changes.
   return (
-    <StatusPanel title={text.waitlisted({ count: sale.quantity, pack })}>
+    <StatusPanel title={text.waitlisted({ position })} hasFields>
       <p class="number">
         {position}
         <small>{ordinalEnding(position)}</small>
       </p>
-      <Unpaid sale={sale} />
       <p class="soft">
         {text.waitlistedDetail}{" "}
         {sale.paymentWindow && text.timeToPay({ window: duration(secondsOf(sale.paymentWindow)) })}

@@ -1,22 +1,22 @@
 import { useState } from "preact/hooks";
-import { withElement } from "../../common/withElement";
-import { apiPath } from "../../common/apiPath";
-import { messages } from "../../messages";
 import type { Order, Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { Failure } from "../../common/Failure";
 import { ordinalEnding } from "../../common/format";
 import { go } from "../../common/router";
 import { call, isLoggedIn } from "../../common/session";
-import { useLoaded } from "../../common/useLoaded";
-import { BuyerRights } from "../BuyerRights";
-import { placeOrder } from "../order/placeOrder";
-import { Failure } from "../../common/Failure";
-import { logInFirst, user } from "../../common/user";
 import { useAction } from "../../common/useAction";
-import { usePromoChoice } from "../usePromoChoice";
+import { useLoaded } from "../../common/useLoaded";
+import { logInFirst, user } from "../../common/user";
+import { withElement } from "../../common/withElement";
+import { messages } from "../../messages";
 import { soldOutTexts } from "../../messages/later";
-import { Quantity } from "../Quantity";
+import { BuyerRights } from "../BuyerRights";
 import { covers } from "../coupons";
+import { placeOrder } from "../order/placeOrder";
+import { Quantity } from "../Quantity";
 import { useAgeConfirmation } from "../useAgeConfirmation";
+import { usePromoCode } from "../usePromoCode";
 
 /** Lets the customer place a backorder for a sold-out wine, or ask for a restock notice. */
 export function SoldOutBox({ wine }: { wine: Wine }) {
@@ -26,8 +26,8 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const subscription = useLoaded(isUser ? notice : undefined);
   const [intent, setIntent] = useState<"BACKORDER" | "NOTIFY">("BACKORDER");
   const [quantity, setQuantity] = useState(1);
-  const { coupon, field } = usePromoChoice(wine.price * quantity);
-  const age = useAgeConfirmation(covers(coupon, wine.price * quantity));
+  const { promo, field, reportValidity } = usePromoCode(wine.price * quantity);
+  const age = useAgeConfirmation(covers(promo, wine.price * quantity));
   const { isBusy, problem, run } = useAction();
   const text = soldOutTexts;
 
@@ -37,14 +37,14 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   if (ownOrder) return <Backordered order={ownOrder} />;
 
   const backorder = () => {
-    const confirmed = age.confirm();
+    const confirmed = reportValidity() && age.confirm();
     if (!confirmed) return;
     return run(async () => {
       const { id } = await placeOrder({
         lines: [{ productId: wine.id, quantity, expectedPrice: wine.price }],
         whenOutOfStock: "BACKORDER",
         ...confirmed,
-        ...(coupon && { promoCode: coupon.code }),
+        ...(promo && { promoCode: promo.code }),
       });
       go(`/orders/${id}`);
     });
@@ -125,10 +125,10 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
         ))}
       </fieldset>
       {intent === "BACKORDER" && howMany}
-      {intent === "BACKORDER" && field && (
+      {intent === "BACKORDER" && isUser && (
         <>
           {field}
-          <p class="soft">{text.couponDetail}</p>
+          {promo && <p class="soft">{text.couponDetail}</p>}
           {age.field}
         </>
       )}

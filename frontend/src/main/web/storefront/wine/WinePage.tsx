@@ -1,5 +1,4 @@
 import { apiPath } from "../../common/apiPath";
-import { messages } from "../../messages";
 import { Availability } from "../../common/Availability";
 import { Page } from "../../common/Page";
 import { Bottle, sizeOf } from "../../common/pictures";
@@ -8,15 +7,16 @@ import { CURRENT_SALES, salesOf } from "../../common/sales";
 import { isLoggedIn } from "../../common/session";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { descriptionOf, originOf, titleOf } from "../../common/wineTexts";
+import { messages } from "../../messages";
 import { BuyerRights } from "../BuyerRights";
+import { laterPart } from "../laterPart";
 import { Unloaded } from "../Unloaded";
+import { useLaterPages } from "../useLaterPages";
 import { BuyBox } from "./BuyBox";
 import { Facts } from "./Facts";
 import { Variants } from "./Variants";
-import { useLaterPages } from "../useLaterPages";
-import { laterPart } from "../laterPart";
 
-const FurtherPhotos = laterPart((later) => later.FurtherPhotos);
+const Gallery = laterPart((later) => later.Gallery);
 const ReleaseBox = laterPart((later) => later.ReleaseBox);
 const SoldOutBox = laterPart((later) => later.SoldOutBox);
 
@@ -78,7 +78,7 @@ export function WinePage({ id }: { id: string }) {
           {release && <ReleaseBox release={release} wine={wine} />}
           <Variants of={wine} />
           {descriptionOf(wine) && <p>{descriptionOf(wine)}</p>}
-          {wine.photos[1] && <FurtherPhotos of={wine} />}
+          {wine.photos[1] && <Gallery of={wine} />}
           <Facts of={wine} />
           {wine.available > 0 && <BuyerRights />}
         </div>

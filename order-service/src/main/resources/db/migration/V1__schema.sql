@@ -323,6 +323,15 @@ create table staff_action (
     primary key (order_id, number)
 );
 
+create table order_note (
+    order_id   uuid        not null references customer_order (id) on delete cascade,
+    number     bigint generated always as identity,
+    at         timestamptz not null,
+    staff_name text        not null,
+    text       text        not null,
+    primary key (order_id, number)
+);
+
 -- What staff and API keys did outside an order; see StaffInvolvementRepository. There is no foreign
 -- key: it would lock the order after the bank transfers, which reverses the lock order.
 create table staff_involvement (

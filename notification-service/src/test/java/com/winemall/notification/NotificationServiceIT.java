@@ -802,7 +802,7 @@ class NotificationServiceIT {
         USERS.send(changed(2, false, consent));
 
         assertThat(awaitEmail().text())
-                .contains("You have agreed to receive marketing emails from Test Cellar")
+                .contains("subscribing to news and offers from Test Cellar")
                 .contains("/api/marketing/unsubscribe?token=token-of-jane");
 
         USERS.send(
@@ -1368,10 +1368,10 @@ class NotificationServiceIT {
 
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
-                        order, 6, customer, method, 20_000, due, null, null, now));
+                        order, 6, customer, method, 20_000, due, null, null, now, List.of(), 0));
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
-                        order, 4, customer, method, 90_000, due, null, null, now));
+                        order, 4, customer, method, 90_000, due, null, null, now, List.of(), 0));
 
         await().until(() ->
                 jdbc.sql("select exists (select from email where cause = ?)")
@@ -1379,6 +1379,58 @@ class NotificationServiceIT {
                         .query(Boolean.class)
                         .single());
         assertThat(amountOfReminder()).containsExactly(20_000L);
+    }
+
+    @Test
+    void a_payment_request_that_still_waits_takes_the_present_lines_and_total() {
+        var now = TestClock.now();
+        var due = now.plus(Duration.ofMinutes(5));
+        var kept = new PricedLine(newProduct(), LocalizedText.of("Cava"), 11_000, 1);
+        var removed = new PricedLine(newProduct(), LocalizedText.of("Barolo"), 73_000, 1);
+        OUTCOMES.send(
+                new OrderCompleted(
+                        order,
+                        2,
+                        customer,
+                        List.of(kept, removed),
+                        null,
+                        84_000,
+                        0,
+                        84_000,
+                        false,
+                        due,
+                        null,
+                        null,
+                        null));
+        await().until(() -> contentsOfOrder().size() == 1);
+
+        ORDERS.send(
+                new OrderEvent.PaymentRequestRevised(
+                        order,
+                        4,
+                        customer,
+                        PaymentMethod.PROVIDER,
+                        11_000,
+                        due,
+                        null,
+                        null,
+                        now,
+                        List.of(kept),
+                        0));
+
+        await().untilAsserted(() ->
+                assertThat(contentsOfOrder())
+                        .singleElement()
+                        .asString()
+                        .contains("Cava", "11000")
+                        .doesNotContain("Barolo", "84000"));
+    }
+
+    private List<String> contentsOfOrder() {
+        return jdbc.sql("select content::text from email where starts_with(cause, ?)")
+                .param(order.toString())
+                .query(String.class)
+                .list();
     }
 
     private List<Long> amountOfReminder() {

@@ -43,6 +43,7 @@ class TableOwnersTest {
                             "duplicate_payment",
                             "withdrawal",
                             "staff_action",
+                            "order_note",
                             "staff_involvement",
                             "former_customer",
                             "account_block",

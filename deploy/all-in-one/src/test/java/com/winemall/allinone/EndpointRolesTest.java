@@ -66,6 +66,7 @@ class EndpointRolesTest {
                     "PUT /api/orders/{id}/payment-method",
                     "GET /api/orders/{id}/withdrawals",
                     "GET /api/stores",
+                    "PUT /api/users/{id}/guest-email",
                     "GET /api/users/{id}");
 
     /// The declared roles of calls such as `GET /api/sales/{id}` and `GET /api/orders?scope=all`.

@@ -40,6 +40,7 @@ public final class PublicPaths {
                     "/api/users",
                     "/api/users/confirmations",
                     "/api/addresses/quotes",
+                    "/api/addresses/searches",
                     "/api/discount-codes/quotes");
 
     /// Login endpoints, and the webhooks of the supplier, the payment provider and Amazon SES,

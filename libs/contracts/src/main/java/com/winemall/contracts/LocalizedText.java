@@ -7,21 +7,20 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A localised text, keyed by language code. It always contains `en`, the fallback for missing
-/// translations.
+/// A localised text, keyed by language code. It holds only the translations that exist, and the
+/// others fall back when they are read, so that no copy can go stale.
 public final class LocalizedText {
 
     private final Map<Language, String> byLanguage;
 
-    /// @throws IllegalArgumentException if English is missing
+    /// @throws IllegalArgumentException if there is no language
     public LocalizedText(Map<Language, String> byLanguage) {
-        if (!byLanguage.containsKey(ENGLISH)) {
-            throw new IllegalArgumentException("a text must have an English version");
+        if (byLanguage.isEmpty()) {
+            throw new IllegalArgumentException("a text must have at least one language");
         }
         this.byLanguage = Map.copyOf(byLanguage);
     }
@@ -62,7 +61,7 @@ public final class LocalizedText {
         return byLanguage;
     }
 
-    /// Returns the English text if there is none in this language.
+    /// Returns [#en] if there is no text in this language.
     public String in(Language language) {
         return byLanguage.getOrDefault(language, en());
     }
@@ -72,8 +71,10 @@ public final class LocalizedText {
         return byLanguage.get(language);
     }
 
+    /// Returns the English text, or else the one whose language code comes first.
     public String en() {
-        return Objects.requireNonNull(byLanguage.get(ENGLISH));
+        var english = byLanguage.get(ENGLISH);
+        return english != null ? english : byCode().values().iterator().next();
     }
 
     /// Returns the value of a field such as `nameKo`.

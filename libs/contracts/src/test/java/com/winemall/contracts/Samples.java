@@ -1106,7 +1106,9 @@ final class Samples {
                         AT,
                         null,
                         new TransferAccount("Hana", "987-654", "Cellar Ltd"),
-                        AT));
+                        AT,
+                        List.of(),
+                        0));
         add(
                 Topics.ORDER_EVENTS,
                 "paid",
@@ -1119,7 +1121,9 @@ final class Samples {
                         null,
                         "123456",
                         null,
-                        AT));
+                        AT,
+                        List.of(),
+                        0));
         add(Topics.ORDER_EVENTS, new OrderEvent.OrderUpdated(ORDER, 7, AT));
         add(
                 Topics.ORDER_EVENTS,
@@ -1178,6 +1182,14 @@ final class Samples {
         add(
                 Topics.COUPON_COMMANDS,
                 new RedeemCoupon(APPLY_COUPON, ORDER, CUSTOMER, MAILBOX, COUPON, 989_000));
+        add(
+                Topics.COUPON_COMMANDS,
+                "bare",
+                new CheckCoupon(CHECK_COUPON, ORDER, CUSTOMER, null, COUPON));
+        add(
+                Topics.COUPON_COMMANDS,
+                "bare",
+                new RedeemCoupon(APPLY_COUPON, ORDER, CUSTOMER, null, COUPON, 989_000));
         add(Topics.COUPON_COMMANDS, new ReturnCoupon(UNDO_APPLY_COUPON, ORDER, COUPON));
 
         add(Topics.ORCHESTRATOR_REPLIES, new CouponChecked(CHECK_COUPON, ORDER));

@@ -207,7 +207,7 @@ class MessageFilesTest {
                 .collect(Collectors.toSet());
     }
 
-    private static Map<String, String> read(File file) throws IOException {
+    static Map<String, String> read(File file) throws IOException {
         var properties = new Properties();
         try (var reader = Files.newBufferedReader(file.toPath())) {
             properties.load(reader);

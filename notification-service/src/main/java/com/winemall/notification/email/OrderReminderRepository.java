@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -167,9 +168,8 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         extend("collectBy", List.of(EmailKind.PICKUP_REMINDER), deadlines);
     }
 
-    /// Puts the new address into the reminder to collect an order, if that is older and still
-    /// waits.
-    public void moveReminder(String cause, PickupStoreRelocated moved) {
+    /// Puts the new address into the older emails that name the store and still wait.
+    public void moveStore(PickupStoreRelocated moved) {
         var store =
                 Map.of(
                         "storeName",
@@ -181,15 +181,61 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         update email
-                        set content = (content::jsonb || :store::jsonb)::json, source_version = :version
-                        where cause = :cause and source_version < :version
+                        set content = (content::jsonb || :store::jsonb)::json,
+                            source_version = case kind when 'PICKUP_REMINDER' then :version
+                                                       else source_version end
+                        where cause between :order and :order || '/z' and source_version < :version
+                          and kind in ('PICKUP_REMINDER', 'ORDER_READY', 'PAYMENT_INSTRUCTIONS')
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING')
                         """)
                 .param("store", JsonMapper.shared().writeValueAsString(store))
-                .param("cause", cause)
+                .param("order", moved.orderId().toString())
                 .param("version", moved.version())
                 .update();
     }
+
+    /// Puts the present lines, amounts and deadline into the payment requests that still wait.
+    ///
+    /// @param revisions at most one for each order
+    /// @return the orders whose payment request has this revision or a later one, so that they need
+    ///   no further email
+    public Set<OrderId> rewritePaymentRequests(Collection<Revision> revisions) {
+        if (revisions.isEmpty()) {
+            return Set.of();
+        }
+        return jdbc.sql(
+                        """
+                        with request as (
+                            select email.id, revision.order_id, revision.version, revision.fields,
+                                   coalesce((content ->> 'orderVersion')::bigint, 0) >= revision.version as is_current
+                            from unnest(:orders::text[], :versions::bigint[], :fields::jsonb[])
+                                 as revision (order_id, version, fields)
+                            join email on cause = revision.order_id and kind in (%s)),
+                        rewritten as (
+                            update email
+                            set content = (content::jsonb || fields
+                                           || jsonb_build_object('orderVersion', request.version))::json
+                            from request
+                            where email.id = request.id and not is_current and sent_count = 0
+                              and status in ('WAITING_FOR_ADDRESS', 'PENDING')
+                            returning request.order_id)
+                        select order_id::uuid from rewritten
+                        union
+                        select order_id::uuid from request where is_current
+                        """
+                                .formatted(PAYMENT_REQUEST_KINDS))
+                .param("orders", texts(revisions, Revision::orderId))
+                .param("versions", texts(revisions, Revision::version))
+                .param(
+                        "fields",
+                        texts(revisions, it -> JsonMapper.shared().writeValueAsString(it.fields())))
+                .query((row, _) -> new OrderId(row.getObject(1, UUID.class)))
+                .set();
+    }
+
+    /// @param version the order's version
+    /// @param fields the components of `OrderEmail.PaymentRequest` to replace
+    public record Revision(OrderId orderId, long version, Map<String, ?> fields) {}
 
     /// Puts what is left to pay into the reminder of a transfer, if that is older and not sent yet.
     public void reviseAmount(PaymentRequestRevised request) {

@@ -4,9 +4,13 @@ package com.winemall.notification.email;
 /// it still waits, and staff cannot send it again.
 public final class OutdatedEmails {
 
-    /// The kinds that tell a customer whether and where to collect an order.
-    private static final String BEFORE_PICKUP =
-            "'ORDER_READY', 'READINESS_UNDONE', 'PICKUP_STORE_RELOCATED'";
+    /// The kinds that say where an order's wine is.
+    private static final String WHERE_IT_IS =
+            "'ORDER_READY', 'READINESS_UNDONE', 'PICKUP_STORE_RELOCATED', 'ORDER_SHIPPED', 'SHIPMENT_UNDONE'";
+
+    /// The kinds that say that an order has ended, or was handed over.
+    private static final String GONE =
+            "'ORDER_COLLECTED', 'ORDER_CANCELED', 'REPLACEMENT_CANCELED', 'OUT_OF_STOCK'";
 
     /// The kinds that do nothing but say how to pay an order.
     private static final String HOW_TO_PAY = "'PAYMENT_INSTRUCTIONS', 'PAYMENT_REQUEST_REVISED'";
@@ -18,7 +22,8 @@ public final class OutdatedEmails {
     /// The kinds about orders that are checked before they are sent, as an SQL list.
     /// `PAYMENT_REQUEST` is checked too, unless it announces a ballot win.
     /// [OrderReminderRepository] withdraws the other payment requests.
-    public static final String CHECKED_KINDS = BEFORE_PICKUP + ", " + HOW_TO_PAY;
+    public static final String CHECKED_KINDS =
+            WHERE_IT_IS + ", 'ADDRESS_CHANGED', 'WAIT_STARTED', " + HOW_TO_PAY;
 
     /// The kinds that wait while an email that they outdate is being sent, as an SQL list.
     public static final String WAITING_KINDS =
@@ -39,9 +44,22 @@ public final class OutdatedEmails {
             """
                     .formatted(HOW_TO_PAY);
 
+    /// Only the latest email about an order's whereabouts or address is true. A relocation has no
+    /// pick-up code, so it outdates only another relocation, and the other emails are corrected.
+    private static final String OUTDATES_PROGRESS =
+            """
+            earlier.kind in (%1$s, 'WAIT_STARTED') and later.kind in (%2$s)
+            or earlier.kind = 'WAIT_STARTED' and later.kind = 'RESERVED_AFTER_WAIT'
+            or later.source_service = earlier.source_service and later.source_version > earlier.source_version
+               and later.kind in (%1$s, 'ADDRESS_CHANGED')
+               and (earlier.kind = later.kind
+                    or earlier.kind in (%1$s) and later.kind <> 'PICKUP_STORE_RELOCATED')
+            """
+                    .formatted(WHERE_IT_IS, GONE);
+
     /// The SQL condition that the email `later` makes the email `earlier` obsolete. The end of a
     /// waitlist outdates the email about a position on it, a sale cancellation outdates the emails
-    /// about that sale, and a hand-over outdates the emails about how to collect that order.
+    /// about that sale, and an order's progress outdates the emails about its earlier states.
     ///
     /// The causes of these emails begin with the id of the sale, campaign or order. A customer whom
     /// the waitlist of a release has skipped can join it again, so that end outdates only the email
@@ -59,11 +77,10 @@ public final class OutdatedEmails {
                          then earlier.kind = 'WAIT_STARTED'
                               and (later.cause = earlier.cause
                                    or later.content ->> 'forCoupon' = 'true')
-                     when later.kind = 'ORDER_COLLECTED' then earlier.kind in (%s)
-                     when later.kind in (%s, %s) then %s
-                     else false end
+                     else %s or later.kind in (%s, %s) and %s end
             """
-                    .formatted(BEFORE_PICKUP, HOW_TO_PAY, PAID_OR_ENDED, OUTDATES_REQUEST_TO_PAY);
+                    .formatted(
+                            OUTDATES_PROGRESS, HOW_TO_PAY, PAID_OR_ENDED, OUTDATES_REQUEST_TO_PAY);
 
     private OutdatedEmails() {}
 }

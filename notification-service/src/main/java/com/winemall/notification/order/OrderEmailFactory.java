@@ -11,8 +11,10 @@ import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.Line;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.content.StaffEmail;
+import com.winemall.notification.email.OrderReminderRepository;
 import java.text.Normalizer;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -184,6 +186,25 @@ final class OrderEmailFactory {
                 choice.storeAddress(),
                 choice.storeHours(),
                 lines(choice.lines()));
+    }
+
+    static OrderReminderRepository.Revision revisionOf(OrderEvent.PaymentRequestRevised request) {
+        long subtotal =
+                request.lines().stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum();
+        return new OrderReminderRepository.Revision(
+                request.orderId(),
+                request.version(),
+                Map.of(
+                        "lines",
+                        lines(request.lines()),
+                        "subtotal",
+                        new Amount(subtotal),
+                        "discount",
+                        new Amount(request.discount()),
+                        "total",
+                        new Amount(request.amount()),
+                        "paymentDueAt",
+                        Objects.requireNonNull(request.paymentDueAt())));
     }
 
     private static EmailContent revised(OrderEvent.PaymentRequestRevised request) {

@@ -5,6 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.EmailContent;
@@ -24,9 +25,12 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.Received;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -100,15 +104,25 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                 events.stream().filter(OrderProgressListener::invalidatesPickupCode).toList();
         invalidations.forEach(
                 it -> reminders.deleteReminder(OrderEmailCauses.pickupCauseOf(it), it.version()));
+        var rewritten = rewritePaymentRequests(events);
         emails.enqueue(
                 Stream.concat(
                                 events.stream()
                                         .filter(it -> !hasInvalidPickupCode(it, invalidations))
-                                        .flatMap(this::emailsFor),
+                                        .flatMap(it ->
+                                                it
+                                                                        instanceof
+                                                                        OrderEvent
+                                                                                        .PaymentRequestRevised
+                                                                                request
+                                                                && request.method()
+                                                                        == PaymentMethod.PROVIDER
+                                                                && rewritten.contains(it.orderId())
+                                                        ? reminder(request)
+                                                        : emailsFor(it)),
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
-        only(OrderEvent.PickupStoreRelocated.class, events)
-                .forEach(it -> reminders.moveReminder(OrderEmailCauses.pickupCauseOf(it), it));
+        only(OrderEvent.PickupStoreRelocated.class, events).forEach(reminders::moveStore);
         replaceReminders(only(OrderEvent.PaymentMethodChosen.class, events));
         only(OrderEvent.PaymentRequestRevised.class, events).forEach(reminders::reviseAmount);
         reminders.postponePaymentRequests(only(OrderEvent.PaymentPageOpened.class, events));
@@ -117,6 +131,20 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                 only(OrderEvent.OrderReady.class, events).stream()
                         .filter(OrderEvent.OrderReady::extended)
                         .toList());
+    }
+
+    /// Returns the orders whose payment request had not been sent, and so could take the change.
+    private Set<OrderId> rewritePaymentRequests(List<OrderEvent> events) {
+        Map<OrderId, OrderReminderRepository.Revision> latest = new HashMap<>();
+        for (var request : only(OrderEvent.PaymentRequestRevised.class, events)) {
+            if (onlineDeadline(request).isPresent()) {
+                latest.merge(
+                        request.orderId(),
+                        OrderEmailFactory.revisionOf(request),
+                        (a, b) -> a.version() > b.version() ? a : b);
+            }
+        }
+        return reminders.rewritePaymentRequests(latest.values());
     }
 
     /// Enqueues the customers' emails for events that never arrived, and applies these events to
@@ -326,7 +354,8 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     /// An order whose short payment window was extended has no reminder yet.
     private Stream<Email> reminder(OrderEvent.PaymentRequestRevised request) {
         var deadline = onlineDeadline(request).orElse(null);
-        if (deadline == null) {
+        if (deadline == null
+                || !QuietHours.isLong(Duration.between(request.revisedAt(), deadline))) {
             return Stream.empty();
         }
         var content = new OrderEmail.PaymentReminder(request.orderId(), deadline);

@@ -141,20 +141,12 @@ class InvoiceEmailsIT {
     }
 
     @Test
-    void an_unconfirmed_address_gets_only_a_link_and_the_pdf_when_it_is_sent_again_later() {
+    void an_unconfirmed_address_gets_the_invoice_of_its_payment() {
         saveCustomer(1, true);
+
         issue("7", null);
 
-        var first = awaitEmails(1).getFirst();
-        assertThat(first.attachments()).isEmpty();
-        assertThat(first.text())
-                .contains("You can download your invoice", "/orders/" + order)
-                .doesNotContain("is attached");
-
-        saveCustomer(2, false);
-        await().until(() -> resends.resend(stored().getFirst().id(), "support"));
-
-        assertThat(awaitEmails(2).getLast().attachments()).hasSize(1);
+        assertThat(awaitEmails(1).getFirst().attachments()).hasSize(1);
     }
 
     @Test
@@ -177,23 +169,22 @@ class InvoiceEmailsIT {
         INVOICES.send(issue("F 7", null));
 
         var confirmation = awaitEmails(1).getFirst();
-        assertThat(confirmation.text()).contains("purchase contract", "invoice F 7 is attached");
+        assertThat(confirmation.text()).contains("Order summary", "invoice F 7 is attached");
         assertThat(confirmation.attachments().findValuesAsString("FileName"))
                 .containsExactlyInAnyOrder("F-7.pdf", "withdrawal-form.txt");
         awaitStatuses(EmailStatus.SENT, EmailStatus.WITHDRAWN);
     }
 
     @Test
-    void the_confirmation_to_an_unconfirmed_address_only_links_to_the_invoice() {
+    void the_confirmation_of_a_payment_has_the_invoice_even_for_an_unconfirmed_address() {
         saveCustomer(1, true);
         queueConfirmation();
 
         issue("F 7", null);
 
         var confirmation = awaitEmails(1).getFirst();
-        assertThat(confirmation.text()).contains("download your invoice F 7");
-        assertThat(confirmation.attachments().findValuesAsString("FileName"))
-                .containsExactly("withdrawal-form.txt");
+        assertThat(confirmation.text()).contains("invoice F 7 is attached");
+        assertThat(confirmation.attachments().findValuesAsString("FileName")).hasSize(2);
         awaitStatuses(EmailStatus.SENT, EmailStatus.WITHDRAWN);
     }
 
@@ -206,7 +197,7 @@ class InvoiceEmailsIT {
         issue("F 7", null);
 
         assertThat(awaitEmails(1).getFirst().text())
-                .contains("purchase contract")
+                .contains("Order summary")
                 .doesNotContain("invoice");
         awaitStatuses(EmailStatus.SENT, EmailStatus.PENDING);
         SERVICES.isDown = false;

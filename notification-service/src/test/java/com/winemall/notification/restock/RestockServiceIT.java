@@ -835,7 +835,9 @@ class RestockServiceIT {
                         tomorrow,
                         null,
                         null,
-                        now));
+                        now,
+                        List.of(),
+                        0));
 
         await().until(() -> emails(jane, "PAYMENT_REMINDER") == 2);
     }

@@ -160,9 +160,9 @@ class BulkEmailsIT {
 
     @Test
     void a_mailbox_gets_ten_emails_a_day_from_all_its_unconfirmed_accounts() {
-        writeEmails(unconfirmed("jane.roe@example.com"), 6);
+        writeEmails(unconfirmed("jane.roe@gmail.com"), 6);
         assertThat(claim(50)).hasSize(6);
-        var second = unconfirmed("JaneRoe+wine@example.com");
+        var second = unconfirmed("JaneRoe+wine@gmail.com");
 
         writeEmails(second, 24);
 
@@ -175,7 +175,8 @@ class BulkEmailsIT {
     }
 
     @Test
-    void an_unconfirmed_address_always_gets_its_contract_but_nothing_that_the_customer_typed() {
+    void
+            an_unconfirmed_address_always_gets_its_contract_but_no_other_email_with_what_the_customer_typed() {
         var customer = unconfirmed("jane@example.com");
         var contract =
                 new OrderEmail.OrderPaid.Contract(
@@ -204,7 +205,8 @@ class BulkEmailsIT {
 
         assertThat(sent)
                 .hasSize(EmailQuotaLimiter.UNCONFIRMED_MAX + 1)
-                .noneMatch(it -> (it.subject() + it.text() + it.html()).contains("Own Words"))
+                .noneMatch(it -> (it.subject() + it.text() + it.html()).contains("Own Words 2"))
+                .anyMatch(it -> it.text().contains("Own Words 1"))
                 .extracting(RenderedEmail::kind)
                 .contains(EmailKind.ADDRESS_CHANGED, EmailKind.ORDER_PAID);
     }

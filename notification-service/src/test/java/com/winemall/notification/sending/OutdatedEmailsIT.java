@@ -3,6 +3,7 @@ package com.winemall.notification.sending;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -247,6 +248,48 @@ class OutdatedEmailsIT {
         assertThat(List.of(accepted, request, timedOut))
                 .filteredOn(it -> database.queries.isOutdated(it.id()))
                 .containsExactly(accepted, request);
+    }
+
+    @Test
+    void only_the_latest_email_about_the_whereabouts_of_an_order_is_sent() {
+        var undone = progress(7, new FulfilmentEmail.ReadinessUndone(SomeEmails.ORDER));
+        var moved =
+                progress(
+                        8,
+                        new FulfilmentEmail.AddressChanged(
+                                SomeEmails.ORDER, false, "1 Home-ro", null, null));
+        var movedAgain =
+                progress(
+                        9,
+                        new FulfilmentEmail.AddressChanged(
+                                SomeEmails.ORDER, false, "2 Home-ro", null, null));
+
+        database.write(List.of(progress(6, ready.content()), undone, moved, movedAgain));
+
+        assertThat(claim()).extracting(ClaimedEmail::id).containsExactly(movedAgain.id());
+    }
+
+    @Test
+    void a_cancellation_outdates_the_pick_up_code() {
+        var canceled =
+                email(
+                        SomeEmails.ORDER.toString(),
+                        customer,
+                        new OrderEmail.OrderCanceled(
+                                SomeEmails.ORDER, CancelReason.OPERATOR, null, null, null));
+
+        database.write(List.of(ready, canceled));
+
+        assertThat(claim()).extracting(ClaimedEmail::id).containsExactly(canceled.id());
+    }
+
+    private Email progress(long version, EmailContent content) {
+        return new Email(
+                database.emails.newId(),
+                SomeEmails.ORDER + "/" + version,
+                new Email.Source("order-service", version),
+                new Addressee.Customer(customer),
+                content);
     }
 
     private Email request(long version) {

@@ -183,7 +183,7 @@ class AnnouncementEmailsTest {
                                 + "/products/"
                                 + CHABLIS.productId());
         assertThat(allocation.text())
-                .contains("결정 기한: 2026년", SHOP + "/allocations")
+                .contains("주문 기한: 2026년", SHOP + "/allocations")
                 .doesNotContain("/products/", "/sales/");
     }
 

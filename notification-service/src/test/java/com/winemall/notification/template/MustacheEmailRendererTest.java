@@ -178,7 +178,7 @@ class MustacheEmailRendererTest {
 
     @Test
     void operators_read_an_email_without_its_secrets() {
-        var reset = "{\"token\":\"a-token\"}";
+        var reset = "{\"token\":\"a-token\",\"first\":false}";
         var unsent =
                 RENDERER.render(claimed(new AccountEmail.PasswordReset("a-token", false), JANE));
 
@@ -313,7 +313,7 @@ class MustacheEmailRendererTest {
     void what_was_out_of_stock_is_listed_in_korean() {
         var email = write(outOfStock(), HANEUL);
 
-        assertThat(email.subject()).isEqualTo("[Test Cellar] 재고가 부족하여 주문을 진행하지 못했습니다.");
+        assertThat(email.subject()).isEqualTo("[Test Cellar] 재고가 부족하여 주문이 취소되었습니다.");
         assertThat(email.text())
                 .contains("주문하신 와인의 재고가 부족하여 주문을 진행하지 못했습니다.")
                 .contains("- Château Margaux 2015: 주문하신 수량 3개, 구매 가능 수량 1개\n")
@@ -566,7 +566,7 @@ class MustacheEmailRendererTest {
                         null,
                         null);
 
-        assertThat(write(content, HANEUL).subject()).contains("고객님의 순서가 되었습니다");
+        assertThat(write(content, HANEUL).subject()).contains("기다리시던 와인이 준비되었습니다");
         assertThat(write(content, HANEUL).text())
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)")
                 .contains("주문 당시 합계: 2,862,000원");
@@ -724,7 +724,7 @@ class MustacheEmailRendererTest {
         assertThat(write(paid, JANE).text())
                 .contains(
                         """
-                        Your purchase contract
+                        Order summary
 
                         - Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
                         - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
@@ -840,7 +840,7 @@ class MustacheEmailRendererTest {
 
         assertThat(write(content, JANE).text())
                 .contains("It was not picked up by Thursday, 5 March 2026, 14:05")
-                .doesNotContain("We took too long");
+                .doesNotContain("We could not process");
         assertThat(write(content, HANEUL).text()).contains("까지 매장에서 찾아가지 않으셨습니다.");
     }
 

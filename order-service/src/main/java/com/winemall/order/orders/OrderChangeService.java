@@ -137,6 +137,13 @@ public class OrderChangeService {
                 batch -> batch.find(id).filter(it -> isAllowed.test(it.order())).map(rule));
     }
 
+    /// Lists the orders again once they are locked, so that the batch also has those that a
+    /// concurrent change of one of them has created. Call it in a transaction.
+    public void changeAllListed(Supplier<Set<OrderId>> ids, Consumer<OrderBatch> rules) {
+        orders.lock(ids.get());
+        changeAll(ids.get(), rules);
+    }
+
     /// Unknown ids are left out of the batch.
     public <R> R changeAndGet(Set<OrderId> ids, Function<OrderBatch, R> rules) {
         return decide(orders.lock(ids), rules);

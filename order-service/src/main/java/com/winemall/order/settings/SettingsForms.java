@@ -222,8 +222,8 @@ final class SettingsForms {
     /// @param en the English text
     /// @param others the text in other languages, by language code
     record LegalTextForm(
-            @NotBlank @Size(max = 40_000) String ko,
-            @NotBlank @Size(max = 60_000) String en,
+            @Nullable @Size(max = 40_000) String ko,
+            @Nullable @Size(max = 60_000) String en,
             @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 60_000) String> others)
             implements TextForm {
 
@@ -323,8 +323,8 @@ final class SettingsForms {
     /// @param en the English text
     /// @param others the text in other languages, by language code
     record MenuLabel(
-            @NotBlank @Size(max = 40) String ko,
-            @NotBlank @Size(max = 40) String en,
+            @Nullable @Size(max = 40) String ko,
+            @Nullable @Size(max = 40) String en,
             @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 40) String> others)
             implements TextForm {}
 
@@ -334,8 +334,8 @@ final class SettingsForms {
     /// @param en the English text
     /// @param others the text in other languages, by language code
     record MarkdownText(
-            @NotBlank @Size(max = 10_000) String ko,
-            @NotBlank @Size(max = 10_000) String en,
+            @Nullable @Size(max = 10_000) String ko,
+            @Nullable @Size(max = 10_000) String en,
             @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 10_000) String> others)
             implements TextForm {}
 
@@ -467,8 +467,8 @@ final class SettingsForms {
     /// @param en the English text
     /// @param others the text in other languages, by language code
     record ShortText(
-            @NotBlank @Size(max = 400) String ko,
-            @NotBlank @Size(max = 400) String en,
+            @Nullable @Size(max = 400) String ko,
+            @Nullable @Size(max = 400) String en,
             @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 400) String> others)
             implements TextForm {}
 

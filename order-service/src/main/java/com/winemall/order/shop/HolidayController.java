@@ -10,7 +10,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
@@ -127,8 +126,8 @@ class HolidayController {
     /// @param en the English text
     /// @param others the text in other languages, by language code
     record HolidayMessage(
-            @NotBlank @Size(max = 300) String ko,
-            @NotBlank @Size(max = 300) String en,
+            @Nullable @Size(max = 300) String ko,
+            @Nullable @Size(max = 300) String en,
             @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 300) String> others)
             implements TextForm {}
 }

@@ -71,8 +71,9 @@ class CheckoutPagesIT extends ShoppingTest {
 
         button("Increase quantity").click();
         fillInGuest(email);
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
         assertThat(page.locator("[name=recipient]")).hasValue("Kim Seoyeon");
+        assertThat(page.locator("[name=recipient]")).isHidden();
         field("Phone").fill("none");
         field("Postal code").fill("04524");
         field("Street and town").fill("1 Home-ro");
@@ -128,7 +129,7 @@ class CheckoutPagesIT extends ShoppingTest {
         open(addWine(7));
         checkOut();
         fillInGuest(email);
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
         field("Phone").fill("010-1234-5678");
         field("Postal code").fill("04524");
         field("Street and town").fill("1 Home-ro");
@@ -224,6 +225,7 @@ class CheckoutPagesIT extends ShoppingTest {
         open(openRelease(Map.of()));
 
         button("Order one bottle").click();
+        button("Change Delivery method").click();
         assertThat(field("Street and town")).hasValue("1 Home-ro");
         assertThat(page.getByLabel("arrive within 2 working days")).isChecked();
         page.getByLabel("Use a different billing address").check();
@@ -242,7 +244,7 @@ class CheckoutPagesIT extends ShoppingTest {
         open(addWine(7));
         checkOut();
         fillInGuest(email);
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
         field("Street and town").fill("1 Home-ro");
         page.getByLabel("Bank transfer").check();
         page.getByLabel("old enough to buy alcohol").check();
@@ -316,7 +318,7 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_wine_that_has_sold_out_meanwhile_leaves_the_basket_as_it_is() {
+    void a_wine_that_is_short_by_the_time_of_the_order_is_named() {
         var wine = addWine(2);
         logIn();
         open(wine);
@@ -332,8 +334,8 @@ class CheckoutPagesIT extends ShoppingTest {
 
         orderAndPay("500,000 won");
 
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("not enough stock");
-        assertThat(page.getByText("Only 1 left")).isVisible();
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText(titleOf(wine) + ": only 1 left");
+        assertThat(page.locator(".lines").getByText("Only 1 left")).isVisible();
         button("Decrease quantity").click();
         orderAndPay("250,000 won");
         assertThat(heading("Test payment")).isVisible();
@@ -357,7 +359,7 @@ class CheckoutPagesIT extends ShoppingTest {
 
     @Test
     void a_visitor_sees_the_discount_of_a_code_and_gets_it_on_a_first_order() {
-        var code = unique("code").substring(0, 20);
+        var code = unique("code");
         merchant.post(
                 "/api/discount-codes",
                 Map.of(
@@ -396,6 +398,95 @@ class CheckoutPagesIT extends ShoppingTest {
 
         assertThat(page.getByText("has reached its usage limit")).isVisible();
         assertThat(button("Order and pay 250,000 won")).isVisible();
+    }
+
+    @Test
+    void a_returning_winner_sees_the_countdown_and_pay_without_scrolling() {
+        merchant.offerAllPaymentMethods();
+        merchant.issueInvoices();
+        var customer = logIn();
+        ship(unpaidOrder(customer, Map.of("fulfilment", HOME, "confirmedAge", 19)).pay());
+        page.setViewportSize(390, 844);
+        open(openRelease(Map.of()));
+
+        button("Order one bottle").click();
+
+        var pay = button("Pay 250,000 won");
+        pay.waitFor();
+        page.evaluate("scrollTo(0, 0)");
+        var address = page.locator(".collapsed").getByText("1 Home-ro");
+        for (var part : List.of(page.getByRole(AriaRole.TIMER), address, pay)) {
+            assertThat(bottomOf(part)).isBetween(0.0, 844.0);
+        }
+        assertThat(bottomOf(address)).isLessThan(pay.boundingBox().y);
+        assertThat(field("Street and town")).isHidden();
+        pay.click();
+        assertThat(leavePayment(customer).read().at("/fulfilment/address/line1").asString())
+                .isEqualTo("1 Home-ro");
+    }
+
+    @Test
+    void a_guest_on_a_phone_has_the_button_in_view_searches_the_address_and_orders_with_enter() {
+        page.setViewportSize(390, 844);
+        open(addWine(7));
+        checkOut();
+        fillInGuest(email);
+        choosePlace("DELIVERY");
+        var search = page.locator(".address-search input");
+        search.fill("세종대로 110");
+        search.press("Enter");
+        page.locator(".address-search .found").first().click();
+        field("Phone").fill("010-1234-5678");
+        page.getByLabel("old enough to buy alcohol").check();
+        page.evaluate("scrollTo(0, 0)");
+        assertThat(bottomOf(button("Order and pay 250,000 won"))).isLessThanOrEqualTo(844);
+        assertThat(page.locator(".header .nav").evaluate("it => it.scrollWidth - it.clientWidth"))
+                .isEqualTo(0);
+
+        field("Phone").press("Enter");
+
+        assertThat(heading("Test payment")).isVisible();
+    }
+
+    @Test
+    void a_code_that_is_typed_but_not_applied_is_never_dropped() {
+        var code = merchant.addDiscountCode(50_000, Map.of());
+        var customer = logInAndCheckOut();
+        field("Promo code").fill("MISTYPED");
+        orderAndPay("250,000 won");
+        assertThat(page.getByText("To order without it, clear the field.")).isVisible();
+
+        field("Promo code").fill(code);
+        orderAndPay("250,000 won");
+
+        assertThat(page.getByText("Check your new total")).isVisible();
+        assertThat(field("Promo code")).isEmpty();
+        assertThat(page.getByText(code)).hasCount(1);
+        assertThat(ordersOf(customer)).isEmpty();
+        orderAndPay("200,000 won");
+        assertThat(leavePayment(customer).total()).isEqualTo(200_000);
+    }
+
+    @Test
+    void a_code_returns_to_the_basket_after_a_declined_card_and_a_cancellation() {
+        var code = merchant.addDiscountCode(50_000, Map.of("usesPerCustomer", 1));
+        logInAndCheckOut();
+        applyCode(code, "Code applied.");
+        orderAndPay("200,000 won");
+        button("Simulate a declined card").click();
+        assertThat(heading("Your card was declined")).isVisible();
+
+        link("Basket").click();
+        button("Cancel order").click();
+        page.getByRole(AriaRole.DIALOG).getByText("Cancel order").click();
+
+        assertThat(button("Order and pay 200,000 won")).isVisible();
+        assertThat(page.locator(".promo-code .notice")).hasCount(0);
+    }
+
+    private static double bottomOf(Locator element) {
+        var box = element.boundingBox();
+        return box.y + box.height;
     }
 
     private void applyCode(String code, String expectedMessage) {
@@ -478,14 +569,14 @@ class CheckoutPagesIT extends ShoppingTest {
     void an_order_that_costs_nothing_is_offered_no_box() {
         var customer = logIn();
         var first = unpaidOrder(customer, Map.of("fulfilment", HOME)).pay();
-        var code = giveCoupon(customer, 0);
+        giveCoupon(customer, 0);
         open(addWine(7, Map.of("price", 40_000)));
         checkOut();
         var box = page.getByLabel("Add to order " + numberOf(first));
-        page.locator("#coupon").selectOption("");
+        button("Remove code").click();
         box.check();
 
-        page.locator("#coupon").selectOption(code);
+        page.locator(".promo .collapsed button").click();
 
         assertThat(box).hasCount(0);
         orderAndPay("0 won");
@@ -499,11 +590,10 @@ class CheckoutPagesIT extends ShoppingTest {
         var gateway = shop.gateway();
 
         var options = gateway.get("/api/checkout", null).expect(200).body();
-        var rules = gateway.get("/api/addresses/rules", null).expect(200).body();
 
         assertThat(options.propertyNames()).containsExactly("stores", "methods");
         assertThat(options.get("methods")).hasSize(3);
-        assertThat(rules.hasNonNull("searchIn")).isFalse();
+
         gateway.post("/api/addresses/quotes", null, Map.of("orderId", order.id())).expect(401);
     }
 

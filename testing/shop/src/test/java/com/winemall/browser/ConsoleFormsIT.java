@@ -390,7 +390,7 @@ class ConsoleFormsIT extends ConsoleTest {
         var refund = openAction(page, "Refund");
         refund.getByLabel("Bottles of").fill("1");
         refund.getByLabel("Restock bottles").check();
-        assertEmptied(refund, "pending", "reason=broken", "message=Sorry");
+        assertEmptied(refund, "won created", "reason=broken", "message=Sorry");
         open("/console/staff");
         var invitation = openAction(page, "Invite staff or change a role");
         invitation.getByRole(AriaRole.RADIO).first().check();
@@ -484,7 +484,7 @@ class ConsoleFormsIT extends ConsoleTest {
         assertThat(refund.locator("[name=restock]:invalid")).hasCount(2);
         refund.getByLabel("Write off as broken").check();
 
-        assertEmptied(refund, "pending", "reason=broken");
+        assertEmptied(refund, "won created", "reason=broken");
         assertThat(sentChanges().getLast()).contains("/refunds", "\"restock\":false");
     }
 

@@ -362,7 +362,7 @@ class ConsoleIT extends ConsoleTest {
         keys.press(dialog().getByLabel("Restock bottles"), "Space");
         keys.type(dialog().getByLabel("Reason"), "broken");
         keys.send();
-        assertThat(page.getByText("39,000 won: pending")).isVisible();
+        assertThat(page.getByText("Refund of 39,000 won created")).isVisible();
 
         keys.enter(tab(page, "Packing"));
         // The refund has changed what belongs in the box.
@@ -474,7 +474,7 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void new_rows_wait_until_they_are_requested() {
+    void new_rows_appear_unless_the_user_is_working_in_the_list() {
         var incidents = new IncidentStubs(this);
         var letters = incidents.deadLetters();
         page.clock().install();
@@ -482,13 +482,17 @@ class ConsoleIT extends ConsoleTest {
         var rows = page.locator("tbody tr");
         assertThat(rows).hasCount(2);
 
+        letters.addFirst(incidents.deadLetter("Out of ink", "WAITING"));
+        skipToNextPoll();
+        assertThat(rows.first()).containsText("Out of ink");
+
+        rows.first().getByRole(AriaRole.BUTTON).first().focus();
         letters.addFirst(incidents.deadLetter("Out of paper", "WAITING"));
         skipToNextPoll();
-        var more = page.getByText("+1");
 
-        assertThat(more).isVisible();
-        assertThat(rows).hasCount(2);
-        more.click();
+        assertThat(button("1 new entry")).isVisible();
+        assertThat(rows).hasCount(3);
+        button("1 new entry").click();
         assertThat(rows.first()).containsText("Out of paper");
     }
 
@@ -623,11 +627,14 @@ class ConsoleIT extends ConsoleTest {
 
         file.setInputFiles(new FilePayload("a.png", "image/png", "no photo".getBytes(UTF_8)));
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("This file cannot be read");
-        file.setInputFiles(new FilePayload("a.webp", "image/webp", WEBP));
+        file.setInputFiles(
+                new FilePayload[] {
+                    new FilePayload("a.webp", "image/webp", WEBP),
+                    new FilePayload("b.png", "image/png", largePhoto())
+                });
         var first = awaitPhoto(wine, 0);
-        assertThat(photo).hasAttribute("src", first);
-        file.setInputFiles(new FilePayload("b.png", "image/png", largePhoto()));
         var second = awaitPhoto(wine, 1);
+        assertThat(photo).hasAttribute("src", first);
         button("Set as main photo").click();
         assertThat(photo).hasAttribute("src", second);
 
@@ -640,10 +647,13 @@ class ConsoleIT extends ConsoleTest {
         assertThat(photo).hasAttribute("src", second);
         assertThat(photo).not().hasJSProperty("naturalWidth", 0);
         assertThat(photo).hasCSS("object-fit", "contain");
+        page.locator(".gallery li button").first().click();
+        button("Next").click();
+        assertThat(dialog().locator("img")).hasAttribute("src", first);
+        button("Close").click();
+        assertThat(dialog()).isHidden();
         assertThat(photo.boundingBox().width).isGreaterThan(350);
         assertThat(photo).hasJSProperty("currentSrc", address + second + "?size=MEDIUM");
-        button("Photo of " + titleOf(wine) + " (2)").click();
-        assertThat(page.locator(":popover-open img")).hasAttribute("src", first);
 
         open("/console/stock/" + wine.id());
         page.locator(".wine-photos li > button.push").first().click();
@@ -727,7 +737,7 @@ class ConsoleIT extends ConsoleTest {
         assertThat(button("Refund 39,000 won")).isVisible();
         sendForm("Refund", "Refund 39,000 won", Map.of("Reason", "broken"));
 
-        assertThat(page.getByText("39,000 won: pending")).isVisible();
+        assertThat(page.getByText("Refund of 39,000 won created")).isVisible();
         assertThat(heading("Refunds")).isVisible();
         merchant.awaitStock(wine, available(1));
         assertThat(sentChanges())
@@ -753,6 +763,7 @@ class ConsoleIT extends ConsoleTest {
         assertThat(page.locator("main section").first())
                 .containsText(
                         Pattern.compile("Cuvée.*2.*250,000 won.*500,000 won.*Total450,000 won"));
+        page.getByText("Steps: ").click();
         assertThat(page.locator(".saga-sequence").getByText("CouponRedeemed")).isVisible();
     }
 

@@ -31,7 +31,7 @@ class ConsoleInvoicesIT extends ConsoleTest {
         assertThat(send(button("Save")).status()).isEqualTo(200);
         var saved = merchant.read("/api/settings").at("/settings/invoices");
         assertThat(saved.get("enabled").asBoolean()).isTrue();
-        assertThat(saved.at("/closingText/ko").asString()).isEqualTo("Thank you.");
+        assertThat(saved.at("/closingText/en").asString()).isEqualTo("Thank you.");
     }
 
     @Test

@@ -149,7 +149,7 @@ class CustomerPagesIT extends ConsoleTest {
         assertThat(page.getByText("The link is on its way.")).isVisible();
 
         page.navigate(shop.awaitLink(email, "/claim?token="));
-        assertThat(page.getByLabel("I agree to receive advertising")).not().isChecked();
+        assertThat(page.getByLabel("Email me with news and offers")).not().isChecked();
         page.getByLabel("New password").fill(unique("cellar door"));
         button("Save and log in").click();
 

@@ -57,7 +57,6 @@ class DeliveryPagesIT extends ShoppingTest {
     @Test
     void at_home_the_address_is_searched_for_and_no_country_is_asked() {
         checkOutForDelivery();
-        field("Name").fill("Kim");
         field("Phone").fill("010-1234-5678");
         assertThat(field("Country")).hasCount(0);
 
@@ -84,7 +83,6 @@ class DeliveryPagesIT extends ShoppingTest {
     @Test
     void a_rejected_phone_number_and_post_code_are_marked_at_their_fields() {
         checkOutForDelivery();
-        field("Name").fill("Kim");
         field("Phone").fill("none");
         field("Postal code").fill("x");
         field("Street and town").fill("1 Home-ro");
@@ -105,7 +103,6 @@ class DeliveryPagesIT extends ShoppingTest {
     void no_post_code_is_asked_where_there_is_none() {
         merchant.changeSettings("delivery", it -> it.putArray("countries").add("KR").add("HK"));
         checkOutForDelivery();
-        field("Name").fill("Chan");
         field("Phone").fill("2123 4567");
         field("Postal code").fill("04524");
         field("Street and town").fill("1 Queen's Road");
@@ -126,7 +123,6 @@ class DeliveryPagesIT extends ShoppingTest {
     void an_irish_address_is_ordered_without_an_eircode() {
         merchant.changeSettings("delivery", it -> it.putArray("countries").add("KR").add("IE"));
         checkOutForDelivery();
-        field("Name").fill("Aoife");
         field("Phone").fill("085 012 3456");
         field("Street and town").fill("1 Main Street");
 
@@ -172,7 +168,7 @@ class DeliveryPagesIT extends ShoppingTest {
         chargeByZone();
         visit(pageOf(unpaidOrder(customer)));
 
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
         search("세종대로 110");
         button("110 Sejong-daero, Jung-gu").click();
 
@@ -274,13 +270,13 @@ class DeliveryPagesIT extends ShoppingTest {
         }
         var last = customer.order(wine, 1).awaitStatus("NOTPAYED");
         visit(pageOf(last));
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
         assertThat(button("Add to order")).isVisible();
 
         addToBox(last, first);
         open(openRelease(Map.of()));
         button("Order one bottle").click();
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
         button("Combine with an earlier order").click();
 
         assertThat(page.getByText("You have no paid orders waiting to be packed.")).isVisible();
@@ -651,7 +647,7 @@ class DeliveryPagesIT extends ShoppingTest {
     private void checkOutForDelivery() {
         visit(pageOf(addWine(7)));
         checkOut();
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
     }
 
     /// @return the fulfilment that the shop has got

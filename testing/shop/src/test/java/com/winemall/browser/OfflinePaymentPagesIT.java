@@ -50,11 +50,11 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         var release = openRelease(Map.of());
         open(release);
         button("Order one bottle").click();
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
         assertThat(page.getByLabel("In store at pick-up")).isDisabled();
         assertThat(page.getByLabel("Online payment")).hasCount(0);
 
-        place(STORE).check();
+        choosePlace(STORE);
         page.getByLabel("old enough to buy alcohol").check();
         page.getByText("won at pick-up").click();
 

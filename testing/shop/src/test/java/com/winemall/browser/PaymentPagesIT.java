@@ -34,7 +34,7 @@ class PaymentPagesIT extends ShoppingTest {
 
     private static final String STRIPE = "https://js.stripe.com/**";
     private static final String PORTONE = "https://cdn.portone.io/**";
-    private static final String FAILED = "The provider's form did not work";
+    private static final String FAILED = "The form could not be loaded";
 
     /// Stripe.js of the release Endive.
     private static final String STRIPE_JS =

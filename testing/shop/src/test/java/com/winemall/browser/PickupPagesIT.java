@@ -42,7 +42,7 @@ class PickupPagesIT extends ShoppingTest {
         open(order);
 
         page.getByText("Change delivery method").click();
-        place(STORE).check();
+        choosePlace(STORE);
         button("Use this method").click();
 
         assertThat(place(STORE)).isHidden();
@@ -54,7 +54,8 @@ class PickupPagesIT extends ShoppingTest {
         var customer = logIn();
         open(addWine(7));
         checkOut();
-        place("DELIVERY").check();
+        choosePlace("DELIVERY");
+        button("Deliver to someone else").click();
         page.getByLabel("Name", EXACT).fill("Kim Seoyeon");
 
         orderAndPay("250,000 won");

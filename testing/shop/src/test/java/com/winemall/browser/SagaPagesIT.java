@@ -37,6 +37,25 @@ class SagaPagesIT extends ConsoleTest {
                             "From order-orchestrator to product-service: ReleaseStock compensation",
                             "From product-service to order-orchestrator: StockReleased reply"
                         });
+        var rejection = page.locator(".message.failed");
+        assertThat(rejection).containsText("unknown code");
+        rejection.click();
+        assertThat(page.locator("details[open] > .message-data"))
+                .containsText("\"problem\": \"UNKNOWN\"");
+        assertThat(page.locator(".saga-sequence")).not().containsText("customerId");
+    }
+
+    @Test
+    void an_order_without_a_failure_folds_its_saga_and_shows_its_payment_and_notes() {
+        var order = buy(newCustomer("Lee Jun"), merchant.addWine(2), 1, DELIVERY);
+        openAsAdministrator("/console/orders/" + order.id());
+
+        Console.openAction(page, "Add note").getByLabel("Note").fill("Call before noon");
+        button("Save note").click();
+
+        assertThat(page.locator(".customer-note")).containsText("Call before noon");
+        assertThat(page.locator(".facts")).containsText("Online payment");
+        assertThat(page.locator(".saga-sequence")).isHidden();
     }
 
     @Test

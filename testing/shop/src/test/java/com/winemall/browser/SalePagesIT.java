@@ -63,7 +63,7 @@ class SalePagesIT extends ConsoleTest {
 
     @Test
     void the_story_of_an_open_release_is_changed_in_all_languages_at_once_and_removed() {
-        var text = Map.of("en", "A steep hill.", "ko", "A steep hill.");
+        var text = Map.of("en", "A steep hill.");
         var release =
                 merchant.openSale(merchant.addWine(6), 6, Map.of("story", Map.of("text", text)));
         var story = release.path() + "/story";
@@ -72,7 +72,7 @@ class SalePagesIT extends ConsoleTest {
         openAction(page, "Edit story").getByLabel("Story (English)").fill("A gentle hill.");
         button("Save story").click();
         assertThat(page.locator(".story")).hasText("A gentle hill.");
-        assertThat(merchant.read(story).at("/text/ko").asString()).isEqualTo("A gentle hill.");
+        assertThat(merchant.read(story).get("text").propertyNames()).containsExactly("en");
 
         openAction(page, "Edit story").getByLabel("Story (English)").fill("");
         button("Save story").click();

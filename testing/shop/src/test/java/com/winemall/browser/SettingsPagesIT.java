@@ -9,13 +9,18 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
 import com.winemall.local.wines.SampleShop;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +64,7 @@ class SettingsPagesIT extends ConsoleTest {
         pickup.getByLabel("Address (English)").last().fill("1 Vine Road");
         pickup.getByLabel("Opening hours (English)").last().fill("10-18");
         save(pickup);
-        assertThat(settings().at("/pickup/stores/2/name/ko").asString()).isEqualTo("Cellar door");
+        assertThat(settings().at("/pickup/stores/2/name/en").asString()).isEqualTo("Cellar door");
 
         open("/console/settings");
         var region = section("Country and currency");
@@ -216,6 +221,38 @@ class SettingsPagesIT extends ConsoleTest {
         if (!merchant.read("/api/settings").get("regionFixed").asBoolean()) {
             shop.newShopper().order(merchant.addWine(1), 1).cancel();
         }
+    }
+
+    @Test
+    void a_content_page_keeps_pictures_and_line_breaks_and_an_empty_language_follows_each_edit()
+            throws IOException {
+        restoreAfterTest("content");
+        var picture = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(30, 20, BufferedImage.TYPE_INT_RGB), "png", picture);
+        openAsAdministrator("/console/settings/pages");
+        var content = section("Content pages");
+        var english = content.getByLabel("Text (English)").last();
+        button(content, "Add page").click();
+        content.getByLabel("Title (English)").last().fill("Hours");
+        content.getByLabel("URL slug").last().fill("hours");
+        english.fill("Closed");
+        save(content);
+
+        english.fill("Monday\nFriday");
+        content.getByLabel("Insert a picture")
+                .last()
+                .setInputFiles(new FilePayload("a.png", "image/png", picture.toByteArray()));
+        content.getByText("Preview").last().click();
+        assertThat(content.locator(".content-preview img")).hasJSProperty("naturalWidth", 30);
+        save(content);
+
+        await().pollInSameThread()
+                .until(() -> fetch("/api/shop/pages/hours").text().contains("Friday"));
+        page.evaluate("localStorage.setItem('language', 'ko')");
+        open("/pages/hours");
+        assertThat(page.locator(".prose")).hasText("MondayFriday");
+        assertThat(page.locator(".prose br")).hasCount(1);
+        assertThat(page.locator(".prose img")).hasJSProperty("naturalWidth", 30);
     }
 
     @Test

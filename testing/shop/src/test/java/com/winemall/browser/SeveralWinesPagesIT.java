@@ -114,7 +114,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
         open(release);
         choose(1);
 
-        assertThat(page.locator(".offer-bar")).containsText("while other orders await payment");
+        assertThat(page.locator(".offer-bar")).containsText("Too few bottles are left to meet");
         button("Order these wines").click();
         assertThat(page.getByText("below the minimum for this offer")).isVisible();
 
@@ -314,7 +314,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
             merchant.afterTest(() -> setBeaconDown(false));
             setBeaconDown(true);
             shop.advanceClockTo(ballot.startsAt().plusSeconds(310));
-            assertThat(heading("Waiting for the public random number")).isVisible();
+            assertThat(heading("The draw is delayed")).isVisible();
 
             setBeaconDown(false);
             shop.advanceClock(Duration.ofMinutes(1));

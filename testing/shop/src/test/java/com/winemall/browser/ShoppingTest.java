@@ -1,5 +1,6 @@
 package com.winemall.browser;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.shop.Merchant.with;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,6 +95,15 @@ abstract class ShoppingTest extends BrowserTest {
     /// Returns the radio button of a store's ID, or of `DELIVERY`.
     Locator place(String value) {
         return page.locator("[name=place][value='" + value + "']");
+    }
+
+    /// Chooses a store's ID or `DELIVERY`, after expanding a known choice.
+    void choosePlace(String value) {
+        assertThat(place(value)).isAttached();
+        if (place(value).isHidden()) {
+            button("Change Delivery method").click();
+        }
+        place(value).check();
     }
 
     /// Confirms the age, as the checkout asks before a customer's first order, and orders.

@@ -848,7 +848,7 @@ final class MerchantInvariantChecker {
         for (int index = 0; index < notes.booked.size(); index++) {
             var present = index < now.size() ? now.get(index) : null;
             require(
-                    notes.booked.get(index).equals(present),
+                    present != null && isSameBooking(notes.booked.get(index), present),
                     APPEND_ONLY,
                     "%s had %s, and has %s in its place.",
                     notes,
@@ -856,6 +856,24 @@ final class MerchantInvariantChecker {
                     present);
         }
         notes.booked = now;
+    }
+
+    /// A claim gives a guest's bookings to the account, and changes nothing else.
+    private static boolean isSameBooking(Booking was, Booking is) {
+        return is.equals(
+                new Booking(
+                        was.at(),
+                        was.kind(),
+                        was.orderId(),
+                        is.customerId(),
+                        was.saleId(),
+                        was.reference(),
+                        was.method(),
+                        was.country(),
+                        was.vatPercent(),
+                        was.hasZoneVat(),
+                        was.isExport(),
+                        was.lines()));
     }
 
     // 16. What is kept of an order is booked with the VAT of the place that it goes to.

@@ -102,7 +102,7 @@ final class NotificationInvariantChecker {
         long owed;
         if (order.status().isPaid()) {
             owed = order.offline().moneyMissing();
-        } else if (order.awaitsPayment() && (offline != null || hasLeftTheScreen(order))) {
+        } else if (order.awaitsPayment()) {
             owed = order.total() - notes.cash();
             if (owed <= 0) {
                 // Its payment only waits for that of another order in its box.
@@ -137,10 +137,6 @@ final class NotificationInvariantChecker {
                 "%s was asked to pay %s into an account that the shop has given up.",
                 notes.customer,
                 notes);
-    }
-
-    private static boolean hasLeftTheScreen(Order order) {
-        return QuietHours.isLong(Duration.between(order.placedAt(), order.paymentDueAt()));
     }
 
     /// Returns what `GET /api/orders/changes` shows of an order.

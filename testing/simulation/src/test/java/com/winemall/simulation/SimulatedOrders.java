@@ -474,7 +474,9 @@ final class SimulatedOrders implements SimulatedService {
                 .forEach(it -> listener.accept(it.orderId(), it));
         var following = Following.nothing();
         batch.events().stream()
-                .filter(event -> !(event instanceof OrderEvent.PaymentRequestRevised))
+                .filter(event ->
+                        !(event instanceof OrderEvent.PaymentRequestRevised
+                                || event instanceof OrderEvent.OrderEmailCorrected))
                 .forEach(event -> following.throughOutbox(orchestrator, event));
         batch.commands().forEach(command -> following.throughOutbox(stock, command));
         batch.requestedPaymentSteps()

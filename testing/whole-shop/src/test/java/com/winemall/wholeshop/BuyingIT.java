@@ -80,6 +80,7 @@ class BuyingIT {
                                         .setName("Decline cards: payment provider")))
                 .isVisible();
 
+        click(page, "Start customers");
         assertThat(page.locator("#broken")).hasText("0");
         assertThat(page.locator("#purchases dd").first()).hasText(Pattern.compile("[1-9]\\d*"));
     }
@@ -96,6 +97,9 @@ class BuyingIT {
 
         assertThat(page.locator(".saga-sequence")).containsText("StockReleased");
         assertThat(page.locator(".saga-sequence .compensation").first()).isVisible();
+        var stock = page.locator("#stock dd");
+        int before = Integer.parseInt(stock.first().innerText());
+        assertThat(stock).hasText(new String[] {"" + before, "" + (before - 1), "" + before});
     }
 
     private static void followBar(Page page, String link) {

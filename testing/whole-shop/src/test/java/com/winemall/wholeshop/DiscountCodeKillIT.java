@@ -93,7 +93,7 @@ class DiscountCodeKillIT {
     }
 
     private void order(Customer customer) {
-        var order = new OrderRequest(List.of(new OrderRequest.Line(wine, 1)), CODE);
+        var order = new OrderRequest(List.of(new OrderRequest.Line(wine, 1)), CODE, null);
         MALL.client()
                 .withRetries()
                 .post("/api/orders", customer.accessToken(), order, Map.of("Idempotency-Key", CODE))

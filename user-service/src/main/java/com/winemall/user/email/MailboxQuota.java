@@ -18,7 +18,8 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 /// Limits the links to addresses that are not confirmed. One mailbox has any number of addresses,
 /// so a stranger could otherwise flood it by signing up with each.
 ///
-/// Each client network has a quota of its own, so that a stranger cannot use up the owner's links.
+/// Each client network has a quota of its own, and so have the tagged addresses, so that a stranger
+/// cannot use up the owner's links.
 @Component
 class MailboxQuota implements RetentionPolicyProvider {
 
@@ -43,8 +44,8 @@ class MailboxQuota implements RetentionPolicyProvider {
     boolean take(EmailAddress email) {
         var request = (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
         var network = ClientNetwork.of(request.getRequest());
-        return count(network + " " + email.mailbox()) <= LINKS_MAX
-                && count(email.mailbox()) <= TOTAL_LINKS_MAX;
+        var mailbox = email.mailbox() + (email.value().contains("+") ? " tagged" : "");
+        return count(network + " " + mailbox) <= LINKS_MAX && count(mailbox) <= TOTAL_LINKS_MAX;
     }
 
     private long count(String key) {

@@ -7,6 +7,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.domain.AccountDeletedException;
+import com.winemall.user.domain.AccountReplaced;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.NewUser;
 import com.winemall.user.domain.RegisterUsersHandler;
@@ -26,6 +27,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -53,6 +55,7 @@ class ResetPasswordController {
     private final TransactionOperations transaction;
     private final RegisterUsersHandler registerUsers;
     private final UserEventPublisher events;
+    private final ApplicationEventPublisher listeners;
 
     ResetPasswordController(
             UserRepository users,
@@ -65,7 +68,8 @@ class ResetPasswordController {
             PasswordChangeService passwordChanges,
             TransactionOperations transaction,
             RegisterUsersHandler registerUsers,
-            UserEventPublisher events) {
+            UserEventPublisher events,
+            ApplicationEventPublisher listeners) {
         this.users = users;
         this.tokens = tokens;
         this.links = links;
@@ -77,6 +81,7 @@ class ResetPasswordController {
         this.transaction = transaction;
         this.registerUsers = registerUsers;
         this.events = events;
+        this.listeners = listeners;
     }
 
     /// The response does not reveal whether the address has an account.
@@ -159,7 +164,13 @@ class ResetPasswordController {
                         false);
         unconfirmed.becomeGuest(passwords.none());
         events.publishChange(users.saveAndFlush(unconfirmed));
-        return registerUsers.handle(newUser);
+        var successor =
+                registerUsers.handle(
+                        Boolean.TRUE.equals(unconfirmed.profile().localeIsDefault())
+                                ? newUser.withLocaleAsDefault()
+                                : newUser);
+        listeners.publishEvent(new AccountReplaced(unconfirmed.id(), successor.id()));
+        return successor;
     }
 
     /// A request for a password reset link.

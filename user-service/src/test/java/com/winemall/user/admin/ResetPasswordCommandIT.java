@@ -54,7 +54,7 @@ class ResetPasswordCommandIT {
 
         var body = Map.of("token", token.value(), "password", "a new password altogether");
         assertThat(api.send("PUT", "/api/auth/password-resets", Api.json(body)).status())
-                .isEqualTo(204);
+                .isEqualTo(200);
         assertThat(api.login(user.email(), "a new password altogether").status()).isEqualTo(200);
         assertThat(
                         jdbc.sql("select count(*) from two_factor where customer_id = :id")

@@ -95,14 +95,14 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void a_token_shows_when_the_address_was_confirmed_and_which_mailbox_it_probably_has()
+    void a_token_shows_when_the_address_was_confirmed_and_which_mailbox_it_has()
             throws ParseException {
         var one = api.aUser();
-        var dotted = api.aUser(one.email().replace("Anna", "An.na"));
+        var tagged = api.aUser(one.email().replace("@", "+wine@"));
         clock.advance(Duration.ofMinutes(1));
         List<JWTClaimsSet> tokens = new ArrayList<>();
 
-        for (var user : List.of(one, dotted, api.aUser())) {
+        for (var user : List.of(one, tagged, api.aUser())) {
             confirm(events.tokens(user.id()).getFirst());
             tokens.add(
                     SignedJWT.parse(api.login(user.email(), Api.PASSWORD).text("accessToken"))

@@ -47,7 +47,7 @@ class ResetPasswordIT {
 
         var reset = reset(token, NEW_PASSWORD);
 
-        assertThat(reset.status()).isEqualTo(204);
+        assertThat(reset.status()).isEqualTo(200);
         assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.login(user.email(), NEW_PASSWORD).status())
                 .as("the wait after wrong passwords is over")
@@ -88,8 +88,8 @@ class ResetPasswordIT {
         var responses = AtOnce.run(6, number -> reset(token, NEW_PASSWORD + number));
 
         assertThat(responses.stream().map(Api.Response::outcome))
-                .containsOnlyOnce("204")
-                .containsOnly("204", "400 INVALID_LINK");
+                .containsOnlyOnce("200")
+                .containsOnly("200", "400 INVALID_LINK");
     }
 
     @Test
@@ -119,7 +119,7 @@ class ResetPasswordIT {
 
         var reset = reset(requestLink(tagged), NEW_PASSWORD);
 
-        assertThat(reset.status()).isEqualTo(204);
+        assertThat(reset.status()).isEqualTo(200);
         assertThat(isConfirmed(tagged, NEW_PASSWORD)).isFalse();
     }
 

@@ -173,7 +173,7 @@ class ProviderLoginIT {
         var reset = Map.of("token", lastLink(browser.me().text("id")), "password", PASSWORD);
         api.send("PUT", "/api/auth/password-resets", Api.json(reset));
 
-        assertThat(browser.me().body()).doesNotContain("passwordless");
+        assertThat(browser.me().text("guest")).isEqualTo("true");
         assertThat(browser.refresh().outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(arrive(browser, "naver").body()).isEqualTo("{\"outcome\":\"ADDRESS_KNOWN\"}");
         assertThat(browser.isLoggedIn()).isFalse();

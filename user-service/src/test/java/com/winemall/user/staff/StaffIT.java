@@ -153,7 +153,7 @@ class StaffIT {
         api.post("/api/auth/password-resets", Map.of("email", email));
         var reset = Map.of("token", events.tokens(id).getLast(), "password", PASSWORD);
         assertThat(api.send("PUT", "/api/auth/password-resets", Api.json(reset)).status())
-                .isEqualTo(204);
+                .isEqualTo(200);
         var login = api.login(email, PASSWORD).text("accessToken");
         var accepted =
                 api.post("/api/staff/acceptances", Map.of("token", invitation), bearer(login));

@@ -67,6 +67,7 @@ class AccessTokenIT {
                         "auth_time",
                         "iat_ms",
                         "email_verified",
+                        "mailbox",
                         "iat",
                         "exp");
         assertThat(token.getJWTClaimsSet().getIssuer()).isEqualTo("winemall");

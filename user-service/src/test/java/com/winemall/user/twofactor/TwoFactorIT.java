@@ -256,7 +256,7 @@ class TwoFactorIT {
                                             "/api/auth/password-resets",
                                             Map.of("token", token, "password", PASSWORD))
                                     .outcome())
-                    .isEqualTo("204");
+                    .isEqualTo("200");
             assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 CODE_REQUIRED");
         }
     }

@@ -161,6 +161,8 @@ public sealed interface OrderEvent extends Message {
     ///   balance
     /// @param code the pick-up code shown by the customer at the counter, if the order has one
     /// @param newAccount the new bank account; present only if it has changed
+    /// @param lines the order's remaining lines
+    /// @param discount the discount on these lines, in minor units
     record PaymentRequestRevised(
             OrderId orderId,
             long version,
@@ -170,8 +172,14 @@ public sealed interface OrderEvent extends Message {
             @Nullable Instant paymentDueAt,
             @Nullable String code,
             @Nullable TransferAccount newAccount,
-            Instant revisedAt)
-            implements OrderEvent {}
+            Instant revisedAt,
+            List<PricedLine> lines,
+            long discount)
+            implements OrderEvent {
+        public PaymentRequestRevised {
+            lines = List.copyOf(lines);
+        }
+    }
 
     /// The order has changed in a way that no other message reports, for example because it was
     /// packed or put on hold. It only causes a webhook, and the saga does not read it.

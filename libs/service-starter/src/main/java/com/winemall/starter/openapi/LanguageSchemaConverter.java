@@ -15,17 +15,12 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /// Describes [Language] and [LocalizedText] as the HTTP API shows them.
 final class LanguageSchemaConverter implements ModelConverter {
-
-    /// In these schemas the API calls a text `Translations`, and generated clients use that name.
-    private static final Set<String> WITH_TRANSLATIONS =
-            Set.of("LegalText", "LegalTextView", "Branding", "PickupStore", "ShopView");
 
     @Override
     public @Nullable Schema<?> resolve(
@@ -39,10 +34,6 @@ final class LanguageSchemaConverter implements ModelConverter {
             return new JsonSchema().$ref("LocalizedText");
         }
         Schema<?> resolved = chain.next().resolve(type, context, chain);
-        if (WITH_TRANSLATIONS.contains(raw.getSimpleName())) {
-            context.defineModel("Translations", text());
-            referToTranslations(context.getDefinedModels().get(raw.getSimpleName()));
-        }
         var model = resolved == null ? null : RecordSchemaConverter.definitionOf(resolved, context);
         if (model != null && model.getProperties() != null && hasUndeclaredFields(raw)) {
             addFurtherLanguages(model);
@@ -75,17 +66,6 @@ final class LanguageSchemaConverter implements ModelConverter {
         }
     }
 
-    private static void referToTranslations(@Nullable Schema<?> holder) {
-        if (holder == null) {
-            return;
-        }
-        for (Schema<?> field : holder.getProperties().values()) {
-            if (field.get$ref() != null && field.get$ref().endsWith("/LocalizedText")) {
-                field.set$ref("Translations");
-            }
-        }
-    }
-
     /// The default language comes first.
     private static Schema<?> language() {
         var schema = new JsonSchema();
@@ -100,13 +80,14 @@ final class LanguageSchemaConverter implements ModelConverter {
         Schema<?> text =
                 new JsonSchema()
                         .typesItem("object")
-                        .description("A localised text, by language code.");
+                        .description(
+                                "A localised text, by language code. For a missing language, use English, or else the first one.");
         for (var language : Languages.all()) {
             var name = language.locale().getDisplayLanguage(Locale.ENGLISH);
             text.addProperty(
                     language.code(),
                     new JsonSchema().typesItem("string").description("The text in " + name + "."));
         }
-        return text.addRequiredItem("en").addRequiredItem("ko");
+        return text;
     }
 }

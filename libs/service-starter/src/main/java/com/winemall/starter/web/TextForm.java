@@ -1,29 +1,47 @@
 package com.winemall.starter.web;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.Languages;
+import jakarta.validation.constraints.AssertTrue;
+import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/// A localised merchant text in a request body. The API requires `en` and `ko`, and accepts the
-/// shop's other languages beside them. Each implementation sets its own length limit.
+/// A localised merchant text in a request body. Any of the shop's languages may be missing, but not
+/// all. Each implementation sets its own length limit.
 public interface TextForm {
 
-    String en();
+    @Nullable String en();
 
-    String ko();
+    @Nullable String ko();
 
     /// Returns all other fields of the JSON object.
     Map<String, String> others();
 
-    /// Leaves out a translation that is blank, so that its readers get the English text.
+    @JsonIgnore
+    @AssertTrue(message = "must have a text in at least one language")
+    default boolean isWritten() {
+        return !texts().isEmpty();
+    }
+
+    /// Leaves out the blank translations.
     default LocalizedText text() {
-        var text = LocalizedText.of(en(), ko());
-        for (var language : Languages.further()) {
-            var translation = others().get(language.code());
-            if (translation != null && !translation.isBlank()) {
-                text = text.with(language, translation);
+        return new LocalizedText(texts());
+    }
+
+    private Map<Language, String> texts() {
+        Map<String, @Nullable String> byCode = new HashMap<>(others());
+        byCode.put(Language.ENGLISH.code(), en());
+        byCode.put(Language.KOREAN.code(), ko());
+        Map<Language, String> texts = new HashMap<>();
+        for (var language : Languages.all()) {
+            var text = byCode.get(language.code());
+            if (text != null && !text.isBlank()) {
+                texts.put(language, text.strip());
             }
         }
-        return text.map(String::strip);
+        return texts;
     }
 }

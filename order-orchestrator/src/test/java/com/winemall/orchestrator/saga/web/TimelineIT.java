@@ -232,7 +232,7 @@ class TimelineIT {
                         line(
                                 "SHIPMENT",
                                 "ENDED",
-                                "Correction: your order has not been shipped yet. We will email you when it is."));
+                                "Correction: your order has not been shipped yet. We will email you when it ships."));
 
         mall.publish(shipped(order, 8));
 

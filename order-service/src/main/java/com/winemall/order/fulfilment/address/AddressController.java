@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -86,13 +85,12 @@ class AddressController {
                     """
                     Returns the ISO codes of the countries that the shop delivers to. Any endpoint
                     that takes a delivery address fails with `COUNTRY_NOT_SERVED` for other
-                    countries, and for postal codes outside all zones. Address search requires a
-                    login, so anonymous responses omit `searchIn`.
+                    countries, and for postal codes outside all zones.
                     """)
     @PermitAll
     @GetMapping("/api/addresses/rules")
-    AddressRules rules(@Nullable Caller caller) {
-        return AddressRules.of(settings.get(), caller == null ? null : search.orElse(null));
+    AddressRules rules() {
+        return AddressRules.of(settings.get(), search.orElse(null));
     }
 
     /// Uses POST to keep the address out of proxy logs.
@@ -103,7 +101,7 @@ class AddressController {
                     Returns up to 10 addresses in the `searchIn` country of `GET
                     /api/addresses/rules`, or 404 if address search is not configured.
                     """)
-    @RolesAllowed("CUSTOMER")
+    @PermitAll
     @ProblemCodes({
         "404 NOT_FOUND",
         "422 ADDRESS_SEARCH_TOO_VAGUE",

@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
+import com.winemall.order.orders.BlockedMailboxLookup;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -12,7 +13,7 @@ import org.springframework.stereotype.Component;
 /// distinguish such a winner from one who let the order lapse (ADR 96). The orders of unconfirmed
 /// customers with a blocked account's mailbox are held for staff (ADR 113).
 @Component
-public class AccountBlockRepository {
+class AccountBlockRepository implements BlockedMailboxLookup {
 
     private final JdbcClient jdbc;
 
@@ -25,7 +26,7 @@ public class AccountBlockRepository {
         end(changes.stream().filter(it -> !isBlocked(it)).toList());
     }
 
-    /// @param mailbox the keyed hash of a mailbox
+    @Override
     public boolean isMailboxBlocked(String mailbox) {
         return jdbc.sql("select exists (select from account_block where mailbox = ?)")
                 .param(mailbox)

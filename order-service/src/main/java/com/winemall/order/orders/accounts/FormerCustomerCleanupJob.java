@@ -12,6 +12,7 @@ import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.FormerCustomerListener;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.RaisedLimitRepository;
+import com.winemall.order.orders.changes.OrderNoteRepository;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.starter.database.PersonalDataEraser;
@@ -56,6 +57,7 @@ class FormerCustomerCleanupJob {
             left join payment on payment.order_id = customer_order.id
             where (fulfilment ->> 'type' = 'DELIVERY'
                    or cancel_note is not null or cancel_message is not null
+                   or exists (select from order_note where order_id = customer_order.id)
                    or exists (select from order_adjustment
                               where order_id = customer_order.id
                                 and (order_adjustment.reason is not null or message is not null))
@@ -78,6 +80,7 @@ class FormerCustomerCleanupJob {
     private final List<FormerCustomerListener> listeners;
     private final RetentionPeriods retention;
     private final Clock clock;
+    private final OrderNoteRepository notes;
 
     FormerCustomerCleanupJob(
             JdbcClient jdbc,
@@ -89,7 +92,8 @@ class FormerCustomerCleanupJob {
             PersonalDataEraser eraser,
             List<FormerCustomerListener> listeners,
             RetentionPeriods retention,
-            Clock clock) {
+            Clock clock,
+            OrderNoteRepository notes) {
         this.jdbc = jdbc;
         this.orderChanges = orderChanges;
         this.deletions = deletions;
@@ -100,6 +104,7 @@ class FormerCustomerCleanupJob {
         this.listeners = listeners;
         this.retention = retention;
         this.clock = clock;
+        this.notes = notes;
     }
 
     void handle(List<CustomerDeleted> deletedAccounts) {
@@ -195,6 +200,7 @@ class FormerCustomerCleanupJob {
                                     .param("before", before)
                                     .param("max", ERASE_BATCH_SIZE));
             changeIfStillFormer(due, LockedOrder::erasePersonalData);
+            notes.deleteOf(due);
             logErased(due.size());
         } while (due.size() == ERASE_BATCH_SIZE);
     }

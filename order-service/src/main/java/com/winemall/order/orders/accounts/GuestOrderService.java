@@ -19,7 +19,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// Offers the orders of guests to the account that has confirmed their email address, and applies a
 /// guest's corrected address (ADR 113).
 @Component
-public class GuestOrderService {
+class GuestOrderService {
 
     private static final int OFFERED_MAX = 100;
 
@@ -46,7 +46,7 @@ public class GuestOrderService {
     }
 
     /// Returns up to 100 orders that the account has yet to claim or decline, newest first.
-    public List<Order> offeredTo(CustomerId account) {
+    List<Order> offeredTo(CustomerId account) {
         var offered =
                 guestOrders.offeredTo(
                         account, users.confirmedEmailOf(account).guests(), OFFERED_MAX);
@@ -58,7 +58,7 @@ public class GuestOrderService {
     /// Gives a guest's order to the account. Idempotent, and also possible after [#decline].
     ///
     /// @return empty unless the order is the account's now
-    public Optional<Order> claim(CustomerId account, OrderId id) {
+    Optional<Order> claim(CustomerId account, OrderId id) {
         guestOf(id, account)
                 .ifPresent(guest ->
                         transaction.executeWithoutResult(_ ->
@@ -75,7 +75,7 @@ public class GuestOrderService {
     /// Stops offering an order to the account. The guest keeps it.
     ///
     /// @return false if the account could not claim the order
-    public boolean decline(CustomerId account, OrderId id) {
+    boolean decline(CustomerId account, OrderId id) {
         boolean isOffered = guestOf(id, account).isPresent();
         if (isOffered) {
             guestOrders.decline(account, id);
@@ -105,7 +105,7 @@ public class GuestOrderService {
     /// Applies a rule to the orders that the guest still owns once they are locked. They are listed
     /// again under the locks, because staff may have added a replacement meanwhile.
     private void changeOrdersOf(CustomerId guest, Consumer<LockedOrder> rule) {
-        orders.lock(guestOrders.ownedBy(guest));
-        orderChanges.changeAll(guestOrders.ownedBy(guest), batch -> batch.all().forEach(rule));
+        orderChanges.changeAllListed(
+                () -> guestOrders.ownedBy(guest), batch -> batch.all().forEach(rule));
     }
 }

@@ -4,9 +4,9 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.BlockedMailboxLookup;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;
-import com.winemall.order.orders.accounts.AccountBlockRepository;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.Order;
@@ -39,7 +39,7 @@ class NewOrderService {
 
     private final IdGenerator ids;
     private final Clock clock;
-    private final AccountBlockRepository blocks;
+    private final BlockedMailboxLookup blocks;
 
     NewOrderService(
             TermsVersionResolver termsVersions,
@@ -50,7 +50,7 @@ class NewOrderService {
             Supplier<OrderSettings> settings,
             IdGenerator ids,
             Clock clock,
-            AccountBlockRepository blocks) {
+            BlockedMailboxLookup blocks) {
         this.termsVersions = termsVersions;
         this.placeOrderHandler = placeOrderHandler;
         this.idempotency = idempotency;

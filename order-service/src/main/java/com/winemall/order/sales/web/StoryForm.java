@@ -9,7 +9,6 @@ import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.TextForm;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +37,8 @@ record StoryForm(@Nullable @Valid StoryText text, @Nullable @Size(max = 80) Stri
     /// @param en the English text
     /// @param others the text in other languages, by language code
     record StoryText(
-            @NotBlank @Size(max = LENGTH_MAX) String ko,
-            @NotBlank @Size(max = LENGTH_MAX) String en,
+            @Nullable @Size(max = LENGTH_MAX) String ko,
+            @Nullable @Size(max = LENGTH_MAX) String en,
             @JsonAnySetter @Schema(hidden = true)
                     Map<String, @Size(max = LENGTH_MAX) String> others)
             implements TextForm {}

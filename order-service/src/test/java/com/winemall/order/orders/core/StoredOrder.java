@@ -421,8 +421,15 @@ public final class StoredOrder {
 
     /// The only event of the last change.
     public <E extends OrderEvent> E event(Class<E> type) {
-        assertThat(batch.events()).hasSize(1);
-        return type.cast(batch.events().getFirst());
+        // A revised payment request accompanies every change of an unpaid order's total.
+        var events =
+                batch.events().stream()
+                        .filter(it ->
+                                type.isInstance(it)
+                                        || !(it instanceof OrderEvent.PaymentRequestRevised))
+                        .toList();
+        assertThat(events).hasSize(1);
+        return type.cast(events.getFirst());
     }
 
     public void assertUnchanged() {

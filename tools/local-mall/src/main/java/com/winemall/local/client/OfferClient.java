@@ -5,9 +5,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// Adds wines, sales and coupon campaigns for demos and benchmarks.
 public final class OfferClient {
+
+    /// The producer of each wine added here.
+    public static final String PRODUCER = "Domaine du Marché";
 
     /// Price of each wine added here, in minor units.
     public static final long PRICE = 39_000;
@@ -28,7 +32,7 @@ public final class OfferClient {
 
     /// Adds a wine.
     ///
-    /// @param name the current time is appended, so that each run has wines of its own
+    /// @param name a lot number is appended, so that each run has wines of its own
     /// @param units the initial stock
     /// @return its id
     public String wine(String name, int units) {
@@ -41,8 +45,8 @@ public final class OfferClient {
     /// @return its id
     public String wine(String name, int units, Map<String, Object> more) {
         Map<String, Object> wine = new HashMap<>(more);
-        wine.put("name", name + " " + Instant.now());
-        wine.put("producer", "WineMall");
+        wine.put("name", numbered(name));
+        wine.put("producer", PRODUCER);
         wine.put("type", "RED");
         wine.put("country", "France");
         wine.put("region", "Bordeaux");
@@ -108,7 +112,7 @@ public final class OfferClient {
 
     private String plan(String name, Instant start, Map<String, Object> terms) {
         Map<String, Object> sale = new HashMap<>(terms);
-        sale.put("name", name + " " + Instant.now());
+        sale.put("name", numbered(name));
         sale.put("startsAt", start.toString());
         sale.put("endsAt", start.plus(SALE_LENGTH).toString());
         return create("/api/sales", sale);
@@ -147,6 +151,10 @@ public final class OfferClient {
                 .body()
                 .get("couponCode")
                 .asString();
+    }
+
+    private static String numbered(String name) {
+        return name + " Lot " + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
     }
 
     private String create(String path, Map<String, Object> body) {

@@ -2,19 +2,43 @@ package com.winemall.local.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The body of `POST /api/orders` for one wine.
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record OrderRequest(List<Line> lines, @Nullable String promoCode) {
+public record OrderRequest(
+        List<Line> lines, @Nullable String promoCode, @Nullable Map<String, ?> fulfilment) {
+
+    private static final List<String> RECIPIENTS =
+            List.of("Jane Roe", "Kim Minjun", "Lee Seoyeon", "Park Jiho", "Choi Yuna");
 
     public static OrderRequest of(String wine, int quantity) {
-        return new OrderRequest(List.of(new Line(wine, quantity)), null);
+        return new OrderRequest(List.of(new Line(wine, quantity)), null, null);
     }
 
     /// coupon-service rejects this order after its stock is reserved, so the saga compensates.
     public OrderRequest withUnknownCoupon() {
-        return new OrderRequest(lines, "NO-SUCH-COUPON");
+        return new OrderRequest(lines, "NO-SUCH-COUPON", fulfilment);
+    }
+
+    /// Has the order delivered to an invented address in Seoul.
+    ///
+    /// @param number which of five recipients, starting at 0
+    public OrderRequest toSampleAddress(int number) {
+        var address =
+                Map.of(
+                        "recipient",
+                        RECIPIENTS.get(number),
+                        "phone",
+                        "010-0000-100" + number,
+                        "country",
+                        "KR",
+                        "postalCode",
+                        "04524",
+                        "line1",
+                        (101 + number) + " Sejong-daero, Jung-gu, Seoul");
+        return new OrderRequest(lines, promoCode, Map.of("type", "DELIVERY", "address", address));
     }
 
     public record Line(String productId, int quantity) {}

@@ -21,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// A few customers who buy one bottle after the other while the panel is open, and the shop's audit
-/// beside them.
+/// A few customers who buy one bottle after the other, once started and while the panel is open,
+/// and the shop's audit beside them.
 final class Experiment {
 
     private static final int CUSTOMERS = 5;
@@ -64,6 +64,8 @@ final class Experiment {
     private final BrokenRules rules = new BrokenRules();
     private final Map<PurchaseResult, Integer> purchases = new ConcurrentHashMap<>();
     private volatile Instant openUntil = Instant.MIN;
+    private volatile boolean isOrdering;
+    private @Nullable String wine;
     private @Nullable Visit visit;
 
     Experiment(MallClient mall, AdminTokenCache admin, FaultInjector faults, Clock clock) {
@@ -95,21 +97,54 @@ final class Experiment {
 
     /// Called regularly while the panel is open.
     Results poll() {
-        openUntil = clock.instant().plus(OPEN_FOR);
-        return new Results(new TreeMap<>(purchases), rules.count());
+        var now = clock.instant();
+        isOrdering = isOrdering && now.isBefore(openUntil);
+        openUntil = now.plus(OPEN_FOR);
+        return new Results(isOrdering, new TreeMap<>(purchases), rules.count());
     }
 
-    /// Places an order whose coupon step fails, and returns its ID.
-    String failCouponStep() {
-        return place(0, OrderRequest.of(visit().wine(), 1).withUnknownCoupon()).id();
+    /// Starts or stops the customers. They do not start by themselves, because their orders stay in
+    /// the shop.
+    Results setOrdering(boolean isOn) {
+        openUntil = clock.instant().plus(OPEN_FOR);
+        isOrdering = isOn;
+        return poll();
+    }
+
+    /// Places an order whose coupon step fails, for a wine of the shop if it has one in stock.
+    CouponFailure failCouponStep() {
+        var product =
+                mall.get("/api/products", null)
+                        .expect(200)
+                        .body()
+                        .get("content")
+                        .valueStream()
+                        .filter(it ->
+                                it.get("available").asInt() > 0
+                                        && !it.get("producer")
+                                                .asString()
+                                                .equals(OfferClient.PRODUCER))
+                        .map(it -> it.get("id").asString())
+                        .findFirst()
+                        .orElseGet(this::wine);
+        var available =
+                mall.get("/api/products/" + product + "/stock", admin.get())
+                        .expect(200)
+                        .body()
+                        .get("available")
+                        .asInt();
+        return new CouponFailure(
+                place(0, OrderRequest.of(product, 1).withUnknownCoupon()).id(), product, available);
     }
 
     /// Orders even while earlier orders are pending, so that they pile up during an outage.
     private void buy(int customer, Queue<OpenOrder> open) {
         try {
             settle(open);
-            open.add(place(customer, OrderRequest.of(visit().wine(), 1)));
-            count(PurchaseResult.WAITING, 1);
+            if (isOrdering) {
+                open.add(place(customer, OrderRequest.of(wine(), 1).toSampleAddress(customer)));
+                count(PurchaseResult.WAITING, 1);
+            }
         } catch (UnexpectedResponseException | UncheckedIOException _) {
             count(PurchaseResult.FAILED, 1);
         }
@@ -182,18 +217,24 @@ final class Experiment {
             return last;
         }
         var customers = CustomerFactory.create(CUSTOMERS, admin.get());
-        var wine =
-                last == null
-                        ? new OfferClient(mall, admin.get()).wine("Unlucky Cuvée", UNITS, REORDERED)
-                        : last.wine();
-        var next = new Visit(clock.instant().plus(VISIT), customers, wine);
+        var next = new Visit(clock.instant().plus(VISIT), customers);
         visit = next;
         return next;
     }
 
-    /// @param until the tokens are refreshed
-    /// @param wine what they buy
-    private record Visit(Instant until, List<Customer> customers, String wine) {}
+    private synchronized String wine() {
+        if (wine == null) {
+            wine = new OfferClient(mall, admin.get()).wine("House Red", UNITS, REORDERED);
+        }
+        return wine;
+    }
+
+    /// @param until when the tokens are refreshed
+    private record Visit(Instant until, List<Customer> customers) {}
+
+    /// @param id the order ID
+    /// @param available the wine's stock before the order
+    record CouponFailure(String id, String productId, int available) {}
 
     private record OpenOrder(String id, String token) {
 
@@ -203,5 +244,8 @@ final class Experiment {
     }
 
     /// @param purchases how many ended how
-    record Results(Map<PurchaseResult, Integer> purchases, BrokenRules.AuditCount audit) {}
+    record Results(
+            boolean ordering,
+            Map<PurchaseResult, Integer> purchases,
+            BrokenRules.AuditCount audit) {}
 }

@@ -50,7 +50,8 @@ final class FaultPanel {
 
     /// The read-only endpoints of the saga view, which are proxied with the administrator's token.
     private static final Pattern SAGA_VIEW =
-            Pattern.compile("/api/(orders/pending|sagas/summary|sagas/[0-9a-f-]{36})");
+            Pattern.compile(
+                    "/api/(orders/pending|sagas/summary|sagas/[0-9a-f-]{36}|products/[0-9a-f-]{36}/stock)");
 
     /// Cookie with the access token of the console's login.
     private static final String CONSOLE_LOGIN = "access";
@@ -119,8 +120,9 @@ final class FaultPanel {
             case "GET /local-bar.js" ->
                     new PanelResponse(200, "text/javascript", LocalBar.script(gatewayPort));
             case "POST /experiment" -> PanelResponse.json(200, experiment.poll());
-            case "POST /coupon-failures" ->
-                    PanelResponse.json(202, Map.of("id", experiment.failCouponStep()));
+            case "POST /customers/start" -> PanelResponse.json(200, experiment.setOrdering(true));
+            case "POST /customers/stop" -> PanelResponse.json(200, experiment.setOrdering(false));
+            case "POST /coupon-failures" -> PanelResponse.json(202, experiment.failCouponStep());
             default -> controlProcesses(exchange, path);
         };
     }

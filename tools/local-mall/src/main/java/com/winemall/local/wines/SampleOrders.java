@@ -33,9 +33,9 @@ public final class SampleOrders {
         var orders =
                 Map.of(
                         "red",
-                        OrderRequest.of(red, 3),
+                        OrderRequest.of(red, 3).toSampleAddress(0),
                         "white",
-                        OrderRequest.of(white, 2),
+                        OrderRequest.of(white, 2).toSampleAddress(0),
                         "compensated",
                         OrderRequest.of(white, 1).withUnknownCoupon());
         orders.forEach((key, order) -> buy(token, key, order));

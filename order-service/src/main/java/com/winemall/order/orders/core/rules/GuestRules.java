@@ -16,9 +16,9 @@ public record GuestRules(Order order, OrderBatch batch) {
         var guest = order.customerId();
         order.transferTo(account);
         batch.publish(new OrderEvent.OrderClaimed(order.id(), order.version(), account, batch.now));
-        for (var other : batch.all()) {
-            if (other.order().customerId().equals(guest) && belongsWith(other.order())) {
-                new GuestRules(other.order(), batch).claimFor(account);
+        for (var other : batch.lockedOrders()) {
+            if (other.customerId().equals(guest) && belongsWith(other)) {
+                new GuestRules(other, batch).claimFor(account);
             }
         }
     }

@@ -192,6 +192,10 @@ public final class OrderBatch {
         return orders.values().stream().map(order -> new LockedOrder(order, this)).toList();
     }
 
+    Collection<Order> lockedOrders() {
+        return orders.values();
+    }
+
     /// Returns the retry time for an event published now, should the saga not reply.
     Instant resendAt() {
         return now.plus(settings.times().outcomeTimeout());

@@ -212,7 +212,7 @@ final class OrderEvents {
     }
 
     /// An order that was lost before it got its prices can still have a refund.
-    private static List<PricedLine> priced(List<LineItem> lines) {
+    static List<PricedLine> priced(List<LineItem> lines) {
         return lines.stream()
                 .filter(line -> line.quantity() > 0 && line.title() != null)
                 .map(LineItem::priced)

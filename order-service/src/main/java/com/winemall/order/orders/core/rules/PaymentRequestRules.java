@@ -38,7 +38,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
         boolean isCovered = request.amount() == 0 && !order.statusBefore().isPaid();
         if (!request.equals(lastSent)
                 && !isCovered
-                && !isSeenOnPage(lastSent, request)
+                && !isShortExtension(lastSent, request)
                 && !waitsOnlyForStaff(lastSent, request)) {
             publish(request, null);
         }
@@ -55,17 +55,16 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
         return lastSent;
     }
 
-    /// A customer with less than an hour to pay online is looking at the page. An extension of
-    /// under an hour was either requested there, or is explained in the ballot winner's email.
-    private boolean isSeenOnPage(@Nullable PaymentRequest lastSent, PaymentRequest request) {
-        if (request.method() != PaymentMethod.PROVIDER
-                || lastSent == null
-                || lastSent.deadline() == null) {
-            return false;
-        }
-        var deadline = Objects.requireNonNull(request.deadline());
-        var from = lastSent.amount() == request.amount() ? lastSent.deadline() : order.placedAt();
-        return !QuietHours.isLong(Duration.between(from, deadline));
+    /// An extension of under an hour was either requested on the order's page, or is explained in
+    /// the ballot winner's email.
+    private boolean isShortExtension(@Nullable PaymentRequest lastSent, PaymentRequest request) {
+        return request.method() == PaymentMethod.PROVIDER
+                && lastSent != null
+                && lastSent.deadline() != null
+                && lastSent.amount() == request.amount()
+                && !QuietHours.isLong(
+                        Duration.between(
+                                lastSent.deadline(), Objects.requireNonNull(request.deadline())));
     }
 
     /// A customer whose transfer has arrived might pay again if a later deadline were emailed.
@@ -88,6 +87,8 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                         request.deadline(),
                         order.offline().paysAtPickup() ? order.handover().code() : null,
                         newAccount,
-                        batch.now));
+                        batch.now,
+                        OrderEvents.priced(order.remainingLines()),
+                        order.bill().discount()));
     }
 }

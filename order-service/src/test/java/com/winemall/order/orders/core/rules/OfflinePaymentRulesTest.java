@@ -925,7 +925,9 @@ class OfflinePaymentRulesTest {
                                 day(3),
                                 null,
                                 null,
-                                day(0)));
+                                day(0),
+                                OrderEvents.priced(stored.order.remainingLines()),
+                                stored.order.bill().discount()));
         assertThat(stored.batch.events()).map(it -> it.version()).doesNotHaveDuplicates();
     }
 
@@ -945,7 +947,9 @@ class OfflinePaymentRulesTest {
                                 day(5),
                                 CODE,
                                 null,
-                                day(0)));
+                                day(0),
+                                OrderEvents.priced(stored.order.remainingLines()),
+                                stored.order.bill().discount()));
     }
 
     @Test

@@ -45,10 +45,11 @@ class OrderBatchTest {
     }
 
     @Test
-    void a_customer_with_minutes_to_pay_online_gets_no_new_request() {
+    void a_request_to_pay_online_follows_the_order_even_with_minutes_to_pay() {
         stored.paymentRequested().cancel(BY_STAFF, BAROLO, 1);
 
-        assertThat(stored.batch.events()).hasExactlyElementsOfTypes(OrderAdjusted.class);
+        assertThat(stored.batch.events())
+                .hasExactlyElementsOfTypes(OrderAdjusted.class, PaymentRequestRevised.class);
     }
 
     @Test
@@ -72,6 +73,8 @@ class OrderBatchTest {
                                 day(2),
                                 null,
                                 null,
-                                NOON));
+                                NOON,
+                                OrderEvents.priced(stored.order.remainingLines()),
+                                stored.order.bill().discount()));
     }
 }

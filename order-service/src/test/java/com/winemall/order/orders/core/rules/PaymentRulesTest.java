@@ -116,7 +116,8 @@ class PaymentRulesTest {
         assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
         assertThat(it.order.total()).isEqualTo(TOTAL + 3_000);
         assertThat(it.order.checkout().termsVersion()).isEqualTo("v1");
-        assertThat(it.batch.events()).containsExactly(new PaymentPageOpened(ID, 3, it.now, DUE));
+        assertThat(it.event(PaymentPageOpened.class))
+                .isEqualTo(new PaymentPageOpened(ID, 3, it.now, DUE));
     }
 
     @Test

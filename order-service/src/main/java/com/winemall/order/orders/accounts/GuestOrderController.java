@@ -1,7 +1,9 @@
-package com.winemall.order.orders.web;
+package com.winemall.order.orders.accounts;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.accounts.GuestOrderService;
+import com.winemall.order.orders.web.CustomerAction;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
