@@ -824,6 +824,16 @@ components:
           won:
             type: boolean
             description: "true if the order was won in a ballot, and otherwise absent"
+          pricing:
+            title: PriceRequest
+            allOf:
+              - $ref: "#/components/schemas/PriceRequest"
+            description: absent unless the order can get an automatic discount or has a promo code
+          agreedTerms:
+            title: PriceTerms
+            allOf:
+              - $ref: "#/components/schemas/PriceTerms"
+            description: the price terms of the lapsed order that this one reinstates; otherwise absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -892,6 +902,54 @@ components:
               prices:
                 - cost: 3000
             zone: Asia/Seoul
+        - name: discounted
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 1
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                quantity: 1
+            promoCode: K7QW-3MXP-9TRE
+            whenOutOfStock: CANCEL
+            paymentWindow: PT5M
+            unattendedPaymentWindow: PT5M
+            waitUntil: "2026-01-02T03:04:05.006007Z"
+            placedAt: "2026-01-02T03:04:05.006007Z"
+            zone: UTC
+            pricing:
+              groups:
+                - "00000000-0000-0000-0000-00000000000c"
+              cases:
+                - caseId: "00000000-0000-0000-0000-00000000000c"
+                  quantity: 1
+              hasPromoCode: true
+            agreedTerms:
+              wines:
+                - productId: "0199a0b0-0000-7000-8000-000000000003"
+                  type: RED
+                  reduced: false
+              rules:
+                - name:
+                    en: Any twelve
+                  percent: 10
+                  minimumBottles: 12
+                  wines:
+                    types:
+                      - RED
+                    productIds:
+                      - "0199a0b0-0000-7000-8000-000000000003"
+              cases:
+                - id: "00000000-0000-0000-0000-00000000000c"
+                  name:
+                    en: Pair
+                  price: 700000
+                  quantity: 1
+                  parts:
+                    - productId: "0199a0b0-0000-7000-8000-000000000003"
+                      quantity: 2
     OrderClaimed:
       name: OrderClaimed
       description: The owner of a guest's email address added the guest's order to their account. This happens to an order at most once.
@@ -4128,6 +4186,16 @@ components:
           won:
             type: boolean
             description: "true if the order was won in a ballot, and otherwise absent"
+          priceTerms:
+            title: PriceTerms
+            allOf:
+              - $ref: "#/components/schemas/PriceTerms"
+            description: the terms whose savings are part of the discount; absent if there are none
+          promoCodeWines:
+            type: array
+            items:
+              $ref: "#/components/schemas/ProductId"
+            description: the wines that the promo code discounts; absent for all
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4179,6 +4247,49 @@ components:
             total: 989000
             reservedAfterWait: true
             paymentDueAt: "2026-01-02T03:30:00Z"
+        - name: discounted
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 3
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: Margaux
+                unitPrice: 400000
+                quantity: 2
+            promoCode: K7QW-3MXP-9TRE
+            subtotal: 800000
+            discount: 150000
+            total: 650000
+            reservedAfterWait: false
+            paymentDueAt: "2026-01-02T03:04:05.006007Z"
+            priceTerms:
+              wines:
+                - productId: "0199a0b0-0000-7000-8000-000000000003"
+                  type: RED
+                  reduced: false
+              rules:
+                - name:
+                    en: Any twelve
+                  percent: 10
+                  minimumBottles: 12
+                  wines:
+                    types:
+                      - RED
+                    productIds:
+                      - "0199a0b0-0000-7000-8000-000000000003"
+              cases:
+                - id: "00000000-0000-0000-0000-00000000000c"
+                  name:
+                    en: Pair
+                  price: 700000
+                  quantity: 1
+                  parts:
+                    - productId: "0199a0b0-0000-7000-8000-000000000003"
+                      quantity: 2
+            promoCodeWines:
+              - "0199a0b0-0000-7000-8000-000000000003"
         - name: minimum
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -4982,6 +5093,11 @@ components:
             type: string
             format: date-time
             description: when the order leaves the backorder queue without stock
+          pricing:
+            title: PriceRequest
+            allOf:
+              - $ref: "#/components/schemas/PriceRequest"
+            description: what the reply's price terms depend on; absent if it needs none
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5019,6 +5135,27 @@ components:
             holdFor: PT6M30S
             holdForAfterBackorder: PT31M
             waitUntil: "2026-01-02T03:30:00Z"
+        - name: discounted
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/check-stock/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                quantity: 1
+            whenOutOfStock: CANCEL
+            holdFor: PT5M
+            holdForAfterBackorder: PT5M
+            waitUntil: "2026-01-02T03:04:05.006007Z"
+            pricing:
+              groups:
+                - "00000000-0000-0000-0000-00000000000c"
+              cases:
+                - caseId: "00000000-0000-0000-0000-00000000000c"
+                  quantity: 1
+              hasPromoCode: true
     CommitStock:
       name: CommitStock
       description: "The order's payment is authorised: remove its units from the stock."
@@ -6027,6 +6164,7 @@ components:
           - customerId
           - promoCode
           - subtotal
+          - lines
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
@@ -6042,7 +6180,12 @@ components:
           subtotal:
             type: integer
             format: int64
-            description: "the price of all lines in minor units, from which the discount is calculated"
+            description: "the list price of all lines in minor units, which is compared with the minimum"
+          lines:
+            type: array
+            items:
+              $ref: "#/components/schemas/DiscountableLine"
+            description: "the lines after automatic discounts, from which the discount is calculated"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6059,6 +6202,7 @@ components:
             mailbox: kX3vQ9tLm2Zr
             promoCode: K7QW-3MXP-9TRE
             subtotal: 989000
+            lines: []
         - name: bare
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
@@ -6066,6 +6210,23 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             promoCode: K7QW-3MXP-9TRE
             subtotal: 989000
+            lines: []
+        - name: discounted
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            promoCode: K7QW-3MXP-9TRE
+            subtotal: 900000
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                type: RED
+                amount: 700000
+                fullPrice: false
+              - productId: "00000000-0000-0000-0000-00000000000c"
+                type: null
+                amount: 100000
+                fullPrice: true
     ReturnCoupon:
       name: ReturnCoupon
       description: "Compensating command. The order was cancelled: make the coupon usable again. Also valid if `RedeemCoupon` has not arrived."
@@ -6310,6 +6471,11 @@ components:
             type: string
             format: date-time
             description: when the hold expires
+          priceTerms:
+            title: PriceTerms
+            allOf:
+              - $ref: "#/components/schemas/PriceTerms"
+            description: "the discounts and mixed cases that apply; absent if there are none, and the order has no promo code"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6335,6 +6501,42 @@ components:
                 quantity: 1
             fromBackorder: true
             heldUntil: "2026-01-02T03:30:00Z"
+        - name: discounted
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/check-stock/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: Margaux
+                unitPrice: 400000
+                quantity: 2
+            fromBackorder: false
+            heldUntil: "2026-01-02T03:04:05.006007Z"
+            priceTerms:
+              wines:
+                - productId: "0199a0b0-0000-7000-8000-000000000003"
+                  type: RED
+                  reduced: false
+              rules:
+                - name:
+                    en: Any twelve
+                  percent: 10
+                  minimumBottles: 12
+                  wines:
+                    types:
+                      - RED
+                    productIds:
+                      - "0199a0b0-0000-7000-8000-000000000003"
+              cases:
+                - id: "00000000-0000-0000-0000-00000000000c"
+                  name:
+                    en: Pair
+                  price: 700000
+                  quantity: 1
+                  parts:
+                    - productId: "0199a0b0-0000-7000-8000-000000000003"
+                      quantity: 2
     StockRejected:
       name: StockRejected
       description: "The stock was not reserved, not even for a part of the order."
@@ -6738,6 +6940,11 @@ components:
             type: integer
             format: int64
             description: "the coupon's minimum subtotal, in minor units; absent if it has none"
+          wines:
+            type: array
+            items:
+              $ref: "#/components/schemas/ProductId"
+            description: the wines that the discount is for; absent for all
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6751,6 +6958,13 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             discount: 50000
+        - name: discounted
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            discount: 50000
+            wines:
+              - "0199a0b0-0000-7000-8000-000000000003"
         - name: minimum
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
@@ -7694,7 +7908,7 @@ components:
         packSize:
           type: integer
           format: int32
-          description: the bottles in one unit; absent for single bottles
+          description: "the bottles in one unit; absent for single bottles, and 0 for goods"
       description: "The remaining quantity of one wine after a partial cancellation or refund. Neither the quantity nor its sum with the written-off units ever increases, so a stale message cannot undo a newer one."
     CampaignId:
       title: CampaignId
@@ -7783,6 +7997,27 @@ components:
           format: int64
           description: "the free delivery threshold: a subtotal in minor units, before any coupon"
       description: "The delivery rate of one zone (ADR 83). An order keeps the rate of its zone, and both the saga and order-service compute with it."
+    DiscountableLine:
+      title: DiscountableLine
+      type: object
+      required:
+        - productId
+        - amount
+        - fullPrice
+      properties:
+        productId:
+          $ref: "#/components/schemas/ProductId"
+        type:
+          type: string
+          description: "the wine type, such as `RED`; absent if it is unknown"
+        amount:
+          type: integer
+          format: int64
+          description: "the line's price after automatic discounts, in minor units"
+        fullPrice:
+          type: boolean
+          description: "whether the wine is neither reduced, nor discounted automatically or in a mixed case"
+      description: An order line as a promo code sees it.
     EnteredItem:
       title: EnteredItem
       type: object
@@ -7847,6 +8082,34 @@ components:
           type: string
           description: "the token for the link `/api/marketing/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
       description: A user's latest email marketing consent decision.
+    MixedCase:
+      title: MixedCase
+      type: object
+      required:
+        - id
+        - name
+        - price
+        - quantity
+        - parts
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+        price:
+          type: integer
+          format: int64
+        quantity:
+          type: integer
+          format: int32
+          description: the number of cases ordered
+        parts:
+          type: array
+          items:
+            $ref: "#/components/schemas/Part"
+          description: the units of each wine in one case
+      description: '@param price the price of one case'
     NewBankAccount:
       title: NewBankAccount
       type: object
@@ -7926,6 +8189,22 @@ components:
             - $ref: "#/components/schemas/SaleId"
           description: the offer item whose allotment supplies the line; absent for the order's `saleId`
       description: A quantity of one wine.
+    OrderedCase:
+      title: OrderedCase
+      type: object
+      required:
+        - caseId
+        - quantity
+      properties:
+        caseId:
+          type: string
+          format: uuid
+          description: the mixed case ID
+        quantity:
+          type: integer
+          format: int32
+          description: the number of cases
+      description: A number of one mixed case.
     Parcel:
       title: Parcel
       type: object
@@ -7939,6 +8218,19 @@ components:
           type: string
           description: the URL of the tracking page; absent if the carrier is unknown
       description: One parcel of a shipment.
+    Part:
+      title: Part
+      type: object
+      required:
+        - productId
+        - quantity
+      properties:
+        productId:
+          $ref: "#/components/schemas/ProductId"
+        quantity:
+          type: integer
+          format: int32
+      description: The units of one wine in a mixed case.
     PaymentMethod:
       title: PaymentMethod
       type: string
@@ -7966,6 +8258,52 @@ components:
           format: int64
           description: the 1-based waitlist position
       description: One customer on the waitlist.
+    PriceRequest:
+      title: PriceRequest
+      type: object
+      required:
+        - groups
+        - cases
+        - hasPromoCode
+      properties:
+        groups:
+          type: array
+          items:
+            $ref: "#/components/schemas/CustomerGroupId"
+          description: the customer's groups
+        cases:
+          type: array
+          items:
+            $ref: "#/components/schemas/OrderedCase"
+          description: "the mixed cases, whose bottles are among the order's lines"
+        hasPromoCode:
+          type: boolean
+          description: "whether the order has a promo code, which may be limited to some wines"
+      description: "What an order's prices depend on besides its lines. An order without one gets the list price or the agreed price, and no automatic discount."
+    PriceTerms:
+      title: PriceTerms
+      type: object
+      required:
+        - wines
+        - rules
+        - cases
+      properties:
+        wines:
+          type: array
+          items:
+            $ref: "#/components/schemas/Wine"
+          description: what the terms need to know about each wine of the order
+        rules:
+          type: array
+          items:
+            $ref: "#/components/schemas/Rule"
+          description: the automatic discounts that the customer could get
+        cases:
+          type: array
+          items:
+            $ref: "#/components/schemas/MixedCase"
+          description: the mixed cases that the order's lines fill
+      description: "The automatic discounts and mixed cases under which an order was priced. [#savingsOn] is the one pricing function of the quote, the order and all later changes (ADR 124). Amounts are in minor units."
     PricedLine:
       title: PricedLine
       type: object
@@ -7989,7 +8327,7 @@ components:
         packSize:
           type: integer
           format: int32
-          description: the bottles in one unit; absent for single bottles
+          description: "the bottles in one unit; absent for single bottles, and 0 for goods"
       description: An order line with the title and price that the wine had when its stock was reserved.
     ProductId:
       title: ProductId
@@ -8011,6 +8349,7 @@ components:
         - NOT_YET_VALID
         - BELOW_MINIMUM
         - EMAIL_NOT_CONFIRMED
+        - NO_ELIGIBLE_WINE
       description: Why a promo code was rejected.
     Purchase:
       title: Purchase
@@ -8087,6 +8426,28 @@ components:
       type: string
       format: uuid
       description: Identifies a request to the supplier.
+    Rule:
+      title: Rule
+      type: object
+      required:
+        - name
+        - percent
+        - minimumBottles
+        - wines
+      properties:
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+        percent:
+          type: integer
+          format: int32
+          description: "the discount, from 1 to 100"
+        minimumBottles:
+          type: integer
+          format: int32
+          description: the bottles of the selected wines that an order needs
+        wines:
+          $ref: "#/components/schemas/WineSelection"
+      description: An automatic discount.
     SaleId:
       title: SaleId
       type: string
@@ -8158,6 +8519,40 @@ components:
         - CANCEL
         - BACKORDER
       description: "What happens to the order if the wine is out of stock: it is cancelled, or becomes a backorder."
+    Wine:
+      title: Wine
+      type: object
+      required:
+        - productId
+        - type
+        - reduced
+      properties:
+        productId:
+          $ref: "#/components/schemas/ProductId"
+        type:
+          type: string
+        reduced:
+          type: boolean
+          description: whether the wine is sold below its regular price
+      description: "@param type the wine type, such as `RED`"
+    WineSelection:
+      title: WineSelection
+      type: object
+      required:
+        - types
+        - productIds
+      properties:
+        types:
+          type: array
+          items:
+            type: string
+          description: "the wine types, such as `RED`"
+        productIds:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProductId"
+          description: "individual wines, in addition to those of the types"
+      description: "The wines to which an automatic discount or a discount code applies. If both lists are empty, it applies to all."
     WithdrawalReason:
       title: WithdrawalReason
       type: string

@@ -2968,7 +2968,7 @@ paths:
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`, `WINE_REQUIRED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: customerOrderPlace
       parameters:
       - description: The customer ID.
@@ -3015,6 +3015,7 @@ paths:
       - 409 REQUEST_IN_PROGRESS
       - 409 SHOP_ON_HOLIDAY
       - 409 UNPAID_LIMIT_REACHED
+      - 409 WINE_REQUIRED
       - 422 IDEMPOTENCY_KEY_REUSED
       - 503 SELLING_STOPPED
       x-roles:
@@ -3535,7 +3536,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Any customer can send the code as an order's `promoCode`. To change its terms, close it and create it again.
+        Any customer can send the code as an order's `promoCode`. Its discount and wines cannot be changed later.
 
         **Roles:** `ADMIN`.
 
@@ -3643,6 +3644,215 @@ paths:
       - DiscountCode
       x-problem-codes:
       - 404 DISCOUNT_CODE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/discount-codes/{id}/limits:
+    put:
+      description: |-
+        Replaces the dates and limits, so an absent field removes its limit. Existing orders keep their terms and count towards the new limits. A limit that they already reach or exceed rejects further uses. Orders placed without a confirmed email address count only towards `usesMax`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `DISCOUNT_CODE_NOT_FOUND`; 409 `DISCOUNT_CODE_CLOSED`.
+      operationId: discountCodeUpdateLimits
+      parameters:
+      - description: The discount code ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DiscountCodeLimits"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DiscountCodeView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Update a discount code's limits
+      tags:
+      - DiscountCode
+      x-problem-codes:
+      - 404 DISCOUNT_CODE_NOT_FOUND
+      - 409 DISCOUNT_CODE_CLOSED
+      x-roles:
+      - ADMIN
+  /api/discount-rules:
+    get:
+      description: |-
+        Returns all rules, including those that have ended, newest first.
+
+        **Roles:** `ADMIN`.
+      operationId: discountRuleList
+      parameters:
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfDiscountRuleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List discount rules
+      tags:
+      - DiscountRule
+      x-roles:
+      - ADMIN
+    post:
+      description: |-
+        Creates an automatic discount, such as 10 % off any twelve bottles, or a members' price with a `groupId` and a minimum of 1.
+
+        - Each order line gets only its best rule. A promo code applies to the remainder.
+        - Reduced wines count towards the minimum, but get no discount.
+        - Flash sales, agreed prices, backorders and mixed cases neither count nor get a discount.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
+      operationId: discountRuleAdd
+      parameters:
+      - description: A unique key that makes the request safe to retry.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewDiscountRule"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DiscountRuleView"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Create a discount rule
+      tags:
+      - DiscountRule
+      x-problem-codes:
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
+  /api/discount-rules/{id}:
+    delete:
+      description: |-
+        Existing orders keep their prices.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `DISCOUNT_RULE_NOT_FOUND`.
+      operationId: discountRuleDelete
+      parameters:
+      - description: The discount rule ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Delete a discount rule
+      tags:
+      - DiscountRule
+      x-problem-codes:
+      - 404 DISCOUNT_RULE_NOT_FOUND
+      x-roles:
+      - ADMIN
+    put:
+      description: |-
+        Replaces the rule. Existing orders keep their prices.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `DISCOUNT_RULE_NOT_FOUND`.
+      operationId: discountRuleReplace
+      parameters:
+      - description: The discount rule ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewDiscountRule"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DiscountRuleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Update a discount rule
+      tags:
+      - DiscountRule
+      x-problem-codes:
+      - 404 DISCOUNT_RULE_NOT_FOUND
       x-roles:
       - ADMIN
   /api/fulfilment:
@@ -4217,6 +4427,218 @@ paths:
       - Marketing
       x-problem-codes:
       - 400 INVALID_LINK
+  /api/mixed-cases:
+    get:
+      description: |-
+        Returns the cases that are not archived and whose wines are all for sale, newest first. Sold-out cases have `available: 0`.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+      operationId: mixedCaseList
+      parameters:
+      - description: "Words that must all occur in the case's name or its wines' titles,\
+          \ ignoring case and accents."
+        in: query
+        name: q
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          minLength: 0
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/MixedCaseView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: List mixed cases for sale
+      tags:
+      - MixedCase
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+    post:
+      description: |-
+        A case has no stock of its own. To order it, include its wines in the `lines` of `POST /api/orders`, and name it in `cases`. A case with a draft wine goes on sale when that wine is published.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
+      operationId: mixedCaseAdd
+      parameters:
+      - description: A unique key that makes the request safe to retry.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewMixedCase"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MixedCaseView"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Create a mixed case
+      tags:
+      - MixedCase
+      x-problem-codes:
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
+  /api/mixed-cases/all:
+    get:
+      description: |-
+        Includes archived cases and those whose wines are not for sale, newest first.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: mixedCaseAll
+      parameters:
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfMixedCaseView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List all mixed cases
+      tags:
+      - MixedCase
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
+  /api/mixed-cases/{id}:
+    get:
+      description: |-
+        A case that is not for sale has `available: 0`. A case that contains a draft is visible only to staff.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `MIXED_CASE_NOT_FOUND`.
+      operationId: mixedCaseFind
+      parameters:
+      - description: The mixed case ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MixedCaseView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security:
+      - {}
+      - token: []
+      summary: Retrieve a mixed case
+      tags:
+      - MixedCase
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 MIXED_CASE_NOT_FOUND
+    put:
+      description: |-
+        Replaces the case. Send `archived: true` to take it off sale; an archived case may contain archived wines. Existing orders keep their wines and prices.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `MIXED_CASE_NOT_FOUND`.
+      operationId: mixedCaseReplace
+      parameters:
+      - description: The mixed case ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewMixedCase"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MixedCaseView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Update a mixed case
+      tags:
+      - MixedCase
+      x-problem-codes:
+      - 404 MIXED_CASE_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/notifications:
     get:
       description: |-
@@ -4969,10 +5391,11 @@ paths:
         - `ORDERING_PAUSED` (with `until`): several of the customer's orders ended unpaid.
         - `NETWORK_LIMIT_REACHED`: the customer's email address is unconfirmed, and such customers at this IP address have too many unpaid or lapsed orders. Confirming the address lifts this limit.
         - `FULFILMENT_NOT_POSSIBLE`: the shop does not offer the fulfilment method.
+        - `WINE_REQUIRED`: the order has only goods, such as a gift box.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `NETWORK_LIMIT_REACHED`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `SHOP_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `NETWORK_LIMIT_REACHED`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `SHOP_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`, `WINE_REQUIRED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: orderPlace
       parameters:
       - description: "The time to wait for the order's outcome, in seconds, such as\
@@ -5060,6 +5483,7 @@ paths:
       - 409 SHOP_NOT_OPEN
       - 409 SHOP_ON_HOLIDAY
       - 409 UNPAID_LIMIT_REACHED
+      - 409 WINE_REQUIRED
       - 422 IDEMPOTENCY_KEY_REUSED
       - 503 SELLING_STOPPED
       x-roles:
@@ -5160,6 +5584,7 @@ paths:
         Customers can retrieve only their own orders. See `docs/reference/http-api.md` for the order statuses.
 
         - Until stock is reserved, lines have no names and their prices are 0. `name` and `nameKo` are snapshots of the wine's `title` and `titleKo` at reservation.
+        - For goods, such as a gift box, `packSize` is 0.
         - For a wine sold by the case, `packSize` is the number of bottles per case, and `quantity` and `unitPrice` refer to cases.
         - Cancelled and refunded items are removed from `lines` and `total`. If they were paid for, `bought` lists each wine's original `quantity` and `refunded` units. An ended order keeps its last `lines`.
         - A shipped or collected order keeps its status when all its items or its full amount are refunded, and gets `refunded: true`.
@@ -7831,6 +8256,38 @@ paths:
       - 409 PRICE_CHANGE_NOT_APPLIED
       x-roles:
       - ADMIN
+  /api/price-quotes:
+    post:
+      description: |-
+        Applies the automatic discounts and mixed cases as an order would, including the discounts of a logged-in caller's groups. It does not check or reserve stock. Unknown and archived cases are ignored, and a case counts only as often as `lines` contains all its wines.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+      operationId: priceQuoteQuote
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PriceQuery"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PriceQuote"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security:
+      - {}
+      - token: []
+      summary: Quote a basket's price
+      tags:
+      - PriceQuote
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
   /api/products:
     get:
       description: |-
@@ -7951,6 +8408,7 @@ paths:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
       - description: "The minimum price, in minor units of the shop's currency."
         in: query
         name: minPrice
@@ -8332,6 +8790,7 @@ paths:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
       - description: "The minimum price, in minor units of the shop's currency."
         in: query
         name: minPrice
@@ -8678,6 +9137,7 @@ paths:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
       - description: The default country for new products.
         in: query
         name: country
@@ -9129,6 +9589,7 @@ paths:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
       - description: The default country for new products.
         in: query
         name: country
@@ -9888,6 +10349,43 @@ paths:
       x-roles:
       - CELLAR
       - ADMIN
+  /api/products/{id}/discounts:
+    get:
+      description: |-
+        Returns the automatic discounts that the caller can get on this wine, by rising quantity. Group discounts require a login. A rule is left out if another gives at least as much for no more units. The list is empty for a wine that is reduced or not for sale.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `PRODUCT_NOT_FOUND`.
+      operationId: priceQuoteDiscounts
+      parameters:
+      - description: The product ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/WineDiscount"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security:
+      - {}
+      - token: []
+      summary: List a product's discounts
+      tags:
+      - PriceQuote
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 PRODUCT_NOT_FOUND
   /api/products/{id}/movements:
     get:
       description: |-
@@ -11114,7 +11612,7 @@ paths:
       - 403 ADULT_CHECK_REQUIRED
     post:
       description: |-
-        Schedules a release (flash sale), allocation or ballot, and reserves its stock. Any `missing` units are reserved as they arrive.
+        Schedules a release (flash sale), allocation or ballot, and reserves its stock. Any `missing` units are reserved as they arrive. A sale cannot offer goods.
 
         - `tiers` open in sequence. Each targets a grade or group, and the last is open to all customers. A tier whose group does not exist admits no one. A tier can sell `quantity` units before the next opens.
         - `paymentWindow` applies to waitlist and allocation request orders. It is an ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00.
@@ -18543,6 +19041,23 @@ components:
           description: "An internal note, visible only to staff."
           maxLength: 500
           minLength: 0
+    CaseLine:
+      type: object
+      description: A mixed case in a new order.
+      properties:
+        caseId:
+          type: string
+          format: uuid
+          description: The mixed case ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of cases.
+          maximum: 999
+          minimum: 1
+      required:
+      - caseId
+      - quantity
     ChangeEmail:
       type: object
       description: A request to change the email address.
@@ -18689,7 +19204,7 @@ components:
           type: integer
           format: int32
           description: "The bottle size, in millilitres; 750 for a new product by\
-            \ default."
+            \ default. It has no meaning for goods."
         carbohydrate:
           type:
           - number
@@ -18793,8 +19308,8 @@ components:
         packSize:
           type: integer
           format: int32
-          description: The number of bottles sold as one unit; 1 for a new product
-            by default.
+          description: "The number of bottles sold as one unit; 1 for a new product\
+            \ by default. It is always 0 for goods, and at least 1 for a wine."
         pairings:
           type: array
           description: The food pairings.
@@ -18887,7 +19402,9 @@ components:
           description: The `title` in Korean.
         type:
           type: string
-          description: The wine type.
+          description: "The wine type, or `GOODS` for a product that is not wine,\
+            \ such as a gift box. Goods are taxed like wine, and have no grapes, vintage,\
+            \ alcohol or LWIN."
           enum:
           - RED
           - WHITE
@@ -18895,6 +19412,7 @@ components:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
         vintage:
           type:
           - integer
@@ -19559,11 +20077,17 @@ components:
           pattern: "^(?:[A-Za-z0-9_-]{4,32})$"
         discount:
           $ref: "#/components/schemas/Discount"
-          description: The discount on an order's subtotal.
+          description: "The discount on an order's eligible lines, after automatic\
+            \ discounts."
+        fullPriceOnly:
+          type: boolean
+          description: "True if the code excludes wines that are reduced, discounted\
+            \ automatically or in a mixed case; false by default."
         minimumSubtotal:
           type: integer
           format: int64
-          description: "The minimum order subtotal, in minor units of the shop's currency."
+          description: "The minimum order subtotal at list prices, in minor units\
+            \ of the shop's currency."
           minimum: 0
         usesMax:
           type: integer
@@ -19585,6 +20109,9 @@ components:
           type: string
           format: date-time
           description: The end of the validity period; absent if valid until closed.
+        wines:
+          $ref: "#/components/schemas/WineSelection"
+          description: The wines to which the code applies; absent for all.
       required:
       - code
       - discount
@@ -20338,6 +20865,37 @@ components:
       required:
       - type
       - value
+    DiscountCodeLimits:
+      type: object
+      description: A request to replace the dates and limits of a discount code.
+      properties:
+        minimumSubtotal:
+          type: integer
+          format: int64
+          description: "The minimum order subtotal at list prices, in minor units\
+            \ of the shop's currency; absent if there is none."
+          minimum: 0
+        usesMax:
+          type: integer
+          format: int32
+          description: "The maximum number of orders with this code, including earlier\
+            \ ones; absent if unlimited."
+          maximum: 1000000
+          minimum: 1
+        usesPerCustomer:
+          type: integer
+          format: int32
+          description: "The maximum number of orders with this code per mailbox, which\
+            \ then has to be confirmed; absent if unlimited."
+          minimum: 1
+        validFrom:
+          type: string
+          format: date-time
+          description: The start of the validity period; absent if valid immediately.
+        validUntil:
+          type: string
+          format: date-time
+          description: The end of the validity period; absent if valid until closed.
     DiscountCodeView:
       type: object
       description: A discount code that any customer can enter at checkout.
@@ -20351,7 +20909,12 @@ components:
           description: "The code, in upper case."
         discount:
           $ref: "#/components/schemas/Discount"
-          description: The discount on an order's subtotal.
+          description: "The discount on an order's eligible lines, after automatic\
+            \ discounts."
+        fullPriceOnly:
+          type: boolean
+          description: "True if the code excludes wines that are reduced, discounted\
+            \ automatically or in a mixed case; otherwise absent."
         id:
           type: string
           format: uuid
@@ -20359,7 +20922,8 @@ components:
         minimumSubtotal:
           type: integer
           format: int64
-          description: "The minimum order subtotal, in minor units of the shop's currency."
+          description: "The minimum order subtotal at list prices, in minor units\
+            \ of the shop's currency."
         uses:
           type: integer
           format: int64
@@ -20382,12 +20946,34 @@ components:
           type: string
           format: date-time
           description: The end of the validity period; absent if valid until closed.
+        wines:
+          $ref: "#/components/schemas/WineSelection"
+          description: The wines to which the code applies; absent for all.
       required:
       - code
       - discount
       - id
       - minimumSubtotal
       - uses
+    DiscountName:
+      type: object
+      description: "The name of a discount rule or a mixed case, by language."
+      properties:
+        en:
+          type: string
+          description: The English name.
+          maxLength: 100
+          minLength: 0
+        fr:
+          type: string
+          description: The French name.
+          maxLength: 100
+          minLength: 0
+        ko:
+          type: string
+          description: The Korean name.
+          maxLength: 100
+          minLength: 0
     DiscountQuery:
       type: object
       description: A request for a discount quote.
@@ -20408,16 +20994,64 @@ components:
           description: The code to send as an order's `promoCode`.
         discount:
           $ref: "#/components/schemas/Discount"
-          description: The discount on an order's subtotal; a percentage is rounded
-            down.
+          description: "The discount on an order's eligible lines, after automatic\
+            \ discounts; a percentage is rounded down."
+        fullPriceOnly:
+          type: boolean
+          description: "True if the code excludes wines that are reduced, discounted\
+            \ automatically or in a mixed case; otherwise absent."
         minimumSubtotal:
           type: integer
           format: int64
-          description: "The minimum order subtotal, in minor units of the shop's currency."
+          description: "The minimum order subtotal at list prices, in minor units\
+            \ of the shop's currency."
+        wines:
+          $ref: "#/components/schemas/WineSelection"
+          description: The wines to which the code applies; absent for all.
       required:
       - code
       - discount
       - minimumSubtotal
+    DiscountRuleView:
+      type: object
+      description: An automatic discount.
+      properties:
+        endsAt:
+          type: string
+          format: date-time
+          description: The exclusive end time; absent if the rule does not end.
+        groupId:
+          type: string
+          format: uuid
+          description: The customer group that gets the discount; absent for all customers.
+        id:
+          type: string
+          format: uuid
+          description: The discount rule ID.
+        minimumBottles:
+          type: integer
+          format: int32
+          description: The bottles of the selected wines that an order needs.
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The name that customers see.
+        percent:
+          type: integer
+          format: int32
+          description: "The discount, in percent."
+        startsAt:
+          type: string
+          format: date-time
+          description: The start time; absent if the rule applies from its creation.
+        wines:
+          $ref: "#/components/schemas/WineSelection"
+          description: The wines that count towards the minimum and get the discount.
+      required:
+      - id
+      - minimumBottles
+      - name
+      - percent
+      - wines
     DraftCompletion:
       type: object
       description: The values for missing fields of import drafts. Values from the
@@ -20478,6 +21112,7 @@ components:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
         vintage:
           type: string
           description: The vintage.
@@ -23454,6 +24089,91 @@ components:
       - kind
       - name
       - wines
+    MixedCaseDescription:
+      type: object
+      description: "A mixed case's description, by language."
+      properties:
+        en:
+          type: string
+          description: The English text.
+          maxLength: 2000
+          minLength: 0
+        fr:
+          type: string
+          description: The French text.
+          maxLength: 2000
+          minLength: 0
+        ko:
+          type: string
+          description: The Korean text.
+          maxLength: 2000
+          minLength: 0
+    MixedCasePart:
+      type: object
+      description: One wine of a mixed case.
+      properties:
+        product:
+          $ref: "#/components/schemas/Product"
+          description: The wine.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units in one case.
+      required:
+      - product
+      - quantity
+    MixedCaseView:
+      type: object
+      description: "A mixed case: several wines that are sold together at one price."
+      properties:
+        archived:
+          type: boolean
+          description: "Whether the case was archived, or one of its wines was deleted."
+        available:
+          type: integer
+          format: int32
+          description: The number of complete cases that can be ordered now.
+        bottles:
+          type: integer
+          format: int32
+          description: The number of bottles in one case.
+        description:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The case description.
+        id:
+          type: string
+          format: uuid
+          description: The mixed case ID.
+        listPrice:
+          type: integer
+          format: int64
+          description: "The price of its wines as singles, in minor units of the shop's\
+            \ currency."
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The case name.
+        parts:
+          type: array
+          description: The wines in one case.
+          items:
+            $ref: "#/components/schemas/MixedCasePart"
+        picture:
+          type: string
+          description: "The image name, served at `/api/shop/pictures/{name}`."
+        price:
+          type: integer
+          format: int64
+          description: "The price of one case, in minor units of the shop's currency;\
+            \ never above `listPrice`."
+      required:
+      - archived
+      - available
+      - bottles
+      - id
+      - listPrice
+      - name
+      - parts
+      - price
     MoneyEntry:
       type: object
       description: An offline payment or repayment recorded by staff. A mistaken entry
@@ -23568,6 +24288,20 @@ components:
       required:
       - email
       - row
+    NamedSaving:
+      type: object
+      description: What a basket saves through one discount rule or mixed case.
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: "The saving, in minor units of the shop's currency."
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The name of the rule or the case.
+      required:
+      - amount
+      - name
     Names:
       type: object
       description: A product's terms in one language.
@@ -23730,6 +24464,47 @@ components:
           description: "The new deadline, at most 90 days ahead."
       required:
       - until
+    NewDiscountRule:
+      type: object
+      description: A request to create or replace an automatic discount.
+      properties:
+        endsAt:
+          type: string
+          format: date-time
+          description: The exclusive end time; omit it for no end.
+        groupId:
+          type: string
+          format: uuid
+          description: The customer group that gets the discount; omit it for all
+            customers.
+        minimumBottles:
+          type: integer
+          format: int32
+          description: The bottles of the selected wines that an order needs.
+          maximum: 999
+          minimum: 1
+        name:
+          $ref: "#/components/schemas/DiscountName"
+          description: The name that customers see.
+        percent:
+          type: integer
+          format: int32
+          description: "The discount, in percent."
+          maximum: 100
+          minimum: 1
+        startsAt:
+          type: string
+          format: date-time
+          description: The start time; omit it to start now.
+        wines:
+          $ref: "#/components/schemas/WineSelection"
+          description: "The wines that count towards the minimum and get the discount,\
+            \ with up to 1,000 product IDs."
+      required:
+      - minimumBottles
+      - name
+      - percent
+      - wines
     NewEntry:
       type: object
       description: A request to enter a sale.
@@ -23836,6 +24611,59 @@ components:
       required:
       - message
       - until
+    NewMixedCase:
+      type: object
+      description: A request to create or replace a mixed case.
+      properties:
+        archived:
+          type: boolean
+          description: Whether the case is taken off sale; false by default.
+        description:
+          $ref: "#/components/schemas/MixedCaseDescription"
+          description: The case description.
+        name:
+          $ref: "#/components/schemas/DiscountName"
+          description: The case name.
+        parts:
+          type: array
+          description: "The wines in one case, each listed once."
+          items:
+            $ref: "#/components/schemas/NewMixedCasePart"
+          maxItems: 12
+          minItems: 1
+        picture:
+          type: string
+          description: The image name returned by `POST /api/settings/pictures`.
+          maxLength: 80
+          minLength: 0
+        price:
+          type: integer
+          format: int64
+          description: "The price of one case, in minor units of the shop's currency;\
+            \ at most the price of its wines as singles."
+          maximum: 1000000000
+          minimum: 1
+      required:
+      - name
+      - parts
+      - price
+    NewMixedCasePart:
+      type: object
+      description: One wine of a new mixed case.
+      properties:
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units in one case.
+          maximum: 99
+          minimum: 1
+      required:
+      - productId
+      - quantity
     NewMoneyEntry:
       type: object
       description: A request to record an offline payment or repayment.
@@ -23876,6 +24704,15 @@ components:
       type: object
       description: A request to place an order.
       properties:
+        cases:
+          type: array
+          description: "The mixed cases. Their bottles must also be in `lines`, and\
+            \ a case that these do not fill is ignored."
+          items:
+            $ref: "#/components/schemas/CaseLine"
+          maxItems: 20
+          minItems: 0
+          x-nullable: true
         confirmedAge:
           type: integer
           format: int32
@@ -23885,6 +24722,11 @@ components:
         fulfilment:
           $ref: "#/components/schemas/NewFulfilment"
           description: The pick-up or delivery choice.
+        giftMessage:
+          type: string
+          description: "The gift message, which is printed on the packing slip."
+          maxLength: 300
+          minLength: 0
         lines:
           type: array
           description: The line items.
@@ -24041,7 +24883,7 @@ components:
           type: integer
           format: int32
           description: "The bottle size, in millilitres; 750 for a new product by\
-            \ default."
+            \ default. It has no meaning for goods."
           maximum: 30000
           minimum: 20
         carbohydrate:
@@ -24151,10 +24993,10 @@ components:
         packSize:
           type: integer
           format: int32
-          description: The number of bottles sold as one unit; 1 for a new product
-            by default.
+          description: "The number of bottles sold as one unit; 1 for a new product\
+            \ by default. It is always 0 for goods, and at least 1 for a wine."
           maximum: 99
-          minimum: 1
+          minimum: 0
         pairings:
           type: array
           description: The food pairings.
@@ -24258,7 +25100,9 @@ components:
           minLength: 0
         type:
           type: string
-          description: The wine type.
+          description: "The wine type, or `GOODS` for a product that is not wine,\
+            \ such as a gift box. Goods are taxed like wine, and have no grapes, vintage,\
+            \ alcohol or LWIN."
           enum:
           - RED
           - WHITE
@@ -24266,6 +25110,7 @@ components:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
         vintage:
           type: integer
           format: int32
@@ -24701,6 +25546,25 @@ components:
       required:
       - quantity
       - reason
+    NextDiscount:
+      type: object
+      description: A discount that a basket has not reached yet.
+      properties:
+        bottles:
+          type: integer
+          format: int32
+          description: The number of further bottles needed.
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The name of the rule.
+        percent:
+          type: integer
+          format: int32
+          description: "The discount, in percent."
+      required:
+      - bottles
+      - name
+      - percent
     Note:
       type: object
       description: An operator's note on a saga action.
@@ -25037,6 +25901,20 @@ components:
           description: Whether the merchant has opened the shop.
       required:
       - open
+    OrderCase:
+      type: object
+      description: A mixed case in an order.
+      properties:
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The name of the case.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of complete cases.
+      required:
+      - name
+      - quantity
     OrderCheckout:
       type: object
       description: What a client needs to offer the payment of an order without further
@@ -25142,6 +26020,20 @@ components:
             offered or selected.
       required:
       - methods
+    OrderSaving:
+      type: object
+      description: What an order saves through one automatic discount or mixed case.
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: "The saving, in minor units."
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The name of the discount or the case.
+      required:
+      - amount
+      - name
     OrderTrace:
       type: object
       description: An order's distributed trace.
@@ -25178,6 +26070,12 @@ components:
         cancellationNote:
           type: string
           description: The internal cancellation note; staff only.
+        cases:
+          type: array
+          description: "The complete mixed cases, whose bottles are in `lines`; absent\
+            \ if there are none."
+          items:
+            $ref: "#/components/schemas/OrderCase"
         conditions:
           $ref: "#/components/schemas/AgreedConditions"
           description: The conditions in force when the order was placed; may be absent
@@ -25206,6 +26104,9 @@ components:
         fulfilment:
           $ref: "#/components/schemas/Fulfilment"
           description: The pick-up or delivery choice.
+        giftMessage:
+          type: string
+          description: "The gift message, which is printed on the packing slip."
         graceEndsAt:
           type: string
           format: date-time
@@ -25312,6 +26213,12 @@ components:
           type: string
           format: uuid
           description: The sale ID; absent for catalogue orders.
+        savings:
+          type: array
+          description: "The automatic discounts and the savings of mixed cases, which\
+            \ are part of `discount`; absent if there are none."
+          items:
+            $ref: "#/components/schemas/OrderSaving"
         shipment:
           $ref: "#/components/schemas/ShipmentView"
           description: "The carrier and tracking details, once shipped."
@@ -25776,6 +26683,21 @@ components:
       required:
       - content
       - page
+    PageOfDiscountRuleView:
+      type: object
+      description: One page of a paginated list.
+      properties:
+        content:
+          type: array
+          description: The items on this page.
+          items:
+            $ref: "#/components/schemas/DiscountRuleView"
+        page:
+          $ref: "#/components/schemas/Page"
+          description: The pagination details.
+      required:
+      - content
+      - page
     PageOfDuplicatePaymentView:
       type: object
       description: One page of a paginated list.
@@ -25905,6 +26827,21 @@ components:
           description: The items on this page.
           items:
             $ref: "#/components/schemas/MissingTerm"
+        page:
+          $ref: "#/components/schemas/Page"
+          description: The pagination details.
+      required:
+      - content
+      - page
+    PageOfMixedCaseView:
+      type: object
+      description: One page of a paginated list.
+      properties:
+        content:
+          type: array
+          description: The items on this page.
+          items:
+            $ref: "#/components/schemas/MixedCaseView"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -26630,6 +27567,19 @@ components:
           description: The enabled payment methods.
           items:
             $ref: "#/components/schemas/OfferedMethod"
+        onlineMethods:
+          type: array
+          description: The methods that online payment offers if the provider is Stripe.
+          items:
+            type: string
+            enum:
+            - CARD
+            - PAYPAL
+            - KLARNA
+            - IDEAL
+            - BANCONTACT
+            - EPS
+            - TWINT
         transferWithin:
           type: string
           format: duration
@@ -26638,6 +27588,7 @@ components:
       required:
       - atPickupWithin
       - offered
+      - onlineMethods
       - transferWithin
     PaymentMethodsForm:
       type: object
@@ -26660,6 +27611,16 @@ components:
             $ref: "#/components/schemas/PaymentMethodForm"
           maxItems: 2147483647
           minItems: 1
+        onlineMethods:
+          type: array
+          description: "The methods to offer through Stripe: `CARD` (with wallets),\
+            \ `PAYPAL`, `KLARNA`, `IDEAL`, `BANCONTACT`, `EPS` or `TWINT`; omit to\
+            \ keep the current ones."
+          items:
+            type: string
+          maxItems: 20
+          minItems: 1
+          x-nullable: true
         transferWithin:
           type: string
           format: duration
@@ -27249,6 +28210,92 @@ components:
       - outcome
       - productId
       - title
+    PriceQuery:
+      type: object
+      description: A basket to be priced.
+      properties:
+        cases:
+          type: array
+          description: The mixed cases that the lines fill.
+          items:
+            $ref: "#/components/schemas/PriceQueryCase"
+          maxItems: 100
+          minItems: 0
+          x-nullable: true
+        lines:
+          type: array
+          description: "All units, including those of the mixed cases."
+          items:
+            $ref: "#/components/schemas/PriceQueryLine"
+          maxItems: 100
+          minItems: 0
+      required:
+      - lines
+    PriceQueryCase:
+      type: object
+      description: A mixed case in a basket.
+      properties:
+        caseId:
+          type: string
+          format: uuid
+          description: The mixed case ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of cases.
+          maximum: 999
+          minimum: 1
+      required:
+      - caseId
+      - quantity
+    PriceQueryLine:
+      type: object
+      description: A wine in a basket.
+      properties:
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units.
+          maximum: 999
+          minimum: 1
+      required:
+      - productId
+      - quantity
+    PriceQuote:
+      type: object
+      description: What a basket costs before promo codes and delivery.
+      properties:
+        lines:
+          type: array
+          description: One line for each wine.
+          items:
+            $ref: "#/components/schemas/QuotedLine"
+        next:
+          $ref: "#/components/schemas/NextDiscount"
+          description: The nearest discount that more bottles would reach; absent
+            if there is none.
+        saving:
+          type: integer
+          format: int64
+          description: "The sum of `savings`, in minor units of the shop's currency."
+        savings:
+          type: array
+          description: The saving of each discount rule and mixed case.
+          items:
+            $ref: "#/components/schemas/NamedSaving"
+        subtotal:
+          type: integer
+          format: int64
+          description: "The sum of the list prices, in minor units of the shop's currency."
+      required:
+      - lines
+      - saving
+      - savings
+      - subtotal
     PriceRule:
       type: object
       description: The rule that calculates new prices from old ones.
@@ -27363,7 +28410,7 @@ components:
           type: integer
           format: int32
           description: "The bottle size, in millilitres; 750 for a new product by\
-            \ default."
+            \ default. It has no meaning for goods."
         carbohydrate:
           type:
           - number
@@ -27459,8 +28506,8 @@ components:
         packSize:
           type: integer
           format: int32
-          description: The number of bottles sold as one unit; 1 for a new product
-            by default.
+          description: "The number of bottles sold as one unit; 1 for a new product\
+            \ by default. It is always 0 for goods, and at least 1 for a wine."
         pairings:
           type: array
           description: The food pairings.
@@ -27553,7 +28600,9 @@ components:
           description: The `title` in Korean.
         type:
           type: string
-          description: The wine type.
+          description: "The wine type, or `GOODS` for a product that is not wine,\
+            \ such as a gift box. Goods are taxed like wine, and have no grapes, vintage,\
+            \ alcohol or LWIN."
           enum:
           - RED
           - WHITE
@@ -27561,6 +28610,7 @@ components:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
         vintage:
           type:
           - integer
@@ -27660,7 +28710,7 @@ components:
           type: integer
           format: int32
           description: "The bottle size, in millilitres; 750 for a new product by\
-            \ default."
+            \ default. It has no meaning for goods."
           maximum: 30000
           minimum: 20
         carbohydrate:
@@ -27763,10 +28813,10 @@ components:
         packSize:
           type: integer
           format: int32
-          description: The number of bottles sold as one unit; 1 for a new product
-            by default.
+          description: "The number of bottles sold as one unit; 1 for a new product\
+            \ by default. It is always 0 for goods, and at least 1 for a wine."
           maximum: 99
-          minimum: 1
+          minimum: 0
         pairings:
           type: array
           description: The food pairings.
@@ -27873,7 +28923,9 @@ components:
           description: The `tastingNote` in Korean.
         type:
           type: string
-          description: The wine type.
+          description: "The wine type, or `GOODS` for a product that is not wine,\
+            \ such as a gift box. Goods are taxed like wine, and have no grapes, vintage,\
+            \ alcohol or LWIN."
           enum:
           - RED
           - WHITE
@@ -27881,6 +28933,7 @@ components:
           - SPARKLING
           - DESSERT
           - FORTIFIED
+          - GOODS
         vintage:
           type:
           - integer
@@ -28118,8 +29171,8 @@ components:
         discountLost:
           type: integer
           format: int64
-          description: "The discount lost by falling below the coupon's minimum, in\
-            \ minor units of the shop's currency."
+          description: "The discount lost by falling below a minimum or breaking a\
+            \ mixed case, in minor units of the shop's currency."
         refund:
           type: integer
           format: int64
@@ -28142,6 +29195,26 @@ components:
       - refund
       - shortfall
       - total
+    QuotedLine:
+      type: object
+      description: One wine of a price quote.
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: "The price of all its units after savings, in minor units of\
+            \ the shop's currency."
+        fullPrice:
+          type: boolean
+          description: Whether the wine is not reduced and saves nothing.
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+      required:
+      - amount
+      - fullPrice
+      - productId
     RaisedLimit:
       type: object
       description: A customer-specific limit on unpaid bottles.
@@ -29083,6 +30156,7 @@ components:
           - NOT_YET_VALID
           - BELOW_MINIMUM
           - EMAIL_NOT_CONFIRMED
+          - NO_ELIGIBLE_WINE
         reason:
           type: string
           description: "The cancellation reason, if any."
@@ -32078,6 +33152,36 @@ components:
       required:
       - id
       - secret
+    WineDiscount:
+      type: object
+      description: An automatic discount on one wine.
+      properties:
+        minimumBottles:
+          type: integer
+          format: int32
+          description: The bottles that an order needs.
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The name of the rule.
+        percent:
+          type: integer
+          format: int32
+          description: "The discount, in percent."
+        price:
+          type: integer
+          format: int64
+          description: "The price of `units` units with the discount, in minor units\
+            \ of the shop's currency."
+        units:
+          type: integer
+          format: int32
+          description: The units of this wine that reach the minimum.
+      required:
+      - minimumBottles
+      - name
+      - percent
+      - price
+      - units
     WineSales:
       type: object
       description: The sales of one wine.
@@ -32106,6 +33210,25 @@ components:
       - name
       - nameKo
       - productId
+    WineSelection:
+      type: object
+      description: "The wines to which an automatic discount or a discount code applies.\
+        \ If both lists are empty, it applies to all."
+      properties:
+        productIds:
+          type: array
+          description: "Individual wines, in addition to those of the types."
+          items:
+            type: string
+            format: uuid
+        types:
+          type: array
+          description: "The wine types, such as `RED`."
+          items:
+            type: string
+      required:
+      - productIds
+      - types
     WineSku:
       type: object
       description: A product's SKU.
@@ -32838,6 +33961,9 @@ x-tagGroups:
   tags:
   - Product
   - PriceChange
+  - DiscountRule
+  - MixedCase
+  - PriceQuote
   - Term
   - Photo
   - OwnTerm

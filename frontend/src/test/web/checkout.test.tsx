@@ -1,14 +1,16 @@
 import { render } from "preact";
 import { act } from "preact/test-utils";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { Order, OrderCheckout, Wine } from "../../main/web/common/api";
+import type { MixedCase, Order, OrderCheckout, PriceQuote, Wine } from "../../main/web/common/api";
 import { pushedCheckouts } from "../../main/web/common/live";
 import type { User } from "../../main/web/common/user";
 import { remember } from "../../main/web/common/user";
 import { shop } from "../../main/web/common/shop";
-import { addToBasket, basket } from "../../main/web/storefront/basket/basket";
+import { addToBasket, basket, basketCases } from "../../main/web/storefront/basket/basket";
 import { setBasketOrder } from "../../main/web/storefront/basket/basketOrder";
 import { BasketPage } from "../../main/web/storefront/basket/BasketPage";
+import { addCase } from "../../main/web/storefront/basket/cases";
+import { usePriceQuote } from "../../main/web/storefront/basket/usePriceQuote";
 import { AwaitingPayment } from "../../main/web/storefront/order/AwaitingPayment";
 import { startSession } from "../../main/web/storefront/order/paymentSession";
 import { placeOrder } from "../../main/web/storefront/order/placeOrder";
@@ -29,6 +31,7 @@ vi.mock("../../main/web/common/live", () => ({
   useChanges: () => {},
 }));
 vi.mock("../../main/web/common/pictures");
+vi.mock("../../main/web/storefront/basket/usePriceQuote");
 vi.mock("../../main/web/storefront/order/paymentSession");
 vi.mock("../../main/web/storefront/order/placeOrder");
 
@@ -36,6 +39,14 @@ const wineOf = (id: string, price: number) =>
   ({ id, title: id, price, packSize: 1, available: 9, forSale: true }) as Wine;
 const barolo = wineOf("barolo", 90_000);
 const chablis = wineOf("chablis", 50_000);
+const trio = {
+  id: "trio",
+  name: { en: "Trio" },
+  price: 240_000,
+  listPrice: 270_000,
+  available: 3,
+  parts: [{ product: barolo, quantity: 3 }],
+} as MixedCase;
 const order = {
   id: "order",
   status: "NOTPAYED",
@@ -79,6 +90,7 @@ beforeEach(() => {
   logIn("kim");
   setBasketOrder(null);
   basket.set([]);
+  basketCases.set([]);
   addToBasket(barolo, 2);
   addToBasket(chablis, 1);
 });
@@ -196,6 +208,38 @@ test.each([{ available: 0 }, { forSale: false }])(
 
 test("a quantity above the stock places no order", async () => {
   responses.set("/api/products/barolo", { ...barolo, available: 1 });
+  await showBasket();
+  await click(".age input");
+
+  await click(".primary");
+
+  expect(placeOrder).not.toHaveBeenCalled();
+  expect(document.activeElement).toBe(input("#quantity-barolo"));
+});
+
+test("a mixed case is ordered as its bottles, at the quoted total", async () => {
+  const savings = [{ name: trio.name, amount: 30_000 }];
+  const quote: PriceQuote = { subtotal: 500_000, saving: 30_000, savings, lines: [] };
+  vi.mocked(usePriceQuote).mockReturnValue(quote);
+  vi.mocked(placeOrder).mockResolvedValue({ ...order, status: "STOCK_OUT" });
+  addCase(trio);
+  await showBasket();
+  await click(".age input");
+
+  await click(".primary");
+
+  expect(input(".total").textContent).toContain("470,000");
+  expect(vi.mocked(placeOrder).mock.lastCall![0]).toMatchObject({
+    lines: [
+      { productId: "barolo", quantity: 5 },
+      { productId: "chablis", quantity: 1 },
+    ],
+    cases: [{ caseId: "trio", quantity: 1 }],
+  });
+});
+
+test("singles and mixed cases share their stock", async () => {
+  basketCases.set([{ mixedCase: trio, quantity: 3 }]);
   await showBasket();
   await click(".age input");
 

@@ -18,7 +18,7 @@ export function Availability(props: Props) {
   const isCount = typeof figure === "number";
   return (
     <p class="stock">
-      {isCount && figure <= SCARCE && (
+      {isCount && figure <= SCARCE && props.of.packSize > 0 && (
         <span class="tally" style={{ "--count": figure }} aria-hidden="true" />
       )}
       {isCount ? <b>{number(figure)}</b> : <strong>{figure}</strong>} {words}

@@ -28,7 +28,7 @@ export function Price({
 
 /** What a litre costs if a bottle or case has this price. It is shown where the law demands it. */
 export const PerLitre = ({ price, of }: { price: number | undefined; of: Size | undefined }) =>
-  shop.pricePerLitre && price && of ? (
+  shop.pricePerLitre && price && of?.packSize ? (
     <small class="soft per-litre">
       {messages.wine.perLitre({
         price: money(Math.round((price * 1000) / (of.bottleMl * of.packSize))),

@@ -18,6 +18,10 @@ export type WineType = Wine["type"];
 /** A country, region or grape. */
 export type Term = Api["Term"];
 
+export type MixedCase = Api["MixedCaseView"];
+export type WineSelection = Api["WineSelection"];
+export type PriceQuote = Api["PriceQuote"];
+
 export type NewOrder = Api["NewOrder"];
 export type Order = Api["OrderView"];
 export type OrderLine = Api["LineView"];

@@ -22,6 +22,7 @@ type Style = [draw: LabelStyle, heightMax: number, colours: Colours[], motif?: M
  * @param view "label" is a close-up for small places such as the line of an order
  */
 export function drawWine(wine: DrawnWine, view: "bottle" | "label" = "bottle"): Picture {
+  if (wine.type === "GOODS") return drawBox(view === "label" ? 200 : GROUND);
   const random = randomFrom(`${wine.producer}|${wine.name}`);
   const bottle = bottleOf(wine, random);
   const { half, shoulder } = bottle;
@@ -54,6 +55,12 @@ export function drawWine(wine: DrawnWine, view: "bottle" | "label" = "bottle"): 
 
 const CENTRE = 80;
 const GROUND = 440;
+
+/** Draws a box with a ribbon, standing at the bottom of a picture of this height. */
+function drawBox(height: number): Picture {
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 ${200 - height} 200 ${height}"><path fill="#c9a06a" d="M20 80h160v120H20z"/><path fill="#dbb784" d="M10 50h180v36H10z"/><path fill="#7a1f35" d="M88 50 55 14l45 26 45-26-33 36v150H88z"/></svg>`;
+  return { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, width: 200, height };
+}
 
 /* The bottle */
 

@@ -7,9 +7,9 @@ import { titleOf } from "./wineTexts";
 
 type Size = Pick<Wine, "bottleMl" | "packSize">;
 
-/** Formats the size of a bottle or a case, such as "750 ml" or "6 × 1.5 l". */
+/** Formats the size of a bottle or a case, such as "750 ml" or "6 × 1.5 l". Goods have none. */
 export const sizeOf = ({ bottleMl, packSize }: Size) =>
-  packSize > 1 ? `${packSize} × ${volume(bottleMl)}` : volume(bottleMl);
+  packSize > 1 ? `${packSize} × ${volume(bottleMl)}` : packSize ? volume(bottleMl) : "";
 
 /**
  * Lets the browser choose among the sizes of a photo (`PhotoSize`).

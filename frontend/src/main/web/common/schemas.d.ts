@@ -250,6 +250,17 @@ export interface paths {
     "/api/discount-codes/{id}/close": {
         post: operations["discountCodeClose"];
     };
+    "/api/discount-codes/{id}/limits": {
+        put: operations["discountCodeUpdateLimits"];
+    };
+    "/api/discount-rules": {
+        get: operations["discountRuleList"];
+        post: operations["discountRuleAdd"];
+    };
+    "/api/discount-rules/{id}": {
+        put: operations["discountRuleReplace"];
+        delete: operations["discountRuleDelete"];
+    };
     "/api/fulfilment": {
         get: operations["fulfilmentListOptions"];
     };
@@ -295,6 +306,17 @@ export interface paths {
     "/api/marketing/unsubscribe": {
         get: operations["marketingShowUnsubscribePage"];
         post: operations["marketingEndMarketing"];
+    };
+    "/api/mixed-cases": {
+        get: operations["mixedCaseList"];
+        post: operations["mixedCaseAdd"];
+    };
+    "/api/mixed-cases/all": {
+        get: operations["mixedCaseAll"];
+    };
+    "/api/mixed-cases/{id}": {
+        get: operations["mixedCaseFind"];
+        put: operations["mixedCaseReplace"];
     };
     "/api/notifications": {
         get: operations["notificationList"];
@@ -502,6 +524,9 @@ export interface paths {
     "/api/price-changes/{id}/reversal": {
         post: operations["priceChangeUndo"];
     };
+    "/api/price-quotes": {
+        post: operations["priceQuoteQuote"];
+    };
     "/api/products": {
         get: operations["productSearch"];
         post: operations["productAdd"];
@@ -597,6 +622,9 @@ export interface paths {
     };
     "/api/products/{id}/corrections": {
         post: operations["stockCorrect"];
+    };
+    "/api/products/{id}/discounts": {
+        get: operations["priceQuoteDiscounts"];
     };
     "/api/products/{id}/movements": {
         get: operations["stockMovements"];
@@ -1453,6 +1481,10 @@ export interface components {
             message?: string;
             reason?: string;
         };
+        CaseLine: {
+            caseId: string;
+            quantity: number;
+        };
         ChangeEmail: {
             email: string;
             password?: string;
@@ -1529,7 +1561,7 @@ export interface components {
             title: string;
             titleFr?: string;
             titleKo: string;
-            type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
+            type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS";
             vintage: number | null;
             waiting: number;
         };
@@ -1681,11 +1713,13 @@ export interface components {
         CreateDiscountCode: {
             code: string;
             discount: components["schemas"]["Discount"];
+            fullPriceOnly?: boolean;
             minimumSubtotal?: number;
             usesMax?: number;
             usesPerCustomer?: number;
             validFrom?: string;
             validUntil?: string;
+            wines?: components["schemas"]["WineSelection"];
         };
         CreatedApiKey: {
             expiresAt?: string;
@@ -1856,10 +1890,18 @@ export interface components {
             type: "AMOUNT" | "PERCENT";
             value: number;
         };
+        DiscountCodeLimits: {
+            minimumSubtotal?: number;
+            usesMax?: number;
+            usesPerCustomer?: number;
+            validFrom?: string;
+            validUntil?: string;
+        };
         DiscountCodeView: {
             closedAt?: string;
             code: string;
             discount: components["schemas"]["Discount"];
+            fullPriceOnly?: boolean;
             id: string;
             minimumSubtotal: number;
             uses: number;
@@ -1867,6 +1909,12 @@ export interface components {
             usesPerCustomer?: number;
             validFrom?: string;
             validUntil?: string;
+            wines?: components["schemas"]["WineSelection"];
+        };
+        DiscountName: {
+            en?: string;
+            fr?: string;
+            ko?: string;
         };
         DiscountQuery: {
             code: string;
@@ -1874,7 +1922,19 @@ export interface components {
         DiscountQuote: {
             code: string;
             discount: components["schemas"]["Discount"];
+            fullPriceOnly?: boolean;
             minimumSubtotal: number;
+            wines?: components["schemas"]["WineSelection"];
+        };
+        DiscountRuleView: {
+            endsAt?: string;
+            groupId?: string;
+            id: string;
+            minimumBottles: number;
+            name: components["schemas"]["LocalizedText"];
+            percent: number;
+            startsAt?: string;
+            wines: components["schemas"]["WineSelection"];
         };
         DraftCompletion: {
             bottleMl?: number;
@@ -1885,7 +1945,7 @@ export interface components {
             price?: number;
             producer?: string;
             publish?: boolean;
-            type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
+            type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS";
             vintage?: string;
         };
         DraftSelection: {
@@ -2578,6 +2638,27 @@ export interface components {
             name: string;
             wines: number;
         };
+        MixedCaseDescription: {
+            en?: string;
+            fr?: string;
+            ko?: string;
+        };
+        MixedCasePart: {
+            product: components["schemas"]["Product"];
+            quantity: number;
+        };
+        MixedCaseView: {
+            archived: boolean;
+            available: number;
+            bottles: number;
+            description?: components["schemas"]["LocalizedText"];
+            id: string;
+            listPrice: number;
+            name: components["schemas"]["LocalizedText"];
+            parts: components["schemas"]["MixedCasePart"][];
+            picture?: string;
+            price: number;
+        };
         MoneyEntry: {
             amount: number;
             at: string;
@@ -2602,6 +2683,10 @@ export interface components {
         NamedRow: {
             email: string;
             row: number;
+        };
+        NamedSaving: {
+            amount: number;
+            name: components["schemas"]["LocalizedText"];
         };
         Names: {
             country: string;
@@ -2637,6 +2722,15 @@ export interface components {
         NewDeadline: {
             until: string;
         };
+        NewDiscountRule: {
+            endsAt?: string;
+            groupId?: string;
+            minimumBottles: number;
+            name: components["schemas"]["DiscountName"];
+            percent: number;
+            startsAt?: string;
+            wines: components["schemas"]["WineSelection"];
+        };
         NewEntry: {
             acceptsFewer?: boolean;
             items?: components["schemas"]["NewEntryItem"][];
@@ -2664,6 +2758,18 @@ export interface components {
             message: components["schemas"]["HolidayMessage"];
             until: string;
         };
+        NewMixedCase: {
+            archived?: boolean;
+            description?: components["schemas"]["MixedCaseDescription"];
+            name: components["schemas"]["DiscountName"];
+            parts: components["schemas"]["NewMixedCasePart"][];
+            picture?: string;
+            price: number;
+        };
+        NewMixedCasePart: {
+            productId: string;
+            quantity: number;
+        };
         NewMoneyEntry: {
             acceptDifference?: boolean;
             amount: number;
@@ -2672,8 +2778,10 @@ export interface components {
             means: "CASH" | "CARD" | "TRANSFER";
         };
         NewOrder: {
+            cases?: components["schemas"]["CaseLine"][];
             confirmedAge?: number;
             fulfilment?: components["schemas"]["NewFulfilment"];
+            giftMessage?: string;
             lines: components["schemas"]["Line"][];
             promoCode?: string;
             termsVersion?: string;
@@ -2742,7 +2850,7 @@ export interface components {
             tastingNote?: string;
             tastingNoteFr?: string;
             tastingNoteKo?: string;
-            type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
+            type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS";
             vintage?: number;
         };
         NewQuote: {
@@ -2826,6 +2934,11 @@ export interface components {
             quantity: number;
             reason: string;
         };
+        NextDiscount: {
+            bottles: number;
+            name: components["schemas"]["LocalizedText"];
+            percent: number;
+        };
         Note: {
             reason?: string;
         };
@@ -2902,6 +3015,10 @@ export interface components {
         OpeningForm: {
             open: boolean;
         };
+        OrderCase: {
+            name: components["schemas"]["LocalizedText"];
+            quantity: number;
+        };
         OrderCheckout: {
             addressQuote?: components["schemas"]["AddressQuote"];
             addressRules?: components["schemas"]["AddressRules"];
@@ -2929,6 +3046,10 @@ export interface components {
             qrCode?: components["schemas"]["PaymentQrCode"];
             reference?: string;
         };
+        OrderSaving: {
+            amount: number;
+            name: components["schemas"]["LocalizedText"];
+        };
         OrderTrace: {
             traceId?: string;
             url?: string;
@@ -2939,6 +3060,7 @@ export interface components {
             boxId?: string;
             cancellationMessage?: string;
             cancellationNote?: string;
+            cases?: components["schemas"]["OrderCase"][];
             conditions?: components["schemas"]["AgreedConditions"];
             confirmedAge?: number;
             contentsChangedAt?: string;
@@ -2946,6 +3068,7 @@ export interface components {
             deliveryCost: number;
             discount: number;
             fulfilment?: components["schemas"]["Fulfilment"];
+            giftMessage?: string;
             graceEndsAt?: string;
             hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "BLOCKED_MAILBOX" | "IN_DOUBT" | "SHORT" | "UNPAID";
             id: string;
@@ -2966,6 +3089,7 @@ export interface components {
             refunded?: boolean;
             replaces?: string;
             saleId?: string;
+            savings?: components["schemas"]["OrderSaving"][];
             shipment?: components["schemas"]["ShipmentView"];
             status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             subtotal: number;
@@ -3070,6 +3194,10 @@ export interface components {
             content: components["schemas"]["DiscountCodeView"][];
             page: components["schemas"]["Page"];
         };
+        PageOfDiscountRuleView: {
+            content: components["schemas"]["DiscountRuleView"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfDuplicatePaymentView: {
             content: components["schemas"]["DuplicatePaymentView"][];
             page: components["schemas"]["Page"];
@@ -3104,6 +3232,10 @@ export interface components {
         };
         PageOfMissingTerm: {
             content: components["schemas"]["MissingTerm"][];
+            page: components["schemas"]["Page"];
+        };
+        PageOfMixedCaseView: {
+            content: components["schemas"]["MixedCaseView"][];
             page: components["schemas"]["Page"];
         };
         PageOfMovementView: {
@@ -3284,12 +3416,14 @@ export interface components {
             account?: components["schemas"]["BankAccount"];
             atPickupWithin: string;
             offered: components["schemas"]["OfferedMethod"][];
+            onlineMethods: ("CARD" | "PAYPAL" | "KLARNA" | "IDEAL" | "BANCONTACT" | "EPS" | "TWINT")[];
             transferWithin: string;
         };
         PaymentMethodsForm: {
             account?: components["schemas"]["BankAccountForm"];
             atPickupWithin: string;
             offered: components["schemas"]["PaymentMethodForm"][];
+            onlineMethods?: string[];
             transferWithin: string;
         };
         PaymentQrCode: {
@@ -3426,6 +3560,25 @@ export interface components {
             status?: "DRAFT" | "PUBLISHED" | "ARCHIVED";
             title: components["schemas"]["LocalizedText"];
         };
+        PriceQuery: {
+            cases?: components["schemas"]["PriceQueryCase"][];
+            lines: components["schemas"]["PriceQueryLine"][];
+        };
+        PriceQueryCase: {
+            caseId: string;
+            quantity: number;
+        };
+        PriceQueryLine: {
+            productId: string;
+            quantity: number;
+        };
+        PriceQuote: {
+            lines: components["schemas"]["QuotedLine"][];
+            next?: components["schemas"]["NextDiscount"];
+            saving: number;
+            savings: components["schemas"]["NamedSaving"][];
+            subtotal: number;
+        };
         PriceRule: {
             amount?: number;
             ending?: number;
@@ -3494,7 +3647,7 @@ export interface components {
             title: string;
             titleFr?: string;
             titleKo: string;
-            type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
+            type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS";
             vintage: number | null;
             waiting: number;
         };
@@ -3543,7 +3696,7 @@ export interface components {
             tastingNote?: string | null;
             tastingNoteFr?: string | null;
             tastingNoteKo?: string | null;
-            type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
+            type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS";
             vintage?: number | null;
         };
         ProductsChange: {
@@ -3602,6 +3755,11 @@ export interface components {
             refund: number;
             shortfall: number;
             total: number;
+        };
+        QuotedLine: {
+            amount: number;
+            fullPrice: boolean;
+            productId: string;
         };
         RaisedLimit: {
             bottlesMax: number;
@@ -3820,7 +3978,7 @@ export interface components {
             orderId: string;
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
-            promoCodeProblem?: "UNKNOWN" | "NOT_OWNER" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM" | "EMAIL_NOT_CONFIRMED";
+            promoCodeProblem?: "UNKNOWN" | "NOT_OWNER" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM" | "EMAIL_NOT_CONFIRMED" | "NO_ELIGIBLE_WINE";
             reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             shortages?: components["schemas"]["SagaShortage"][];
             since: string;
@@ -4463,6 +4621,13 @@ export interface components {
             id: string;
             secret: string;
         };
+        WineDiscount: {
+            minimumBottles: number;
+            name: components["schemas"]["LocalizedText"];
+            percent: number;
+            price: number;
+            units: number;
+        };
         WineSales: {
             figures: components["schemas"]["SalesFigures"];
             name: string;
@@ -4470,6 +4635,10 @@ export interface components {
             nameKo: string;
             productId: string;
             sku?: string;
+        };
+        WineSelection: {
+            productIds: string[];
+            types: string[];
         };
         WineSku: {
             id: string;
@@ -6085,6 +6254,96 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    discountCodeUpdateLimits: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DiscountCodeLimits"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DiscountCodeView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    discountRuleList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfDiscountRuleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    discountRuleAdd: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewDiscountRule"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["DiscountRuleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    discountRuleReplace: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewDiscountRule"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DiscountRuleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    discountRuleDelete: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     fulfilmentListOptions: {
         responses: {
             200: {
@@ -6313,6 +6572,94 @@ export interface operations {
         };
         responses: {
             204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    mixedCaseList: {
+        parameters: {
+            query?: {
+                q?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["MixedCaseView"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    mixedCaseAdd: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMixedCase"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["MixedCaseView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    mixedCaseAll: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfMixedCaseView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    mixedCaseFind: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["MixedCaseView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    mixedCaseReplace: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMixedCase"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["MixedCaseView"];
+                };
             };
             default: components["responses"]["Problem"];
         };
@@ -7645,6 +7992,21 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    priceQuoteQuote: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PriceQuery"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PriceQuote"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     productSearch: {
         parameters: {
             query?: {
@@ -7656,7 +8018,7 @@ export interface operations {
                 producer?: string | null;
                 vintage?: string | null;
                 bottleMl?: number | null;
-                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | null;
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
                 minPrice?: number | null;
                 maxPrice?: number | null;
                 available?: boolean | null;
@@ -7736,7 +8098,7 @@ export interface operations {
                 producer?: string | null;
                 vintage?: string | null;
                 bottleMl?: number | null;
-                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | null;
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
                 minPrice?: number | null;
                 maxPrice?: number | null;
                 available?: boolean | null;
@@ -7853,7 +8215,7 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 producer?: string | null;
-                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | null;
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
                 country?: string | null;
                 bottleMl?: number | null;
                 price?: number | null;
@@ -7993,7 +8355,7 @@ export interface operations {
                 titleRow?: number | null;
                 columns?: string | null;
                 producer?: string | null;
-                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | null;
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | "GOODS" | null;
                 country?: string | null;
                 bottleMl?: number | null;
                 price?: number | null;
@@ -8277,6 +8639,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["StockView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    priceQuoteDiscounts: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["WineDiscount"][];
                 };
             };
             default: components["responses"]["Problem"];

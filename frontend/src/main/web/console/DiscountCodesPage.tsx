@@ -1,20 +1,27 @@
 import type { DiscountCode } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
-import { Field } from "../common/Field";
+import { Field, type Fields } from "../common/Field";
 import { day, money, number } from "../common/format";
 import { postOnce } from "../common/postOnce";
 import { call } from "../common/session";
-import { Action } from "./Action";
 import { Board } from "./Board";
 import { DiscountFields, discountIn, discountOf } from "./DiscountFields";
+import { CreateAction, EditAction } from "./formActions";
 import { amountOf, MoneyField } from "./MoneyField";
 import { Rows } from "./Rows";
+import { Check } from "./settings/controls";
 import { text } from "./text";
-import { instantOf } from "./timeInput";
+import { ValidityFields, validityIn } from "./ValidityFields";
+import { describeSelection, WineSelectionField, wineSelectionIn } from "./WineSelectionField";
 
 const usesOf = ({ uses, usesMax }: DiscountCode) =>
   usesMax ? `${number(uses)} / ${number(usesMax)}` : number(uses);
+
+const winesOf = ({ wines, fullPriceOnly }: DiscountCode) =>
+  fullPriceOnly
+    ? text.discountCodes.atFullPrice({ wines: describeSelection(wines) })
+    : describeSelection(wines);
 
 export const DiscountCodesPage = () => (
   <Board title={text.areas.discountCodes} action={<NewDiscountCode />}>
@@ -25,6 +32,7 @@ export const DiscountCodesPage = () => (
       columns={[
         { title: text.discountCodes.code, cell: ({ code }) => code },
         { title: text.discount, cell: discountOf, isAmount: true },
+        { title: text.wines, cell: winesOf },
         { title: text.minimum, cell: (it) => money(it.minimumSubtotal), isAmount: true },
         { title: text.discountCodes.uses, cell: usesOf, isAmount: true },
         {
@@ -36,8 +44,12 @@ export const DiscountCodesPage = () => (
         { title: text.until, cell: ({ validUntil }) => validUntil && day(validUntil) },
         {
           title: text.action,
-          cell: (code, update) => <Close of={code} update={update} />,
-          isAmount: true,
+          cell: (code, update) => (
+            <div class="actions">
+              {!code.closedAt && <Edit of={code} update={update} />}
+              <Close of={code} update={update} />
+            </div>
+          ),
         },
       ]}
       none={text.discountCodes.none}
@@ -46,9 +58,9 @@ export const DiscountCodesPage = () => (
   </Board>
 );
 
-type CloseProps = { of: DiscountCode; update: (code: DiscountCode) => void };
+type RowProps = { of: DiscountCode; update: (code: DiscountCode) => void };
 
-const Close = ({ of: { id, code, closedAt }, update }: CloseProps) =>
+const Close = ({ of: { id, code, closedAt }, update }: RowProps) =>
   closedAt ? (
     <span class="badge ended">{text.discountCodes.closed}</span>
   ) : (
@@ -65,22 +77,36 @@ const Close = ({ of: { id, code, closedAt }, update }: CloseProps) =>
     </ConfirmButton>
   );
 
+const limitsIn = (fields: Fields) => ({
+  minimumSubtotal: amountOf(fields["minimumSubtotal"]!),
+  usesPerCustomer: Number(fields["usesPerCustomer"]) || undefined,
+  usesMax: Number(fields["usesMax"]) || undefined,
+  ...validityIn(fields),
+});
+
+const Edit = ({ of: saved, update }: RowProps) => (
+  <EditAction
+    action={async (fields) => {
+      const path = apiPath("/api/discount-codes/{id}/limits", { id: saved.id });
+      update(await call("PUT", path, { body: limitsIn(fields) }));
+    }}
+  >
+    <p>{text.discountCodes.editDetail({ code: saved.code })}</p>
+    <LimitFields saved={saved} />
+  </EditAction>
+);
+
 const NewDiscountCode = () => (
-  <Action
-    isMain
+  <CreateAction
     title={text.discountCodes.add}
     button={text.discountCodes.create}
-    successMessage={text.saved}
-    isCumulative
-    action={({ code, minimumSubtotal, usesMax, usesPerCustomer, validFrom, validUntil, ...rest }) =>
+    action={(fields) =>
       postOnce("/api/discount-codes", {
-        code: code!,
-        discount: discountIn(rest),
-        minimumSubtotal: amountOf(minimumSubtotal!),
-        ...(usesPerCustomer && { usesPerCustomer: Number(usesPerCustomer) }),
-        ...(usesMax && { usesMax: Number(usesMax) }),
-        ...(validFrom && { validFrom: instantOf(validFrom) }),
-        ...(validUntil && { validUntil: instantOf(validUntil) }),
+        code: fields["code"]!,
+        discount: discountIn(fields),
+        wines: wineSelectionIn(fields),
+        fullPriceOnly: !!fields["fullPriceOnly"],
+        ...limitsIn(fields),
       })
     }
   >
@@ -93,11 +119,27 @@ const NewDiscountCode = () => (
       required
     />
     <DiscountFields />
-    <MoneyField name="minimumSubtotal" label={text.minimum} initial={0} required />
+    <WineSelectionField />
+    <Check name="fullPriceOnly" isChecked={false}>
+      {text.discountCodes.fullPriceOnly}
+    </Check>
+    <LimitFields />
+  </CreateAction>
+);
+
+const LimitFields = ({ saved }: { saved?: DiscountCode }) => (
+  <>
+    <MoneyField
+      name="minimumSubtotal"
+      label={text.minimum}
+      initial={saved?.minimumSubtotal ?? 0}
+      required
+    />
     <Field
       name="usesMax"
       type="number"
       min="1"
+      defaultValue={String(saved?.usesMax ?? "")}
       label={text.discountCodes.usesMax}
       hint={text.optional}
     />
@@ -105,16 +147,10 @@ const NewDiscountCode = () => (
       name="usesPerCustomer"
       type="number"
       min="1"
-      defaultValue="1"
+      defaultValue={String(saved ? (saved.usesPerCustomer ?? "") : 1)}
       label={text.discountCodes.perCustomer}
       hint={text.discountCodes.perCustomerHint}
     />
-    <Field
-      name="validFrom"
-      type="datetime-local"
-      label={text.discountCodes.from}
-      hint={text.optional}
-    />
-    <Field name="validUntil" type="datetime-local" label={text.until} hint={text.optional} />
-  </Action>
+    <ValidityFields from={saved?.validFrom} until={saved?.validUntil} />
+  </>
 );

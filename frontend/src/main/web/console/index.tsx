@@ -17,6 +17,8 @@ import { PosPage } from "./pos/PosPage";
 import { StockFilePage } from "./pos/StockFilePage";
 import { CouponsPage } from "./CouponsPage";
 import { DiscountCodesPage } from "./DiscountCodesPage";
+import { DiscountRulesPage } from "./DiscountRulesPage";
+import { MixedCasesPage } from "./MixedCasesPage";
 import { CustomerPage } from "./customer/CustomerPage";
 import { CustomersPage } from "./customer/CustomersPage";
 import { GroupsPage } from "./customer/GroupsPage";
@@ -111,6 +113,8 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   wineTerms: ["wineTerms", TermsPage],
   coupons: ["coupons", CouponsPage],
   discountCodes: ["discountCodes", DiscountCodesPage],
+  discountRules: ["discountRules", DiscountRulesPage],
+  mixedCases: ["mixedCases", MixedCasesPage],
   salesReport: ["salesReport", SalesReportPage],
   vat: ["vat", VatPage],
   opening: ["opening", OpeningPage],

@@ -26,6 +26,7 @@ const MENU = {
     stock: ["GET /api/products/{id}/stock"],
     stockFile: ["POST /api/products/stock-updates/files"],
     newWine: ["POST /api/products"],
+    mixedCases: ["POST /api/mixed-cases", "POST /api/settings/pictures"],
     priceChanges: ["GET /api/price-changes"],
     wineImport: ["POST /api/products/imports/jobs"],
     wineTerms: ["PUT /api/products/terms/own"],
@@ -41,6 +42,7 @@ const MENU = {
     announcements: ["GET /api/announcements"],
     coupons: ["POST /api/coupon-campaigns"],
     discountCodes: ["GET /api/discount-codes"],
+    discountRules: ["GET /api/discount-rules"],
     emails: ["GET /api/notifications"],
   },
   finances: {

@@ -25,5 +25,6 @@ export const {
   provider: providerTexts,
   release: releaseTexts,
   choice: choiceTexts,
+  saving: savingTexts,
   soldOut: soldOutTexts,
 } = later;

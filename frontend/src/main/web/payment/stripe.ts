@@ -11,7 +11,7 @@ const SCRIPT = "https://js.stripe.com/endive/stripe.js";
 
 declare const Stripe: StripeConstructor;
 
-/** Shows Stripe's fields for the card, which the shop does not see. */
+/** Shows Stripe's fields for the payment method, which the shop does not see. */
 export async function prepareStripe(
   { parameters = {} }: PaymentSession,
   into: HTMLElement,
@@ -23,8 +23,9 @@ export async function prepareStripe(
     // The amount is in Stripe's unit, which for some currencies is not the minor unit.
     amount: Number(parameters.amount),
     currency: parameters.currency!,
-    captureMethod: "manual",
-    allowedPaymentMethodTypes: ["card"],
+    // Manual capture hides immediate methods such as iDEAL, and Elements cannot set it per method.
+    ...(parameters.captureMethod === "manual" && { captureMethod: "manual" as const }),
+    allowedPaymentMethodTypes: parameters.paymentMethodTypes?.split(",") ?? ["card"],
     paymentMethodCreation: "manual",
     appearance: { variables: { colorPrimary: lightAccent() } },
   };

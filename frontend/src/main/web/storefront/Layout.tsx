@@ -7,7 +7,7 @@ import { localized } from "../common/language";
 import { user } from "../common/user";
 import { url } from "../common/router";
 import { outage } from "../common/session";
-import { basket } from "./basket/basket";
+import { basket, basketCases } from "./basket/basket";
 import { LegalNotices } from "./LegalNotices";
 import { Seller } from "./Seller";
 
@@ -28,7 +28,10 @@ const CONTENT = (shop.pages ?? []).map(({ slug, title }) => ({
 
 function Menu() {
   const { pathname } = url.use();
-  const bottles = basket.use().reduce((sum, { quantity }) => sum + quantity, 0);
+  const bottles = [...basket.use(), ...basketCases.use()].reduce(
+    (sum, { quantity }) => sum + quantity,
+    0,
+  );
   const basketEntry = { label: text.basket({ bottles }), href: "/basket", pages: /^\/basket$/ };
   return (
     <nav class="nav" aria-label={text.mainMenu}>

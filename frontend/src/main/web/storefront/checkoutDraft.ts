@@ -9,6 +9,8 @@ type Draft = Partial<{
   billingAddress: BillingAddress;
   method: PaymentMethod;
   box: string;
+  /** Absent unless the customer has chosen to add one. */
+  giftMessage: string | undefined;
   /** Empty if the customer has removed the code. */
   promoCode: string;
   typedCode: string;

@@ -72,3 +72,5 @@ export { SoldOutBox } from "./wine/SoldOutBox";
 export { Reminder } from "./release/Reminder";
 export { Invitation } from "./release/Invitation";
 export { Waitlisted, EntryQueue } from "./release/waiting";
+export { MixedCases } from "./shelf/MixedCases";
+export { WineDiscounts } from "./wine/WineDiscounts";

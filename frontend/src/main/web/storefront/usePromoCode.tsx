@@ -11,7 +11,7 @@ import { useLoaded } from "../common/useLoaded";
 import { orderTexts } from "../messages/later";
 import { LoginLinkForm } from "./account/LoginLink";
 import { useDraft } from "./checkoutDraft";
-import { discountOf, type Promo } from "./coupons";
+import { discountOf, eligibleLines, type Prices, type Promo } from "./coupons";
 
 const text = orderTexts.basket.coupon;
 
@@ -27,10 +27,10 @@ const plain = (code: string) =>
 type Buyer = { email?: string; hasUnpaidOrder?: boolean };
 
 /**
- * Returns the promo code for an order of this amount, and its one field. The customer's coupon with
+ * Returns the promo code for an order with these prices, and its one field. The customer's coupon with
  * the highest discount is applied by default.
  */
-export function usePromoCode(subtotal: number, { email, hasUnpaidOrder = false }: Buyer = {}) {
+export function usePromoCode(prices: Prices, { email, hasUnpaidOrder = false }: Buyer = {}) {
   const [choice, choose] = useDraft("promoCode");
   const [typed = "", setTyped] = useDraft("typedCode");
   const own = useLoaded(
@@ -47,8 +47,8 @@ export function usePromoCode(subtotal: number, { email, hasUnpaidOrder = false }
   const coupons: Promo[] = own.data?.content ?? [];
   const known = quote ? [quote, ...coupons] : coupons;
   const usable = known
-    .filter((it) => !unusableReason(it, subtotal))
-    .sort((a, b) => discountOf(b, subtotal) - discountOf(a, subtotal));
+    .filter((it) => !unusableReason(it, prices))
+    .sort((a, b) => discountOf(b, prices) - discountOf(a, prices));
   const chosen = known.find(({ code }) => code === choice);
   const promo = choice === "" ? undefined : (usable.find((it) => it === chosen) ?? usable[0]);
 
@@ -84,7 +84,7 @@ export function usePromoCode(subtotal: number, { email, hasUnpaidOrder = false }
 
   const error = problem
     ? rejectionReason(problem, isLoggedIn() && !own.data, hasUnpaidOrder)
-    : chosen && unusableReason(chosen, subtotal, hasUnpaidOrder);
+    : chosen && unusableReason(chosen, prices, hasUnpaidOrder);
   const afterLink = `/basket?${new URLSearchParams({ code: typed })}`;
   const labelOf = (it: Promo) =>
     coupons.includes(it) && it.validUntil ? text.own({ until: day(it.validUntil) }) : it.code;
@@ -130,7 +130,7 @@ export function usePromoCode(subtotal: number, { email, hasUnpaidOrder = false }
       {usable.map((it) => (
         <div class="collapsed" key={it.code}>
           <p class={it === promo ? "" : "soft"}>
-            <b>−{money(discountOf(it, subtotal))}</b> {labelOf(it)}
+            <b>−{money(discountOf(it, prices))}</b> {labelOf(it)}
           </p>
           <button class="link" type="button" onClick={() => choose(it === promo ? "" : it.code)}>
             {it === promo ? text.remove : text.use}
@@ -182,10 +182,13 @@ function rejectionReason(
 }
 
 /** Returns undefined if the code can be used. */
-function unusableReason(promo: Promo, subtotal: number, hasUnpaidOrder = false) {
+function unusableReason(promo: Promo, prices: Prices, hasUnpaidOrder = false) {
   const { used, validFrom, validUntil, minimumSubtotal } = promo;
   if (used) return hasUnpaidOrder ? text.inUnpaidOrder : text.used;
   if (validUntil && Date.parse(validUntil) <= now()) return text.expired;
   if (validFrom && now() < Date.parse(validFrom)) return text.notYet({ from: deadline(validFrom) });
-  return subtotal < minimumSubtotal ? text.minimum({ amount: money(minimumSubtotal) }) : undefined;
+  if (prices.subtotal < minimumSubtotal) return text.minimum({ amount: money(minimumSubtotal) });
+  if (eligibleLines(promo, prices).length > 0) return undefined;
+  const isSelected = eligibleLines({ ...promo, fullPriceOnly: false }, prices).length > 0;
+  return isSelected ? text.fullPriceOnly : text.noEligibleWine;
 }

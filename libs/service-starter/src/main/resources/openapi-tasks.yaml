@@ -2,7 +2,7 @@
 # the OpenAPI document. Groups cannot replace the tags, because generated clients name their
 # classes after tags (ADR 101).
 - name: Products
-  tags: [Product, PriceChange, Term, Photo, OwnTerm, RestockSubscription, Unsubscribe, SkuLookup]
+  tags: [Product, PriceChange, DiscountRule, MixedCase, PriceQuote, Term, Photo, OwnTerm, RestockSubscription, Unsubscribe, SkuLookup]
 - name: Orders
   tags: [Order, Timeline, Address, ChangedOrder, StaffAction]
 - name: Payments

@@ -71,10 +71,13 @@ create table discount_code (
     discount_value    bigint      not null, -- an amount, or a percentage
     discount_max      bigint,
     minimum_subtotal  bigint      not null,
+    wines             jsonb,   -- a WineSelection; null for all wines
+    full_price_only   boolean     not null,
     uses_max          integer, -- null if unlimited
     uses_per_customer integer, -- counted by mailbox; null if unlimited
     valid_from        timestamptz,
     valid_until       timestamptz,
+    revision          integer     not null default 1, -- incremented by each edit of the limits
     created_at        timestamptz not null,
     closed_at         timestamptz,
     constraint discount_code_type_is_known check (discount_type in ('AMOUNT', 'PERCENT')),
@@ -100,6 +103,10 @@ create table redemption (
     discount_code_id uuid        references discount_code (id),
     redeemed_by      uuid,       -- only for a discount code
     mailbox          text,       -- of redeemed_by, as a keyed hash; null if it was unconfirmed
+    -- The terms of the discount code when it was redeemed, which later edits must not change.
+    code_revision    integer,
+    minimum_subtotal bigint,
+    wines            uuid[],     -- the order's eligible wines; null if the code applies to all
     state            text        not null,
     discount         bigint,
     problem          text,

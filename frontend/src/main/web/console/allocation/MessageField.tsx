@@ -1,5 +1,5 @@
 import { text } from "../text";
-import { TextArea } from "../TextArea";
+import { TextArea } from "../../common/TextArea";
 
 /** The field for the merchant's message, which is included in the offers of an allocation. */
 export const MessageField = ({ value }: { value?: string | undefined }) => (

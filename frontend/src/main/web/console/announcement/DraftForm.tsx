@@ -12,7 +12,7 @@ import type { Allocation, AnnouncementDraft } from "../api";
 import { languageName } from "../languageName";
 import { WineChoice } from "../stock/WineChoice";
 import { text } from "../text";
-import { TextArea } from "../TextArea";
+import { TextArea } from "../../common/TextArea";
 import { byLanguage } from "../textOf";
 import { SUBJECT_MAX } from "./proposal";
 

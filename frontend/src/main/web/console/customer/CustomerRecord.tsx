@@ -15,7 +15,7 @@ import { goWithMessage } from "../Outcome";
 import { Section } from "../Section";
 import { mayCall } from "../staff";
 import { text } from "../text";
-import { TextArea } from "../TextArea";
+import { TextArea } from "../../common/TextArea";
 import { CorrectEmail } from "./CorrectEmail";
 import { ExportButton } from "./ExportButton";
 import { changeMembers, useGroups } from "./groups";

@@ -2,6 +2,7 @@ import type { Order, Refund } from "../../common/api";
 import { boughtLinesOf, isNothingKept, sumOf } from "../../common/bought";
 import { deadline, money, number } from "../../common/format";
 import { hasEnded, isUnpaid } from "../../common/orderFacts";
+import { casesOf, promoDiscountOf, Savings } from "../../common/savings";
 import { Table } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
@@ -46,6 +47,7 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
           </tbody>
         </Table>
       )}
+      {!!order.cases?.length && <p>{text.mixedCases.ordered({ cases: casesOf(order) })}</p>}
       <dl class="sum bill">
         {!isNothingKept(order) && <Total order={order} isReduced={isReduced} />}
         {!!order.keptForBox && (
@@ -67,14 +69,15 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
 
 const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
   <>
-    {(order.discount > 0 || order.promoCode) && (
+    <Savings of={order.savings} />
+    {(promoDiscountOf(order) > 0 || order.promoCode) && (
       <div>
         <dt>
           {order.promoCode ? text.coupon : text.orderDiscount}{" "}
           {order.promoCode && <code>{order.promoCode}</code>}
           {order.promoCodeLapsed && <div class="soft">{text.promoCodeLapsed}</div>}
         </dt>
-        <dd>{order.discount > 0 ? `−${money(order.discount)}` : "–"}</dd>
+        <dd>{promoDiscountOf(order) > 0 ? `−${money(promoDiscountOf(order))}` : "–"}</dd>
       </div>
     )}
     {!!order.deliveryCost && (

@@ -7,7 +7,7 @@ import { Action } from "../Action";
 import { Section } from "../Section";
 import { mayCall } from "../staff";
 import { text } from "../text";
-import { TextArea } from "../TextArea";
+import { TextArea } from "../../common/TextArea";
 
 const POLL_MILLIS = 15_000;
 const words = text.orderNotes;

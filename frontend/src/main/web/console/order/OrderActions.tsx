@@ -13,7 +13,7 @@ import { CustomerMessage, Reason } from "../Board";
 import { benchOf } from "../packing/orders";
 import { has, mayCall } from "../staff";
 import { text } from "../text";
-import { TextArea } from "../TextArea";
+import { TextArea } from "../../common/TextArea";
 import { instantOf, minuteOf } from "../timeInput";
 import { CarrierField } from "./CarrierField";
 import { PhoneOrderPaymentMethod } from "./PhoneOrderPaymentMethod";

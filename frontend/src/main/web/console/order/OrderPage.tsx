@@ -34,6 +34,7 @@ import { Replacements } from "./Replacements";
 import { needsStaff, SagaActions } from "./SagaActions";
 import { StaffActions } from "./StaffActions";
 import { Withdrawals } from "./Withdrawals";
+import { orderTexts } from "../../messages/later";
 
 const POLL_MILLIS = 3_000;
 const SLOW_POLL_MILLIS = 10_000;
@@ -180,6 +181,11 @@ function Facts({ order }: { order: Order }) {
         {(order.fulfilment || order.pickup) && (
           <Fact name={text.goesTo}>
             <Destination order={order} stores={stores} />
+          </Fact>
+        )}
+        {order.giftMessage && (
+          <Fact name={orderTexts.gift.message}>
+            <p class="customer-note">{order.giftMessage}</p>
           </Fact>
         )}
         {order.shipment && (

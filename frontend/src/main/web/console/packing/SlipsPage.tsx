@@ -8,6 +8,7 @@ import { getIfExists } from "../../common/getIfExists";
 import { Page } from "../../common/Page";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
+import { casesOf } from "../../common/savings";
 import { get } from "../../common/session";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
@@ -19,6 +20,7 @@ import { allOrders, isReadyToFulfil } from "./orders";
 import { Recipient } from "./Recipient";
 import { lineTitleOf, loadTitles } from "../order/lineTitles";
 import { loadBox, withBox, type Box } from "./box";
+import { GiftMessage } from "../../common/GiftMessage";
 
 /** `orders` has only one order of each box, because the orders of a box share a slip. */
 type Slips = {
@@ -125,6 +127,7 @@ const Slip = ({ order, of: { boxes, names, stores } }: { order: Order; of: Slips
     {order.hold && <p class="notice danger">{text.holdReasons[order.hold]}</p>}
     {order.status === "CANCELLED" && <p class="notice danger">{text.cancelledMeanwhile}</p>}
     <Recipient order={order} customer={names.get(order.customerId ?? "")} stores={stores} />
+    {!!order.cases?.length && <p>{text.mixedCases.ordered({ cases: casesOf(order) })}</p>}
     <table class="table">
       <thead>
         <tr>
@@ -143,6 +146,9 @@ const Slip = ({ order, of: { boxes, names, stores } }: { order: Order; of: Slips
         ))}
       </tbody>
     </table>
+    {[order, ...boxes.get(order.id)!.together].map((it) => (
+      <GiftMessage key={it.id} of={it} />
+    ))}
     <footer>
       <p>
         {shop.name}, {shop.address}, {shop.phone}

@@ -26,7 +26,8 @@ export function withBox(order: Order, { together }: Box): Order {
     const before = lines.get(line.productId)?.quantity ?? 0;
     lines.set(line.productId, { ...line, quantity: before + line.quantity });
   }
-  const whole = { ...order, lines: [...lines.values()] };
+  const cases = [order, ...together].flatMap((it) => it.cases ?? []);
+  const whole: Order = { ...order, lines: [...lines.values()], cases };
   if (together.some(({ packedAt }) => !packedAt)) delete whole.packedAt;
   return whole;
 }

@@ -58,6 +58,7 @@ export function PosSale({ wine, reload }: Props) {
       <form class="stack" onSubmit={submit}>
         {!wine && (
           <WineChoice
+            allowsGoods
             key={`wine ${reference}`}
             chosen={undefined}
             onChoose={() => setPreview(undefined)}

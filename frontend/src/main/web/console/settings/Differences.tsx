@@ -105,6 +105,10 @@ function inWords(section: SectionName, field: string, value: unknown): string {
       return (value as string[]).map(countryName).join(", ") || words.allCountries;
     case "offered":
       return (value as string[]).map(languageName).join(", ") || words.none;
+    case "onlineMethods":
+      return (value as Api["PaymentMethods"]["onlineMethods"])
+        .map((it) => words.methods.onlineNames[it])
+        .join(", ");
     case "zones":
       return (value as Api["DeliveryZone"][]).map(zoneInWords).join(", ") || words.none;
     case "changes":

@@ -10,6 +10,7 @@ import { SettingField, settingsIn } from "./SettingField";
 
 type Offered = Api["OfferedMethod"];
 type Method = Offered["method"];
+type OnlineMethod = Api["PaymentMethods"]["onlineMethods"][number];
 
 const words = text.settings.methods;
 const labels = text.settings.fields.PAYMENT_METHODS;
@@ -84,11 +85,40 @@ function GroupLimit({ groups, chosen, onChoose }: LimitProps) {
   );
 }
 
+const ONLINE_METHODS = Object.keys(words.onlineNames) as OnlineMethod[];
+
+/** Chooses the methods that Stripe's payment form offers. */
+function OnlineMethodChoice({ initial }: { initial: OnlineMethod[] }) {
+  const [chosen, setChosen] = useState(initial);
+  const toggle = (method: OnlineMethod) =>
+    setChosen(chosen.includes(method) ? chosen.filter((it) => it !== method) : [...chosen, method]);
+  return (
+    <fieldset class="stack">
+      <legend>{labels.onlineMethods}</legend>
+      <input type="hidden" name="online" value={chosen.join()} />
+      {ONLINE_METHODS.map((method) => (
+        <label class="check" key={method}>
+          <input
+            type="checkbox"
+            checked={chosen.includes(method)}
+            ref={(input) => input?.setCustomValidity(chosen.length > 0 ? "" : words.oneOnline)}
+            onInput={() => toggle(method)}
+          />
+          <span>{words.onlineNames[method]}</span>
+        </label>
+      ))}
+      <p class="soft">{words.onlineHint}</p>
+      <p class={chosen.includes("PAYPAL") ? "notice warning" : "soft"}>{words.payPalHint}</p>
+    </fieldset>
+  );
+}
+
 /** Reads the form of `ShopMethodFields`. A method that is turned off keeps its time. */
 export function shopMethodsOf(fields: Fields, before: Api["PaymentMethods"]) {
-  const { bank, number = "", holder = "" } = fields;
+  const { online, bank, number = "", holder = "" } = fields;
   return {
     offered: methodsOf(fields),
+    ...(online && { onlineMethods: online.split(",") }),
     atPickupWithin: before.atPickupWithin,
     transferWithin: before.transferWithin,
     ...(bank && { account: { bank, number, holder } }),
@@ -116,6 +146,7 @@ export function ShopMethodFields({ of: { paymentMethods, pickup } }: { of: Api["
         chosen={chosen}
         onChoose={setChosen}
       />
+      {has("PROVIDER") && <OnlineMethodChoice initial={paymentMethods.onlineMethods} />}
       {has("AT_PICKUP") && !pickup.offered && <p class="notice warning">{words.needsPickup}</p>}
       {has("AT_PICKUP") && time("atPickupWithin")}
       {has("TRANSFER") && time("transferWithin")}

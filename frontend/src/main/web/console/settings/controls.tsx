@@ -5,7 +5,7 @@ import { Field } from "../../common/Field";
 import { language, languages, type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
 import { text } from "../text";
-import { TextArea } from "../TextArea";
+import { TextArea } from "../../common/TextArea";
 import bounds from "./bounds.json";
 
 type CheckProps = { name: string; isChecked: boolean; children: ComponentChildren };

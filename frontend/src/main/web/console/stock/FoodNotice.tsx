@@ -12,7 +12,7 @@ const words = text.foodInformation;
  */
 export function missingFoodInformation(wine: Wine) {
   const from = shop.ingredientsFromVintage;
-  if (!from) return [];
+  if (!from || wine.type === "GOODS") return [];
   const isRecent = wine.nonVintage || (wine.vintage ?? 0) >= from;
   const hasEnergy = [wine.energyKj, wine.energyKcal].every((it) => typeof it === "number");
   return [

@@ -204,7 +204,10 @@ function LackingFields({ of: drafts }: { of: Draft[] }) {
       {isLacking("type") && (
         <Choice
           {...input("type")}
-          options={[["", "–"], ...(Object.entries(messages.types) as Option[])]}
+          options={[
+            ["", "–"],
+            ...(Object.entries(messages.types) as Option[]).filter(([type]) => type !== "GOODS"),
+          ]}
         />
       )}
       {isLacking("country") && <Field {...input("country")} maxLength={100} />}

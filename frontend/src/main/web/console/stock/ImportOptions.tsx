@@ -27,7 +27,10 @@ export function ImportOptions({ onChange }: { onChange: () => void }) {
         <Choice
           name="type"
           label={fields.type}
-          options={[["", "–"], ...(Object.entries(messages.types) as Option[])]}
+          options={[
+            ["", "–"],
+            ...(Object.entries(messages.types) as Option[]).filter(([type]) => type !== "GOODS"),
+          ]}
         />
         <Field name="country" label={fields.country} maxLength={100} />
         <Field

@@ -119,6 +119,7 @@ function draftOf(values: Fields, terms: Api["Terms"] | undefined): Wine {
     price: 0,
     waiting: 0,
     ...entered,
+    ...(entered.type === "GOODS" && { packSize: 0 }),
     forSale: true,
     available: initialStock,
     localized: byLanguage(namesIn),

@@ -17,18 +17,21 @@ import { useFreeUnits } from "./useFreeUnits";
  * @param chosen the id of the sale's current wine
  * @param suffix of the ids, if a form has several of these fields
  * @param taken the ids of wines that cannot be chosen
+ * @param allowsGoods whether goods can be chosen too
  */
 export function WineChoice({
   chosen,
   suffix = "",
   taken = [],
   isOptional,
+  allowsGoods,
   onChoose,
 }: {
   chosen: string | undefined;
   suffix?: string;
   taken?: string[];
   isOptional?: boolean;
+  allowsGoods?: boolean;
   onChoose?: (wine: Wine | undefined) => void;
 }) {
   const [words, setWords] = useState("");
@@ -78,7 +81,11 @@ export function WineChoice({
             {text.chooseWine({ count: total })}
           </option>
           {wines.map((wine) => (
-            <option key={wine.id} value={wine.id} disabled={taken.includes(wine.id)}>
+            <option
+              key={wine.id}
+              value={wine.id}
+              disabled={taken.includes(wine.id) || (wine.type === "GOODS" && !allowsGoods)}
+            >
               {[titleOf(wine), money(wine.price), wine.sku].filter(Boolean).join(" · ")}
             </option>
           ))}

@@ -14,7 +14,7 @@ import { messages } from "../../messages";
 import { amountOf, MoneyField } from "../MoneyField";
 import { hasCheckDigit } from "../gtin";
 import { text } from "../text";
-import { TextArea } from "../TextArea";
+import { TextArea } from "../../common/TextArea";
 import { TRANSLATED, translationFields, translationLabel } from "./fieldLabels";
 import { ScoreFields, splitScores } from "./ScoreFields";
 
@@ -78,6 +78,8 @@ type Props = { wine: Wine | undefined; terms: Terms | undefined; isNew?: boolean
 export function WineFields({ wine, terms, isNew = false }: Props) {
   const { facts } = messages.wine;
   const labels = text.wineImport.fields;
+  const [type, setType] = useState(wine?.type ?? "RED");
+  const isGoods = type === "GOODS";
   const translated = (field: string, label: string) =>
     translations.map((it) => ({
       name: fieldIn(it, field),
@@ -110,33 +112,45 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
         ))}
         <div class="field">
           <label for="type">{facts.type}</label>
-          <select class="input" id="type" name="type">
-            {(Object.entries(messages.types) as [WineType, string][]).map(([type, label]) => (
-              <option value={type} selected={type === wine?.type}>
-                {label}
-              </option>
+          <select
+            class="input"
+            id="type"
+            name="type"
+            value={type}
+            aria-describedby={isGoods ? "goods-hint" : undefined}
+            onInput={({ currentTarget }) => setType(currentTarget.value as WineType)}
+          >
+            {Object.entries(messages.types).map(([value, label]) => (
+              <option value={value}>{label}</option>
             ))}
           </select>
+          {isGoods && (
+            <p class="hint" id="goods-hint">
+              {text.goodsHint}
+            </p>
+          )}
         </div>
-        <div>
-          <Field
-            name="vintage"
-            type="number"
-            min={1800}
-            max={2100}
-            label={facts.vintage}
-            defaultValue={wine?.vintage ?? ""}
-          />
-          <label class="check">
-            <input
-              type="checkbox"
-              name="nonVintage"
-              value="true"
-              defaultChecked={wine?.nonVintage ?? false}
+        {!isGoods && (
+          <div>
+            <Field
+              name="vintage"
+              type="number"
+              min={1800}
+              max={2100}
+              label={facts.vintage}
+              defaultValue={wine?.vintage ?? ""}
             />
-            <span>{text.nonVintage}</span>
-          </label>
-        </div>
+            <label class="check">
+              <input
+                type="checkbox"
+                name="nonVintage"
+                value="true"
+                defaultChecked={wine?.nonVintage ?? false}
+              />
+              <span>{text.nonVintage}</span>
+            </label>
+          </div>
+        )}
         <Listed
           name="country"
           label={messages.shelf.country}
@@ -152,36 +166,55 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
           value={wine?.region}
           terms={terms?.regions}
         />
-        <Listed
-          name="grapes"
-          label={facts.grapes}
-          hint={text.termsHint}
-          value={wine?.grapes.join(", ")}
-          terms={terms?.grapes}
-        />
-        <Amount
-          name="abv"
-          label={text.alcohol}
-          hint={text.optional}
-          value={wine?.abv}
-          step="0.01"
-        />
+        {!isGoods && (
+          <>
+            <Listed
+              name="grapes"
+              label={facts.grapes}
+              hint={text.termsHint}
+              value={wine?.grapes.join(", ")}
+              terms={terms?.grapes}
+            />
+            <Amount
+              name="abv"
+              label={text.alcohol}
+              hint={text.optional}
+              value={wine?.abv}
+              step="0.01"
+            />
+          </>
+        )}
         <MoneyField name="price" label={text.price} initial={wine?.price} required />
-        {isNew && <Amount name="initialStock" label={text.initialStock} isRequired />}
+        {isNew && (
+          <Amount
+            name="initialStock"
+            label={isGoods ? text.initialItems : text.initialStock}
+            isRequired
+          />
+        )}
       </div>
       {/* The browser cannot show a validation message for a field that is collapsed, so an
          invalid field unfolds its section. */}
       <details onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}>
         <summary>{text.moreWineFields}</summary>
         <div class="wine-fields">
-          <Amount name="bottleMl" label={text.bottleMl} value={wine?.bottleMl ?? 750} isRequired />
-          <Amount
-            name="packSize"
-            label={text.packSize}
-            hint={text.packHint}
-            value={wine?.packSize ?? 1}
-            isRequired
-          />
+          {!isGoods && (
+            <>
+              <Amount
+                name="bottleMl"
+                label={text.bottleMl}
+                value={wine?.bottleMl ?? 750}
+                isRequired
+              />
+              <Amount
+                name="packSize"
+                label={text.packSize}
+                hint={text.packHint}
+                value={wine?.packSize || 1}
+                isRequired
+              />
+            </>
+          )}
           <Field
             name="description"
             label={text.description}
@@ -204,12 +237,17 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
               field.setCustomValidity(isAccepted ? "" : text.invalidCheckDigit);
             }}
           />
-          <Field name="lwin" label="LWIN" hint={text.lwinHint} defaultValue={wine?.lwin ?? ""} />
+          {!isGoods && (
+            <Field name="lwin" label="LWIN" hint={text.lwinHint} defaultValue={wine?.lwin ?? ""} />
+          )}
           <Amount name="reorderPoint" label={text.reorderPoint} />
           <Amount name="reorderQuantity" label={text.reorderQuantity} />
         </div>
       </details>
-      <details onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}>
+      <details
+        hidden={isGoods}
+        onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}
+      >
         <summary>{text.tastingFields}</summary>
         <div class="stack">
           <div class="wine-fields">
@@ -232,7 +270,10 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
           <ScoreFields scores={wine?.scores ?? []} critics={terms?.critics ?? []} />
         </div>
       </details>
-      <details onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}>
+      <details
+        hidden={isGoods}
+        onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}
+      >
         <summary>{text.foodFields}</summary>
         <div class="stack">
           <p class="soft">{text.foodHint}</p>

@@ -141,12 +141,12 @@ export function WinePage({ id }: { id: string }) {
               <Field name="reason" label={text.reason} maxLength={500} required />
             </Action>
 
-            {may("sales") && status !== "ARCHIVED" && (
+            {may("sales") && status !== "ARCHIVED" && wine.data?.type !== "GOODS" && (
               <a class="button" href={`${paths.newSale}?wine=${id}`}>
                 {text.planSale}
               </a>
             )}
-            {mayCall("POST /api/products") && (
+            {mayCall("POST /api/products") && wine.data?.type !== "GOODS" && (
               <a class="button" href={`${paths.newWine}?copy=${id}`}>
                 {text.nextVintage}
               </a>
@@ -246,7 +246,7 @@ function Details({ of: wine }: { of: Wine }) {
             <code>{wine.barcode}</code>
           </Fact>
         )}
-        <Fact name={facts.size}>{sizeOf(wine)}</Fact>
+        {wine.packSize > 0 && <Fact name={facts.size}>{sizeOf(wine)}</Fact>}
         <Fact name={facts.type}>{messages.types[wine.type]}</Fact>
         <Fact name={facts.from}>{region ? `${country}, ${region}` : country}</Fact>
         {grapes.length > 0 && <Fact name={facts.grapes}>{grapes.join(", ")}</Fact>}

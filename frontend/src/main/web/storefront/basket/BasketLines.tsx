@@ -1,38 +1,116 @@
 import { useEffect } from "preact/hooks";
-import type { Order, Wine } from "../../common/api";
+import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
+import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
 import { PerLitre } from "../../common/Price";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
 import { messages } from "../../messages";
-import { orderTexts } from "../../messages/later";
+import { orderTexts, savingTexts } from "../../messages/later";
+import { CaseContents, CasePicture, CasePrice } from "../shelf/MixedCases";
 import { Quantity } from "../Quantity";
-import { changeQuantity, isInStock, removeFromBasket, updateWine, type BasketLine } from "./basket";
-import { quantityIn } from "./basketOrder";
+import {
+  basketCases,
+  changeQuantity,
+  isInStock,
+  removeFromBasket,
+  updateWine,
+  type BasketCase,
+  type BasketLine,
+} from "./basket";
+import { basketOrder, casesIn, quantityIn } from "./basketOrder";
+import { casesLeft, isCaseInStock, singlesLeft, unitsIn, updateCase } from "./cases";
 
 const text = orderTexts.basket;
 
-const fieldIdOf = ({ id }: Wine) => `quantity-${id}`;
+const fieldIdOf = ({ id }: { id: string }) => `quantity-${id}`;
 
-/** Returns whether the stock covers every line, and otherwise focuses the first that it does not. */
+/** Returns whether the stock covers every item, and otherwise focuses the first that it does not. */
 export function reportStock(lines: BasketLine[]) {
-  const short = lines.find(({ wine, quantity }) => quantity > wine.available);
-  if (short) document.getElementById(fieldIdOf(short.wine))!.focus();
+  const cases = basketCases.get();
+  const short =
+    cases.find((it) => isCaseInStock(it) && it.quantity > casesLeft(it, cases))?.mixedCase ??
+    lines.find((it) => isInStock(it) && it.quantity > singlesLeft(it, cases))?.wine;
+  if (short) document.getElementById(fieldIdOf(short))!.focus();
   return !short;
 }
 
 /** @param order the unpaid order that has reserved these wines */
-export const BasketLines = ({ lines, order }: { lines: BasketLine[]; order?: Order }) => (
-  <ul class="lines">
-    {lines.map((line) => (
-      <Line key={line.wine.id} line={line} reserved={order ? quantityIn(order, line.wine.id) : 0} />
-    ))}
-  </ul>
-);
+export function BasketLines({ lines, order }: { lines: BasketLine[]; order?: Order }) {
+  const cases = basketCases.use();
+  const placed = order && basketOrder.get();
+  return (
+    <ul class="lines">
+      {cases.map((line) => (
+        <CaseLine
+          key={line.mixedCase.id}
+          line={line}
+          cases={cases}
+          reserved={placed ? casesIn(placed, line.mixedCase.id) : 0}
+        />
+      ))}
+      {lines.map((line) => (
+        <Line
+          key={line.wine.id}
+          line={line}
+          cases={cases}
+          reserved={placed ? quantityIn(placed, line.wine.id) : 0}
+        />
+      ))}
+    </ul>
+  );
+}
 
-function Line({ line, reserved }: { line: BasketLine; reserved: number }) {
+type LineProps<T> = { line: T; cases: BasketCase[]; reserved: number };
+
+function CaseLine({ line, cases, reserved }: LineProps<BasketCase>) {
+  const { mixedCase, quantity } = line;
+  const { data, problem } = useLoaded(
+    apiPath("/api/mixed-cases/{id}", { id: mixedCase.id }),
+    ({ available }) => (available < quantity && !reserved ? 3_000 : 10_000),
+  );
+  useEffect(() => {
+    if (data) updateCase(data);
+    else if (problem?.code === "MIXED_CASE_NOT_FOUND") updateCase({ ...mixedCase, available: 0 });
+  }, [data, problem]);
+  const isSoldOut = !reserved && !isCaseInStock(line);
+  return (
+    <li class="line case-line">
+      <CasePicture of={mixedCase} />
+      <div class="stack">
+        <p class="name">{localized(mixedCase.name)}</p>
+        <CaseContents of={mixedCase} />
+        {reserved ? (
+          <p class="soft">{savingTexts.caseCount({ count: quantity })}</p>
+        ) : (
+          <div class="row">
+            {isSoldOut ? (
+              <p class="notice warning" role="status">
+                {text.soldOut}
+              </p>
+            ) : (
+              <Quantity
+                id={fieldIdOf(mixedCase)}
+                label={messages.wine.packs}
+                value={quantity}
+                available={casesLeft(line, cases)}
+                onChange={(next) => updateCase(mixedCase, next)}
+              />
+            )}
+            <button class="link" type="button" onClick={() => updateCase(mixedCase, 0)}>
+              {text.remove}
+            </button>
+          </div>
+        )}
+      </div>
+      {!isSoldOut && <CasePrice of={mixedCase} quantity={quantity} />}
+    </li>
+  );
+}
+
+function Line({ line, cases, reserved }: LineProps<BasketLine>) {
   const { wine, quantity } = line;
   const { data, problem } = useLoaded(
     apiPath("/api/products/{id}", { id: wine.id }),
@@ -46,6 +124,7 @@ function Line({ line, reserved }: { line: BasketLine; reserved: number }) {
     else if (problem?.code === "PRODUCT_NOT_FOUND") updateWine({ ...wine, forSale: false });
   }, [data, problem]);
   const isSoldOut = !reserved && !isInStock(line);
+  const left = singlesLeft(line, cases);
   return (
     <li class="line">
       <Label of={wine} />
@@ -64,9 +143,15 @@ function Line({ line, reserved }: { line: BasketLine; reserved: number }) {
             ) : (
               <Quantity
                 id={fieldIdOf(wine)}
-                label={wine.packSize > 1 ? messages.wine.packs : messages.wine.quantity}
+                label={
+                  wine.packSize > 1
+                    ? messages.wine.packs
+                    : wine.packSize
+                      ? messages.wine.quantity
+                      : messages.wine.items
+                }
                 value={quantity}
-                available={wine.available}
+                available={left}
                 onChange={(next) => changeQuantity(wine, next)}
               />
             )}
@@ -74,6 +159,9 @@ function Line({ line, reserved }: { line: BasketLine; reserved: number }) {
               {text.remove}
             </button>
           </div>
+        )}
+        {!reserved && quantity > left && unitsIn(cases, wine.id) > 0 && (
+          <p class="soft">{savingTexts.alsoInCase}</p>
         )}
       </div>
       {!isSoldOut && (

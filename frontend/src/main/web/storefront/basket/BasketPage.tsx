@@ -7,7 +7,7 @@ import { Page } from "../../common/Page";
 import { CancelButton } from "../order/CancelButton";
 import { useOrder } from "../order/useOrder";
 import { StatusPanel } from "../StatusPanel";
-import { basket, type BasketLine } from "./basket";
+import { basket, basketCases, type BasketLine } from "./basket";
 import { BasketLines } from "./BasketLines";
 import { basketOrder, isInCheckout, useBasketSettlement } from "./basketOrder";
 import { Checkout } from "./Checkout";
@@ -17,11 +17,12 @@ const text = orderTexts.basket;
 /** The basket with its checkout. It reserves no stock, so there is no countdown. */
 export function BasketPage() {
   const lines = basket.use();
+  const cases = basketCases.use();
   const placed = basketOrder.use();
   return (
     <Page title={text.title} class="order basket">
       <h1>{text.title}</h1>
-      {lines.length === 0 ? (
+      {lines.length + cases.length === 0 ? (
         <p>
           {text.empty} <a href="/">{orderTexts.orders.showWines}</a>
         </p>

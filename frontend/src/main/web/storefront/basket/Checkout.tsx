@@ -1,10 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Order } from "../../common/api";
+import type { OrderLine, Order } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
 import { bottlesOf, numberOf } from "../../common/orderFacts";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
 import { user } from "../../common/user";
 import { titleOf } from "../../common/wineTexts";
 import { orderTexts } from "../../messages/later";
@@ -17,14 +19,15 @@ import { PayBar } from "../PayBar";
 import { useAgeConfirmation } from "../useAgeConfirmation";
 import { fulfilmentIn, useFulfilmentChoice } from "../useFulfilmentChoice";
 import { usePromoCode } from "../usePromoCode";
-import { isInStock, type BasketLine } from "./basket";
+import { updateWine, type BasketLine } from "./basket";
 import { reportStock } from "./BasketLines";
-import { quantityIn } from "./basketOrder";
 import { buy, interruptedPurchase, type Purchase } from "./purchase";
 import { Sum } from "./Sum";
 import { useBillingChoice } from "./useBillingChoice";
 import { useBuyer } from "./useBuyer";
 import { useCheckoutStart } from "./useCheckoutStart";
+import { useGiftMessage } from "./useGiftMessage";
+import { usePricedBasket } from "./usePricedBasket";
 
 const text = orderTexts.checkout;
 
@@ -41,10 +44,9 @@ type Props = {
  * guest, places the order and starts the payment.
  */
 export function Checkout({ basket, onRejected, children }: Props) {
-  const lines = basket.filter(isInStock);
-  const subtotal = lines.reduce((sum, { wine, quantity }) => sum + wine.price * quantity, 0);
-  const bottles = bottlesOf({ lines: lines.map(({ wine, quantity }) => ({ ...wine, quantity })) });
   const { isBusy, problem, run } = useAction();
+  const { lines, subtotal, quote, prices, contents } = usePricedBasket(basket, isBusy);
+  const bottles = bottlesOf({ lines: lines.map(({ wine, quantity }) => ({ ...wine, quantity })) });
   const [rejected, setRejected] = useState<Order>();
   const start = useCheckoutStart();
   const currentUser = user.use();
@@ -63,6 +65,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
     recipient: buyer.name,
   });
   const billing = useBillingChoice();
+  const gift = useGiftMessage();
   const method = useMethodChoice(start.methods, {
     isDelivery,
     movesDeadline: true,
@@ -70,11 +73,11 @@ export function Checkout({ basket, onRejected, children }: Props) {
   });
   // The customer may have lost sight of this order, and be about to place it again.
   const unpaid = start.saved?.unpaidOrderId;
-  const code = usePromoCode(subtotal, { email: buyer.email, hasUnpaidOrder: !!unpaid });
+  const code = usePromoCode(prices, { email: buyer.email, hasUnpaidOrder: !!unpaid });
   const { promo } = code;
   const age = useAgeConfirmation(true, start.saved?.confirmedAge);
-  const discount = promo ? discountOf(promo, subtotal) : 0;
-  const total = subtotal - discount + deliveryCost;
+  const discount = promo ? discountOf(promo, prices) : 0;
+  const total = subtotal - (quote?.saving ?? 0) - discount + deliveryCost;
   // An order that costs nothing is paid at once, and only an unpaid one can be added to a box.
   const box = useBoxChoice(isDelivery && !!currentUser && total > 0);
 
@@ -94,7 +97,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
   }, []);
 
   const order = () => {
-    if (!reportStock(lines)) return;
+    if (!reportStock(basket)) return;
     if (!buyer.reportValidity() || (form.current && !form.current.reportValidity())) return;
     if (!billing.reportValidity() || !code.reportValidity()) return;
     const confirmed = age.confirm();
@@ -107,28 +110,39 @@ export function Checkout({ basket, onRejected, children }: Props) {
           quantity,
           expectedPrice: wine.price,
         })),
+        ...(contents.mixedCases.length > 0 && { cases: contents.mixedCases }),
         ...confirmed,
         ...(promo && { promoCode: promo.code }),
         ...(fulfilment && { fulfilment }),
+        ...(gift.message && { giftMessage: gift.message }),
       },
+      contents,
       plan: { total, method: method.chosen, box: box.chosen, billingAddress: billing.address() },
     });
   };
 
   const isSoldOut = lines.length === 0;
+  const hasOnlyGoods = !isSoldOut && bottles === 0;
+  const isOrderable = !isSoldOut && !hasOnlyGoods;
   const isOffline = !!method.chosen && method.chosen !== "PROVIDER";
   return (
     <>
       {/* The order is fixed at the click, so nothing may change its total until the response. */}
       <div class="stack wider" inert={isBusy}>
         {children}
+        {hasOnlyGoods && (
+          <p class="notice" role="status">
+            {text.wineRequired}
+          </p>
+        )}
         {start.isLoaded ? (
           <>
             {/* Without this element, a new session would make Preact rebuild the typed address. */}
-            <div hidden={isSoldOut}>{buyer.fields}</div>
-            <div class="stack" hidden={isSoldOut || buyer.isLoggingIn}>
+            <div hidden={!isOrderable}>{buyer.fields}</div>
+            <div class="stack" hidden={!isOrderable || buyer.isLoggingIn}>
               {fields}
               {box.fields}
+              {gift.fields}
               {billing.fields}
               {total > 0 && method.field}
               {total > 0 && isOffline && !currentUser?.emailConfirmed && (
@@ -140,11 +154,17 @@ export function Checkout({ basket, onRejected, children }: Props) {
           <progress aria-label={text.details} />
         )}
       </div>
-      {isSoldOut && rejected && <Rejection of={rejected} basket={basket} />}
-      {start.isLoaded && !isSoldOut && (
+      {!isOrderable && rejected && <Rejection of={rejected} />}
+      {start.isLoaded && isOrderable && (
         <section class="stack summary" aria-label={orderTexts.basket.order}>
           <div inert={isBusy}>{code.field}</div>
-          <Sum subtotal={subtotal} discount={discount} deliveryCost={deliveryCost} total={total} />
+          <Sum
+            subtotal={subtotal}
+            quote={quote}
+            discount={discount}
+            deliveryCost={deliveryCost}
+            total={total}
+          />
           <div class="stack finish" hidden={buyer.isLoggingIn}>
             {unpaid && !isBusy && (
               <p class="notice">
@@ -153,7 +173,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
             )}
             {age.field}
             {!shop.ageToConfirm && !currentUser?.adult && <p class="soft">{text.ageCheck}</p>}
-            {rejected && <Rejection of={rejected} basket={basket} />}
+            {rejected && <Rejection of={rejected} />}
             <PayBar
               label={text.orderAndPay({ amount: money(total) })}
               isBusy={isBusy}
@@ -170,24 +190,32 @@ export function Checkout({ basket, onRejected, children }: Props) {
 }
 
 /** Says why the saga has rejected an order, and names each wine that was short. */
-function Rejection({ of: order, basket }: { of: Order; basket: BasketLine[] }) {
+function Rejection({ of: order }: { of: Order }) {
   const { title, detail } = orderTexts.ended.reasons[order.reason ?? "OPERATOR"];
   const notice = useRef<HTMLDivElement>(null);
   useEffect(() => notice.current!.scrollIntoView({ block: "nearest" }), []);
-  const shortages = basket
-    .map((line) => ({ wine: line.wine, available: isInStock(line) ? line.wine.available : 0 }))
-    .filter(({ wine, available }) => available < quantityIn(order, wine.id));
   return (
     <div class="notice danger" role="alert" ref={notice}>
       <p>
         <strong>{title}</strong>
       </p>
-      {shortages.map(({ wine, available }) => (
-        <p>{text.shortage({ wine: titleOf(wine), available })}</p>
+      {order.lines.map((line) => (
+        <Shortage key={line.productId} line={line} />
       ))}
       <p>
         {detail} {text.notCharged}
       </p>
     </div>
   );
+}
+
+/** The gateway caches a wine's stock for a moment, so this asks again for the first few seconds. */
+function Shortage({ line: { productId, quantity } }: { line: OrderLine }) {
+  const [until] = useState(Date.now() + 6_000);
+  const wine = useLoaded(apiPath("/api/products/{id}", { id: productId }), () =>
+    Date.now() < until ? 1_000 : undefined,
+  ).data;
+  useEffect(() => void (wine && updateWine(wine)), [wine]);
+  if (!wine || wine.available >= quantity) return null;
+  return <p>{text.shortage({ wine: titleOf(wine), available: wine.available })}</p>;
 }

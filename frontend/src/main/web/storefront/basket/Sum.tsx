@@ -1,31 +1,47 @@
+import type { PriceQuote } from "../../common/api";
 import { money } from "../../common/format";
-import { orderTexts } from "../../messages/later";
+import { Savings } from "../../common/savings";
+import { orderTexts, savingTexts } from "../../messages/later";
 
 const text = orderTexts.order;
 
-type Props = { subtotal: number; discount: number; deliveryCost: number; total: number };
+type Props = {
+  subtotal: number;
+  quote: PriceQuote | undefined;
+  discount: number;
+  deliveryCost: number;
+  total: number;
+};
 
-export const Sum = ({ subtotal, discount, deliveryCost, total }: Props) => (
-  <dl class="sum">
-    <div>
-      <dt>{orderTexts.basket.subtotal}</dt>
-      <dd>{money(subtotal)}</dd>
-    </div>
-    {discount > 0 && (
-      <div>
-        <dt>{text.coupon}</dt>
-        <dd>−{money(discount)}</dd>
-      </div>
+export const Sum = ({ subtotal, quote, discount, deliveryCost, total }: Props) => (
+  <>
+    {quote?.next && (
+      <p class="next-discount">
+        {savingTexts.next({ bottles: quote.next.bottles, percent: quote.next.percent })}
+      </p>
     )}
-    {deliveryCost > 0 && (
+    <dl class="sum">
       <div>
-        <dt>{text.delivery}</dt>
-        <dd>{money(deliveryCost)}</dd>
+        <dt>{orderTexts.basket.subtotal}</dt>
+        <dd>{money(subtotal)}</dd>
       </div>
-    )}
-    <div class="total">
-      <dt>{text.total}</dt>
-      <dd>{money(total)}</dd>
-    </div>
-  </dl>
+      <Savings of={quote?.savings} />
+      {discount > 0 && (
+        <div>
+          <dt>{text.coupon}</dt>
+          <dd>−{money(discount)}</dd>
+        </div>
+      )}
+      {deliveryCost > 0 && (
+        <div>
+          <dt>{text.delivery}</dt>
+          <dd>{money(deliveryCost)}</dd>
+        </div>
+      )}
+      <div class="total">
+        <dt>{text.total}</dt>
+        <dd>{money(total)}</dd>
+      </div>
+    </dl>
+  </>
 );

@@ -1,18 +1,22 @@
-import type { Wine } from "../../common/api";
+import type { MixedCase, Wine } from "../../common/api";
 import { createStore } from "../../common/store";
 
 export type BasketLine = { wine: Wine; quantity: number };
 
-/** The wines in the basket. Stored in this browser only; they are not reserved. */
-export const basket = createStore<BasketLine[]>(read());
+export type BasketCase = { mixedCase: MixedCase; quantity: number };
 
-function read(): BasketLine[] {
-  return JSON.parse(localStorage.getItem("basket") ?? "[]");
-}
+const read = (key: string) => JSON.parse(localStorage.getItem(key) ?? "[]");
+
+/** The wines in the basket. Stored in this browser only; they are not reserved. */
+export const basket = createStore<BasketLine[]>(read("basket"));
+
+/** The mixed cases in the basket. The code that changes them is not in the first download. */
+export const basketCases = createStore<BasketCase[]>(read("basket-cases"));
 
 // Another tab may change the basket.
-addEventListener("storage", ({ key }) => {
-  if (key === "basket" || key === null) basket.set(read());
+addEventListener("storage", () => {
+  basket.set(read("basket"));
+  basketCases.set(read("basket-cases"));
 });
 
 function save(lines: BasketLine[]) {

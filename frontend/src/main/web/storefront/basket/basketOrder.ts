@@ -3,9 +3,13 @@ import type { NewOrder, Order } from "../../common/api";
 import { hasEnded, isUnpaid } from "../../common/orderFacts";
 import { createStore } from "../../common/store";
 import { discardDraft } from "../checkoutDraft";
-import { basket, changeQuantity, removeFromBasket } from "./basket";
+import { basket, basketCases, changeQuantity, removeFromBasket } from "./basket";
+import { updateCase } from "./cases";
 
-type BasketOrder = { id: string; lines: NewOrder["lines"] };
+/** The items that an order has taken from the basket. Its `lines` are only the singles. */
+export type Contents = { lines: NewOrder["lines"]; mixedCases?: NewOrder["cases"] };
+
+type BasketOrder = Contents & { id: string };
 
 const KEY = "basket-order";
 
@@ -24,6 +28,9 @@ export function setBasketOrder(order: BasketOrder | null) {
 export const quantityIn = ({ lines }: Pick<BasketOrder, "lines">, wineId: string) =>
   lines.find(({ productId }) => productId === wineId)?.quantity ?? 0;
 
+export const casesIn = ({ mixedCases }: Contents, id: string) =>
+  mixedCases?.find(({ caseId }) => caseId === id)?.quantity ?? 0;
+
 /** Choosing an offline payment completes the checkout, although the money comes later. */
 export const isInCheckout = (order: Order) => isUnpaid(order) && !order.offlinePayment;
 
@@ -40,5 +47,7 @@ export function useBasketSettlement(order: Order | undefined) {
       if (left > 0) changeQuantity(wine, left);
       else removeFromBasket(wine);
     }
+    for (const { mixedCase, quantity } of basketCases.get())
+      updateCase(mixedCase, quantity - casesIn(placed, mixedCase.id));
   }, [order]);
 }

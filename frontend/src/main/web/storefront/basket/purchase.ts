@@ -5,11 +5,12 @@ import { go } from "../../common/router";
 import { isRejection } from "../../common/session";
 import { storePaymentPlan, type PaymentPlan } from "../order/paymentPlan";
 import { placeOrder } from "../order/placeOrder";
-import { isInStock, type BasketLine } from "./basket";
-import { quantityIn, setBasketOrder } from "./basketOrder";
+import { basketCases, isInStock, type BasketLine } from "./basket";
+import { casesIn, quantityIn, setBasketOrder, type Contents } from "./basketOrder";
+import { isCaseInStock } from "./cases";
 
 /** Everything that the button of the checkout stands for. */
-export type Purchase = { order: NewOrder; plan: PaymentPlan };
+export type Purchase = { order: NewOrder; contents: Contents; plan: PaymentPlan };
 
 /** For this many milliseconds after the click, a reload resumes a purchase that got no response. */
 const RESUMES_WITHIN = 60_000;
@@ -44,7 +45,7 @@ export async function buy(purchase: Purchase): Promise<Order | undefined> {
   if (hasEnded(order)) return order;
   storePaymentPlan(order.id, purchase.plan);
   go(`/orders/${order.id}`, "replace");
-  setBasketOrder({ id: order.id, lines: purchase.order.lines });
+  setBasketOrder({ id: order.id, ...purchase.contents });
   return undefined;
 }
 
@@ -60,10 +61,16 @@ export function interruptedPurchase(lines: BasketLine[]) {
   if (!stored) return undefined;
   const isVerified = location.pathname + location.search === AFTER_AGE_CHECK;
   const { purchase, until } = stored;
+  const { contents } = purchase;
+  const cases = basketCases.get();
   const isUnchanged =
-    lines.filter(isInStock).every(({ wine }) => quantityIn(purchase.order, wine.id) > 0) &&
-    purchase.order.lines.every(({ productId, quantity }) =>
+    lines.filter(isInStock).every(({ wine }) => quantityIn(contents, wine.id) > 0) &&
+    contents.lines.every(({ productId, quantity }) =>
       lines.some((line) => line.wine.id === productId && line.quantity === quantity),
+    ) &&
+    cases.filter(isCaseInStock).every(({ mixedCase }) => casesIn(contents, mixedCase.id) > 0) &&
+    (contents.mixedCases ?? []).every(({ caseId, quantity }) =>
+      cases.some((line) => line.mixedCase.id === caseId && line.quantity === quantity),
     );
   return isUnchanged && (isVerified || Date.now() < until) ? purchase : undefined;
 }

@@ -3,6 +3,7 @@ import { announce } from "../../common/announce";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
 import { deadline, duration } from "../../common/format";
+import { promoDiscountOf } from "../../common/savings";
 import { bottlesOf } from "../../common/orderFacts";
 import type { Problem } from "../../common/session";
 import { canPayOffline } from "../../common/shop";
@@ -76,7 +77,9 @@ export function AwaitingPayment({
         {detailOf(order, !!isDeclined, isLate)({ due })}
         {seconds > USUAL_WINDOW && ` ${text.inWords({ left: duration(seconds) })}`}
       </p>
-      {order.promoCode && order.discount === 0 && <p class="notice">{text.promoCodeLost}</p>}
+      {order.promoCode && promoDiscountOf(order) === 0 && (
+        <p class="notice">{text.promoCodeLost}</p>
+      )}
       {!isDeclined && <Failure of={problem} />}
       {choices.isLoading ? (
         <progress aria-label={messages.fulfilment.label} />

@@ -12,7 +12,8 @@ export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderL
   const { order } = props;
   const text = orderTexts.shrinking;
   const spare = bottlesOf(order) - (order.minimumBottles || 1);
-  const max = Math.min(line.quantity, Math.floor(spare / (line.packSize ?? 1)));
+  const { quantity, packSize = 1 } = line;
+  const max = packSize ? Math.min(quantity, Math.floor(spare / packSize)) : quantity;
   if (max < 1) return null;
   return (
     <ReduceLineButton

@@ -1,11 +1,13 @@
 import type { Order, Refund, TimelineEntry } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
+import { promoDiscountOf } from "../../common/savings";
 import { useLoaded } from "../../common/useLoaded";
 import { fill, messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import { StatusPanel } from "../StatusPanel";
-import { basket } from "../basket/basket";
+import { basket, basketCases } from "../basket/basket";
+import { mergedLines } from "../basket/cases";
 
 /**
  * Shows what has become of the money of an ended order. It was never charged, was only authorised,
@@ -29,21 +31,25 @@ export function Ended({ order, entries, refunds }: Props) {
     order.pickup && order.reason === "OVERDUE"
       ? text.notCollected
       : text.reasons[order.reason ?? "OPERATOR"];
-  const isInBasket = basket.use().some((it) => it.wine.id === line?.productId);
+  const isInBasket = mergedLines(basket.use(), basketCases.use()).some(
+    (it) => it.wine.id === line?.productId,
+  );
   const codes = entries.map(({ code }) => code);
   // A refund in any state other than REFUNDED has a notice of its own, and so has money that staff
   // have recorded.
   const isPlain =
     !codes.includes("MONEY_RECEIVED") && refunds.every(({ state }) => state === "REFUNDED");
+  // An immediate payment method may have taken an earlier total, and that is what is refunded.
+  const onlyRefund = refunds.length === 1 ? refunds.find(({ id }) => id === order.id) : undefined;
   return (
     <StatusPanel title={title} settled>
       <p>
         {detail}{" "}
         {isPlain &&
           fill(text.money[moneyOf(codes)], {
-            amount: money(order.total - (order.keptForBox ?? 0)),
+            amount: money(onlyRefund?.amount ?? order.total - (order.keptForBox ?? 0)),
           })}{" "}
-        {order.discount > 0 && text.promoCodeBack}
+        {promoDiscountOf(order) > 0 && text.promoCodeBack}
       </p>
       {order.cancellationMessage && <p class="notice">{order.cancellationMessage}</p>}
       <div class="row">

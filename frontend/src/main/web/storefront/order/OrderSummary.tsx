@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { delivery, offerTexts, orderTexts } from "../../messages/later";
+import { delivery, offerTexts, orderTexts, savingTexts } from "../../messages/later";
 import { placeIn } from "../../common/address";
 import type { Order, Refund, Wine } from "../../common/api";
 import { type BoughtLine, boughtLinesOf, isNothingKept, sumOf } from "../../common/bought";
@@ -9,6 +9,7 @@ import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
 import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
+import { casesOf, promoDiscountOf, Savings } from "../../common/savings";
 import { shop } from "../../common/shop";
 import { useLoaded } from "../../common/useLoaded";
 import { CancelLineButton } from "./CancelLineButton";
@@ -20,6 +21,7 @@ import type { OrderProps } from "./OrderProps";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 import { InBox } from "./Box";
 import { ChangeFulfilment } from "./ChangeFulfilment";
+import { GiftMessage } from "../../common/GiftMessage";
 
 /** @param wines those that need not be loaded */
 export function OrderSummary({
@@ -48,6 +50,7 @@ export function OrderSummary({
           </Line>
         ))}
       </ul>
+      {!!order.cases?.length && <p>{savingTexts.orderedCases({ cases: casesOf(order) })}</p>}
       {canCancelLines && !!order.minimumBottles && (
         <p class="soft">{offerTexts.keepsMinimum({ count: order.minimumBottles })}</p>
       )}
@@ -60,10 +63,11 @@ export function OrderSummary({
       {order.promoCodeLapsed && <p class="notice">{text.promoCodeLapsed}</p>}
       {order.total > 0 && !isNothingKept(order) && (
         <dl class="sum">
-          {order.discount > 0 && (
+          <Savings of={order.savings} format={amount} />
+          {promoDiscountOf(order) > 0 && (
             <div>
               <dt>{order.promoCode ? text.coupon : text.discount}</dt>
-              <dd>−{amount(order.discount)}</dd>
+              <dd>−{amount(promoDiscountOf(order))}</dd>
             </div>
           )}
           {!!order.deliveryCost && (
@@ -90,6 +94,7 @@ export function OrderSummary({
         <p class="notice">{delivery.box.kept({ amount: money(order.keptForBox) })}</p>
       )}
       <Destination order={order} />
+      <GiftMessage of={order} />
       {order.boxId && <InBox key={order.updatedAt} order={order} reload={reload} />}
       {order.fulfilment?.address && hasOpenAddress(order) && (
         <ChangeAddress order={order} reload={reload} />

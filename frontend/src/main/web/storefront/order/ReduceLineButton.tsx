@@ -32,7 +32,7 @@ type Props = {
 
 /**
  * Lets the customer cancel or return units of a line. Its dialog first says what that does to the
- * coupon, to the delivery cost and to the money.
+ * discounts, to the delivery cost and to the money.
  */
 export function ReduceLineButton({
   order,
@@ -63,7 +63,13 @@ export function ReduceLineButton({
     >
       {max > 1 && (
         <Field
-          label={line.packSize ? messages.wine.packs : messages.wine.quantity}
+          label={
+            line.packSize
+              ? messages.wine.packs
+              : line.packSize === 0
+                ? messages.wine.items
+                : messages.wine.quantity
+          }
           type="number"
           min={1}
           max={max}
@@ -82,14 +88,15 @@ export function ReduceLineButton({
   );
 }
 
-/** Warns that the remaining wine would lose its coupon or its free delivery. */
+/** Warns that the remaining wine would lose a discount or its free delivery. */
 export function LostTerms({ order, quote }: { order: Order; quote: Quote }) {
   const text = orderTexts.shrinking;
   const { losesFreeDelivery } = order.boxId ? delivery.box : text;
+  const losesDiscount = order.savings?.length ? text.losesSaving : text.losesPromoCode;
   return (
     <>
       {quote.discountLost > 0 && (
-        <p class="notice warning">{text.losesPromoCode({ discount: money(quote.discountLost) })}</p>
+        <p class="notice warning">{losesDiscount({ discount: money(quote.discountLost) })}</p>
       )}
       {quote.deliveryCostAdded > 0 && (
         <p class="notice warning">{losesFreeDelivery({ cost: money(quote.deliveryCostAdded) })}</p>

@@ -44,7 +44,7 @@ export function Filters({ children }: { children: ComponentChildren }) {
     <SearchForm label={text.search} hint={text.searchHint} first={children} Words={SuggestingField}>
       <fieldset class="row types">
         <legend class="visually-hidden">{text.type}</legend>
-        {["", ...Object.keys(messages.types)].map((type) => (
+        {["", ...Object.keys(messages.types).filter((it) => it !== "GOODS")].map((type) => (
           <label class="chip">
             <input
               type="radio"

@@ -60,7 +60,8 @@ export function ShelfPage() {
   );
   const hasCards = !isSearching && isLoggedIn();
   const allocations = useLoaded(isLoggedIn() ? "/api/allocations/me" : undefined);
-  const later = useLaterPages(hasCards);
+  const cases = useLoaded(apiPath("/api/mixed-cases", entered(query, ["q"]))).data;
+  const later = useLaterPages(hasCards || !!cases?.length);
   // Creating the first date format is slow. Doing it while the wines load keeps it from delaying
   // them.
   useEffect(() => void setTimeout(time, 0, now()), []);
@@ -111,6 +112,7 @@ export function ShelfPage() {
         </ul>
         {page.totalPages > 1 && <Pagination number={page.number} pages={page.totalPages} />}
       </section>
+      {cases && typeof later === "object" && <later.MixedCases of={cases} />}
     </Page>
   );
 }

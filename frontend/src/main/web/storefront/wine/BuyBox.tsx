@@ -1,7 +1,9 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { messages } from "../../messages";
 import type { Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
+import { useLoaded } from "../../common/useLoaded";
 import { addToBasket } from "../basket/basket";
 import { Quantity } from "../Quantity";
 import { useDeliveryCost } from "../useDeliveryCost";
@@ -17,14 +19,15 @@ export function BuyBox({ wine }: { wine: Wine }) {
   const toBasket = useRef<HTMLAnchorElement>(null);
   // The link replaces the button that had the focus.
   useLayoutEffect(() => toBasket.current?.focus(), [isAdded]);
-  useLaterPages(isAdded);
+  const discounts = useLoaded(apiPath("/api/products/{id}/discounts", { id: wine.id })).data;
+  const later = useLaterPages(isAdded || !!discounts?.length);
 
   return (
     <section class="buy-box" aria-label={text.buy}>
       <div class="row add">
         <Quantity
           id="quantity"
-          label={wine.packSize > 1 ? text.packs : text.quantity}
+          label={wine.packSize > 1 ? text.packs : wine.packSize ? text.quantity : text.items}
           value={quantity}
           available={wine.available}
           onChange={(next) => {
@@ -51,6 +54,7 @@ export function BuyBox({ wine }: { wine: Wine }) {
       </div>
       <div role="status">{isAdded && <div class="notice success">{text.added}</div>}</div>
       <DeliveryCost subtotal={wine.price * possible} />
+      {discounts && typeof later === "object" && <later.WineDiscounts of={discounts} wine={wine} />}
     </section>
   );
 }

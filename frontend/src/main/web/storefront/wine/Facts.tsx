@@ -39,9 +39,11 @@ export function Facts({ of: wine }: { of: Wine }) {
     [text.producer, producerOf(wine)],
     [
       text.type,
-      <>
-        <Glass type={wine.type} /> {messages.types[wine.type]}
-      </>,
+      wine.type !== "GOODS" && (
+        <>
+          <Glass type={wine.type} /> {messages.types[wine.type]}
+        </>
+      ),
     ],
     [text.from, region ? `${country}, ${region}` : country],
     [text.grapes, grapes.join(", ")],

@@ -12,7 +12,7 @@ import { withElement } from "../../common/withElement";
 import { messages } from "../../messages";
 import { soldOutTexts } from "../../messages/later";
 import { BuyerRights } from "../BuyerRights";
-import { covers } from "../coupons";
+import { covers, pricesOf } from "../coupons";
 import { placeOrder } from "../order/placeOrder";
 import { Quantity } from "../Quantity";
 import { useAgeConfirmation } from "../useAgeConfirmation";
@@ -24,10 +24,14 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const notice = apiPath("/api/products/{id}/restock-subscription", { id: wine.id });
   const waiting = useLoaded(isUser ? apiPath("/api/orders", { status: "BACKORDERED" }) : undefined);
   const subscription = useLoaded(isUser ? notice : undefined);
-  const [intent, setIntent] = useState<"BACKORDER" | "NOTIFY">("BACKORDER");
+  // A backorder has one line, and goods are sold only with wine.
+  const canBackorder = wine.type !== "GOODS";
+  const [chosen, setIntent] = useState<"BACKORDER" | "NOTIFY">("BACKORDER");
+  const intent = canBackorder ? chosen : "NOTIFY";
   const [quantity, setQuantity] = useState(1);
-  const { promo, field, reportValidity } = usePromoCode(wine.price * quantity);
-  const age = useAgeConfirmation(covers(promo, wine.price * quantity));
+  const prices = pricesOf([{ wine, quantity }]);
+  const { promo, field, reportValidity } = usePromoCode(prices);
+  const age = useAgeConfirmation(covers(promo, prices));
   const { isBusy, problem, run } = useAction();
   const text = soldOutTexts;
 
@@ -73,13 +77,15 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
             text.subscribed({ email: address }),
           )}
         </p>
-        {howMany}
-        {age.field}
+        {canBackorder && howMany}
+        {canBackorder && age.field}
         <Failure of={problem} />
         <div class="row">
-          <button class="button" type="button" aria-disabled={isBusy} onClick={backorder}>
-            {text.backorderInstead}
-          </button>
+          {canBackorder && (
+            <button class="button" type="button" aria-disabled={isBusy} onClick={backorder}>
+              {text.backorderInstead}
+            </button>
+          )}
           <button
             class="button"
             type="button"
@@ -109,7 +115,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
     >
       <fieldset class="stack">
         <legend>{text.title}</legend>
-        {options.map(([value, title, detail]) => (
+        {options.slice(canBackorder ? 0 : 1).map(([value, title, detail]) => (
           <label class="option">
             <input
               type="radio"

@@ -57,9 +57,7 @@ export function WinePage({ id }: { id: string }) {
               {wine.title}
             </p>
           )}
-          <p class="soft">
-            {originOf(wine)} · {sizeOf(wine)}
-          </p>
+          <p class="soft">{[originOf(wine), sizeOf(wine)].filter(Boolean).join(" · ")}</p>
           {(wine.available > 0 || (isSoldOut && !share)) && <Price of={wine} />}
           <Availability of={wine} release={release} share={share} />
         </header>

@@ -26,6 +26,7 @@ create table customer_order (
     minimum_bottles      integer     not null default 0, -- that its sale demands
     unattended_payment_seconds  bigint,     -- the time to pay if the customer may be away; null for the shop's
     traceparent          text,       -- of the sampled trace in which it was placed
+    gift_message         text,       -- printed on the packing slip
 
     -- The merchant's terms and settings at that time.
     terms_version        text,
@@ -40,6 +41,7 @@ create table customer_order (
     lines                jsonb       not null,
     promo_code           text,
     mailbox              text,       -- by which the promo code counts its uses; see Checkout
+    pricing              jsonb,      -- see PriceRequest
     subtotal             bigint      not null default 0,
     discount             bigint      not null default 0,
     delivery_cost        bigint      not null default 0,
@@ -496,11 +498,12 @@ create table unpaid_limit (
 );
 
 -- A read model of product-service's pack sizes. A wine without a row is sold in single bottles.
+-- Goods have 0 bottles.
 create table pack_size (
     product_id uuid    primary key,
     bottles    integer not null,
     version    bigint  not null,
-    constraint pack_size_has_bottles check (bottles > 0)
+    constraint pack_size_is_not_negative check (bottles >= 0)
 );
 
 -- Order search (ADR 119)

@@ -13,7 +13,7 @@ create function names_producer(name text, producer text) returns boolean
 -- The title by which the frontend, orders, emails and files name a wine: "Gaja Barbaresco 2019, 6 × 1.5 L".
 -- It always contains the producer and the name, but does not repeat what they share: "Bodegas Muga"
 -- and "Muga Rosado" give "Bodegas Muga Rosado". A name that has its year does not get it twice, and
--- one bottle of 750 ml has no size.
+-- neither one bottle of 750 ml nor goods have a size.
 create function wine_title(producer text, name text, vintage integer, bottle_ml integer, pack_size integer)
     returns text
     language sql immutable
@@ -22,7 +22,7 @@ create function wine_title(producer text, name text, vintage integer, bottle_ml 
                              E'\n', ' ') end
         || case when vintage is null or strpos(name, vintage::text) > 0 then ''
                 else ' ' || vintage::text end
-        || case when bottle_ml = 750 and pack_size = 1 then ''
+        || case when bottle_ml = 750 and pack_size <= 1 then ''
                 else ', ' || case when pack_size > 1 then pack_size::text || ' × ' else '' end
                           || case when bottle_ml < 1000 then bottle_ml::text || ' ml'
                                   else trim_scale(bottle_ml / 1000.0)::text || ' L' end end;
@@ -61,7 +61,7 @@ create table product (
     vintage             integer,
     non_vintage         boolean     not null default false, -- a blend of several years
     bottle_ml           integer     not null default 750,
-    pack_size           integer     not null default 1,
+    pack_size           integer     not null default 1, -- 0 for goods, which have no bottles
     lwin                text,
     sku                 text, -- the merchant's own number
     barcode             text, -- not unique, because vintages often share one
@@ -104,10 +104,11 @@ create table product (
     constraint product_price_is_positive check (price > 0),
     constraint product_blend_has_no_vintage check (not non_vintage or vintage is null),
     constraint product_bottle_has_a_size check (bottle_ml > 0),
-    constraint product_pack_has_bottles check (pack_size > 0),
+    constraint product_pack_has_bottles check (pack_size > 0 or type = 'GOODS'),
+    constraint product_goods_have_no_bottles check (pack_size = 0 or type <> 'GOODS'),
     constraint product_status_is_known check (status in ('DRAFT', 'PUBLISHED', 'ARCHIVED')),
     constraint product_type_is_known
-        check (type in ('RED', 'WHITE', 'ROSE', 'SPARKLING', 'DESSERT', 'FORTIFIED'))
+        check (type in ('RED', 'WHITE', 'ROSE', 'SPARKLING', 'DESSERT', 'FORTIFIED', 'GOODS'))
 );
 
 create unique index product_sku_is_unique on product (sku) where sku is not null;
@@ -148,6 +149,39 @@ create table product_photo (
 );
 
 create index product_photo_to_resize on product_photo (position) where not is_resized;
+
+-- Module discounts
+
+-- Neither table references product, because staff may delete a wine. Orders keep their own copy of
+-- the terms, so any row may change.
+create table discount_rule (
+    id              uuid        primary key,
+    name            jsonb       not null, -- by language
+    percent         integer     not null,
+    minimum_bottles integer     not null,
+    wines           jsonb       not null, -- a WineSelection
+    group_id        uuid,                 -- a customer group of user-service; null for all customers
+    starts_at       timestamptz,
+    ends_at         timestamptz,
+    created_at      timestamptz not null,
+    constraint discount_rule_percent_is_in_range check (percent between 1 and 100),
+    constraint discount_rule_minimum_is_positive check (minimum_bottles > 0),
+    constraint discount_rule_ends_after_start check (ends_at >= starts_at)
+);
+
+-- A mixed case has no stock of its own: an order reserves its wines.
+create table mixed_case (
+    id          uuid        primary key,
+    name        jsonb       not null, -- by language
+    description jsonb,                -- by language
+    picture     text,                 -- the name of a shop picture in order-service
+    price       bigint      not null,
+    parts       jsonb       not null, -- a list of PriceTerms.Part
+    archived    boolean     not null,
+    created_at  timestamptz not null,
+    constraint mixed_case_price_is_positive check (price > 0),
+    constraint mixed_case_has_parts check (jsonb_array_length(parts) > 0)
+);
 
 -- Module prices
 

@@ -22,6 +22,8 @@ public interface CouponApiProblem {
             new Problem("DISCOUNT_CODE_NOT_FOUND", 404, "The discount code does not exist");
     Problem DISCOUNT_CODE_EXISTS =
             new Problem("DISCOUNT_CODE_EXISTS", 409, "The discount code already exists");
+    Problem DISCOUNT_CODE_CLOSED =
+            new Problem("DISCOUNT_CODE_CLOSED", 409, "The discount code is closed");
     Problem DISCOUNT_CODE_EXPIRED =
             new Problem("DISCOUNT_CODE_EXPIRED", 409, "The discount code has expired");
     Problem DISCOUNT_CODE_NOT_YET_VALID =

@@ -45,10 +45,12 @@ class AddedColumnsIT {
                                     customer,
                                     null,
                                     code,
-                                    5_000);
+                                    5_000,
+                                    Lines.costing(5_000));
                     assertThat(handler.handle(List.of(redeem)))
                             .containsExactly(
-                                    new CouponRedeemed(redeem.commandId(), order, 1_000, null));
+                                    new CouponRedeemed(
+                                            redeem.commandId(), order, 1_000, null, null));
                     handler.handle(
                             List.of(
                                     new ReturnCoupon(

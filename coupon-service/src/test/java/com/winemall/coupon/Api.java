@@ -77,6 +77,10 @@ public record Api(int port, Map<String, String> headers) {
         return with("Content-Type", "application/json").send("POST", path, json);
     }
 
+    public Response put(String path, String json) {
+        return with("Content-Type", "application/json").send("PUT", path, json);
+    }
+
     public Response delete(String path) {
         return send("DELETE", path, null);
     }

@@ -48,7 +48,13 @@ class DataLossIT {
                 var replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES)) {
             commands.send(
                     new RedeemCoupon(
-                            new CommandId(order + "/redeem"), order, anna, null, code, 10_000));
+                            new CommandId(order + "/redeem"),
+                            order,
+                            anna,
+                            null,
+                            code,
+                            10_000,
+                            Lines.costing(10_000)));
             commands.send(new ReturnCoupon(new CommandId(order + "/return"), order, code));
             replies.await(
                     reply -> reply instanceof CouponReturned && reply.orderId().equals(order));

@@ -198,6 +198,8 @@ class ConsumerDeadlockIT {
                 now.plusSeconds(600),
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 

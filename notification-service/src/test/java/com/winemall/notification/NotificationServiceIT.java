@@ -1401,6 +1401,8 @@ class NotificationServiceIT {
                         due,
                         null,
                         null,
+                        null,
+                        null,
                         null));
         await().until(() -> contentsOfOrder().size() == 1);
 
@@ -1665,7 +1667,9 @@ class NotificationServiceIT {
                 DUE,
                 null,
                 null,
-                won);
+                won,
+                null,
+                null);
     }
 
     private OrderCanceled canceled(

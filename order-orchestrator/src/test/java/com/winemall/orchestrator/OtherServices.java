@@ -132,6 +132,8 @@ public final class OtherServices implements AutoCloseable {
                 clock.instant(),
                 null,
                 "Asia/Seoul",
+                null,
+                null,
                 null);
     }
 
@@ -235,7 +237,8 @@ public final class OtherServices implements AutoCloseable {
                 order.orderId(),
                 pricedLines(),
                 fromBackorder,
-                heldUntil);
+                heldUntil,
+                null);
     }
 
     public static List<PricedLine> pricedLines() {
@@ -267,7 +270,7 @@ public final class OtherServices implements AutoCloseable {
 
     public static CouponRedeemed redeemed(OrderPlaced order, long discount) {
         return new CouponRedeemed(
-                command(order, "apply-coupon", "forward"), order.orderId(), discount, null);
+                command(order, "apply-coupon", "forward"), order.orderId(), discount, null, null);
     }
 
     public static CouponRejected couponRejected(OrderPlaced order, PromoCodeProblem problem) {

@@ -60,6 +60,8 @@ public final class Saga implements AutoCloseable {
                 due,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 

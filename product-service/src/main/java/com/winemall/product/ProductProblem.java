@@ -30,6 +30,9 @@ public interface ProductProblem {
             new Problem("PRICE_CHANGE_NOT_FOUND", 404, "Price change not found");
     Problem PRICE_CHANGE_NOT_APPLIED =
             new Problem("PRICE_CHANGE_NOT_APPLIED", 409, "The price change is only a preview");
+    Problem DISCOUNT_RULE_NOT_FOUND =
+            new Problem("DISCOUNT_RULE_NOT_FOUND", 404, "Discount rule not found");
+    Problem MIXED_CASE_NOT_FOUND = new Problem("MIXED_CASE_NOT_FOUND", 404, "Mixed case not found");
     Problem BAD_SIGNATURE = new Problem("BAD_SIGNATURE", 401, "The signature is invalid");
 
     static ProblemException importRunning() {

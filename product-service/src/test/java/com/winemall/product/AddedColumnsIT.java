@@ -117,7 +117,8 @@ class AddedColumnsIT {
                 null,
                 hold,
                 hold,
-                TestClock.now().plus(Duration.ofDays(1)));
+                TestClock.now().plus(Duration.ofDays(1)),
+                null);
     }
 
     private static CommandId id(OrderId order, String step) {

@@ -78,6 +78,28 @@ class CatalogueIT {
     }
 
     @Test
+    void goods_have_no_bottles_and_no_wine_facts() {
+        var box = wines.add(Map.of("name", "Gift box", "country", country, "type", "GOODS"));
+
+        var stored = wines.get(box);
+
+        assertThat(stored.get("title").asString()).isEqualTo("Domaine Test Gift box");
+        assertThat(stored.get("packSize").asInt()).isZero();
+        assertThat(stored.get("grapes").isEmpty()).isTrue();
+        assertThat(stored.get("abv").isNull()).isTrue();
+    }
+
+    @Test
+    void only_goods_have_a_pack_size_of_zero() {
+        var wine = wines.add(Map.of("country", country));
+        var box = wines.add(Map.of("country", country, "type", "GOODS"));
+
+        wines.change(wine, Map.of("packSize", 0)).expectStatus().isBadRequest();
+        wines.change(box, Map.of("type", "RED")).expectStatus().isBadRequest();
+        wines.change(box, Map.of("type", "RED", "packSize", 1)).expectStatus().isOk();
+    }
+
+    @Test
     void a_page_of_wines_is_compressed_for_clients_that_accept_it() throws Exception {
         wines.add(Map.of("country", country));
         var request =

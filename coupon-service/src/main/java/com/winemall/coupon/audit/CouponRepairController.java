@@ -68,7 +68,7 @@ class CouponRepairController implements CouponRepairApi {
                         .filter(it ->
                                 it.hasUseLeftFor(mailbox) && !repository.hasRedemption(id, null));
         if (usage.isPresent() && !preview) {
-            repository.addDiscountCodeUse(id, usage.get().code().id(), body, clock.instant());
+            repository.addDiscountCodeUse(id, usage.get().code(), body, clock.instant());
         }
         return usage.isPresent();
     }

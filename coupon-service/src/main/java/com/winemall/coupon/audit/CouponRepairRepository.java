@@ -4,8 +4,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.OrderTrace;
-import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.coupon.campaign.DiscountCode;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -68,18 +68,19 @@ class CouponRepairRepository {
     }
 
     void addDiscountCodeUse(
-            UUID orderId,
-            CampaignId discountCodeId,
-            CouponRepairApi.LostRedemption lost,
-            Instant now) {
+            UUID orderId, DiscountCode code, CouponRepairApi.LostRedemption lost, Instant now) {
         jdbc.sql(
                         """
                         insert into redemption (order_id, discount_code_id, redeemed_by, mailbox, state,
-                                                discount, redeemed_at, updated_at)
-                        values (:id, :code, :customer, :mailbox, 'REDEEMED', :discount, :now, :now)
+                                                discount, code_revision, minimum_subtotal, redeemed_at,
+                                                updated_at)
+                        values (:id, :code, :customer, :mailbox, 'REDEEMED', :discount, :revision,
+                                :minimum, :now, :now)
                         """)
                 .param("id", orderId)
-                .param("code", discountCodeId.value())
+                .param("code", code.id().value())
+                .param("revision", code.revision())
+                .param("minimum", code.terms().minimumSubtotal())
                 .param("customer", lost.customerId().value())
                 .param("mailbox", lost.mailbox())
                 .param("discount", lost.discount())

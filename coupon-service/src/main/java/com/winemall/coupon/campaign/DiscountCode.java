@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 /// @param code the normalised code
 /// @param usesMax the total usage limit, or null if unlimited
 /// @param usesPerCustomer the usage limit of each confirmed mailbox, or null if unlimited
+/// @param revision the version of the dates and limits, incremented by each edit
 public record DiscountCode(
         CampaignId id,
         String code,
         CouponTerms terms,
+        EligibleLines eligibleLines,
         @Nullable Integer usesMax,
-        @Nullable Integer usesPerCustomer) {
+        @Nullable Integer usesPerCustomer,
+        int revision) {
 
     static final String FORMAT = "[A-Za-z0-9_-]{4,32}";
 

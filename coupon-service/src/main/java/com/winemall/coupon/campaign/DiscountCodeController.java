@@ -26,6 +26,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -56,8 +57,8 @@ class DiscountCodeController {
             summary = "Create a discount code",
             description =
                     """
-                    Any customer can send the code as an order's `promoCode`. To change its terms,
-                    close it and create it again.
+                    Any customer can send the code as an order's `promoCode`. Its discount and wines
+                    cannot be changed later.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 DISCOUNT_CODE_EXISTS")
@@ -75,7 +76,7 @@ class DiscountCodeController {
 
     private ResponseEntity<DiscountCodeView> created(CreateDiscountCode body, Caller caller) {
         var now = clock.instant();
-        TermsValidator.validate(body.discount(), body.validFrom(), body.validUntil(), now);
+        TermsValidator.validate(body, now);
         var code =
                 codes.add(new CampaignId(ids.next()), body, now)
                         .orElseThrow(() ->
@@ -100,22 +101,50 @@ class DiscountCodeController {
 
     /// @param id the discount code ID
     @Operation(
+            summary = "Update a discount code's limits",
+            description =
+                    """
+                    Replaces the dates and limits, so an absent field removes its limit. Existing
+                    orders keep their terms and count towards the new limits. A limit that they
+                    already reach or exceed rejects further uses. Orders placed without a confirmed
+                    email address count only towards `usesMax`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 DISCOUNT_CODE_NOT_FOUND", "409 DISCOUNT_CODE_CLOSED"})
+    @PutMapping("/{id}/limits")
+    DiscountCodeView updateLimits(
+            @PathVariable UUID id, @Valid @RequestBody DiscountCodeLimits body, Caller caller) {
+        TermsValidator.validate(body, clock.instant());
+        var code = codes.updateLimits(new CampaignId(id), body).orElseThrow(() -> notFound(id));
+        if (code.closedAt() != null) {
+            throw new ProblemException(
+                    CouponApiProblem.DISCOUNT_CODE_CLOSED, "Create a new code instead");
+        }
+        log.atInfo()
+                .addKeyValue("campaignId", id)
+                .addKeyValue("by", caller.id())
+                .log("discount code limits updated");
+        return code;
+    }
+
+    /// @param id the discount code ID
+    @Operation(
             summary = "Close a discount code",
             description = "Rejects further uses. Orders that use the code keep their discount.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 DISCOUNT_CODE_NOT_FOUND")
     @PostMapping("/{id}/close")
     DiscountCodeView close(@PathVariable UUID id, Caller caller) {
-        var code =
-                codes.close(new CampaignId(id), clock.instant())
-                        .orElseThrow(() ->
-                                new ProblemException(
-                                        CouponApiProblem.DISCOUNT_CODE_NOT_FOUND,
-                                        "No discount code has the ID " + id));
+        var code = codes.close(new CampaignId(id), clock.instant()).orElseThrow(() -> notFound(id));
         log.atInfo()
                 .addKeyValue("campaignId", id)
                 .addKeyValue("by", caller.id())
                 .log("discount code closed");
         return code;
+    }
+
+    private static ProblemException notFound(UUID id) {
+        return new ProblemException(
+                CouponApiProblem.DISCOUNT_CODE_NOT_FOUND, "No discount code has the ID " + id);
     }
 }

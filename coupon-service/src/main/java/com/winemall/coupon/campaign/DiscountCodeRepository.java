@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Discount codes in PostgreSQL. Uses are counted from `redemption`, so there is no counter that
 /// could drift.
@@ -31,7 +32,7 @@ public class DiscountCodeRepository {
     private static final String VIEW =
             """
             select id, code, minimum_subtotal, uses_max, uses_per_customer, valid_from,
-                   valid_until, closed_at,
+                   valid_until, closed_at, wines, nullif(full_price_only, false) as full_price_only,
                    jsonb_build_object('type', discount_type, 'value', discount_value,
                                       'max', discount_max) as discount,
                    (select count(*)
@@ -45,7 +46,7 @@ public class DiscountCodeRepository {
     private static final String CURRENT =
             """
             select id, code, discount_type, discount_value, discount_max, minimum_subtotal,
-                   uses_max, uses_per_customer, valid_from,
+                   wines, full_price_only, uses_max, uses_per_customer, revision, valid_from,
                    case when closed_at is null then valid_until else 'epoch' end as valid_until
             from discount_code
             where id in (select distinct on (code) id
@@ -64,14 +65,16 @@ public class DiscountCodeRepository {
     /// @return empty if an open code has the same text
     Optional<DiscountCodeView> add(CampaignId id, CreateDiscountCode code, Instant now) {
         var discount = code.discount().normalised();
+        var eligible = code.eligibleLines();
+        var wines = eligible.wines();
         jdbc.sql(
                         """
                         insert into discount_code (id, code, discount_type, discount_value,
                                                    discount_max, minimum_subtotal, uses_max,
                                                    uses_per_customer, valid_from, valid_until,
-                                                   created_at)
+                                                   wines, full_price_only, created_at)
                         values (:id, :code, :type, :value, :max, :minimum, :usesMax,
-                                :usesPerCustomer, :from, :until, :now)
+                                :usesPerCustomer, :from, :until, :wines::jsonb, :fullPriceOnly, :now)
                         on conflict (code) where closed_at is null do nothing
                         """)
                 .param("id", id.value())
@@ -84,7 +87,34 @@ public class DiscountCodeRepository {
                 .param("usesPerCustomer", code.usesPerCustomer())
                 .param("from", utc(code.validFrom()))
                 .param("until", utc(code.validUntil()))
+                .param(
+                        "wines",
+                        wines == null ? null : JsonMapper.shared().writeValueAsString(wines))
+                .param("fullPriceOnly", eligible.fullPriceOnly())
                 .param("now", utc(now))
+                .update();
+        return view(id);
+    }
+
+    /// Waits for the row lock of [#lock], so each redemption belongs to exactly one revision. A
+    /// closed code is returned unchanged.
+    ///
+    /// @return empty if the code does not exist
+    Optional<DiscountCodeView> updateLimits(CampaignId id, DiscountCodeLimits limits) {
+        jdbc.sql(
+                        """
+                        update discount_code
+                        set minimum_subtotal = :minimum, uses_max = :usesMax,
+                            uses_per_customer = :usesPerCustomer, valid_from = :from,
+                            valid_until = :until, revision = revision + 1
+                        where id = :id and closed_at is null
+                        """)
+                .param("id", id.value())
+                .param("minimum", Objects.requireNonNullElse(limits.minimumSubtotal(), 0L))
+                .param("usesMax", limits.usesMax())
+                .param("usesPerCustomer", limits.usesPerCustomer())
+                .param("from", utc(limits.validFrom()))
+                .param("until", utc(limits.validUntil()))
                 .update();
         return view(id);
     }
@@ -186,7 +216,9 @@ public class DiscountCodeRepository {
                 new CampaignId(row.getObject("id", UUID.class)),
                 row.getString("code"),
                 CouponTerms.read(row),
+                RecordMapper.read(row, EligibleLines.class),
                 row.getObject("uses_max", Integer.class),
-                row.getObject("uses_per_customer", Integer.class));
+                row.getObject("uses_per_customer", Integer.class),
+                row.getInt("revision"));
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.WineSelection;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.code.CodeAttemptLimiter;
 import com.winemall.starter.web.Caller;
@@ -87,7 +88,13 @@ class DiscountQuoteController {
                     "This code has a limit per customer. Confirm your email address, or log in");
         }
         var terms = usage.code().terms();
-        return new DiscountQuote(usage.code().code(), terms.discount(), terms.minimumSubtotal());
+        var eligible = usage.code().eligibleLines();
+        return new DiscountQuote(
+                usage.code().code(),
+                terms.discount(),
+                eligible.wines(),
+                eligible.fullPriceOnly() ? Boolean.TRUE : null,
+                terms.minimumSubtotal());
     }
 
     private @Nullable Problem problem(DiscountCodeUsage usage, @Nullable String mailbox) {
@@ -113,7 +120,17 @@ class DiscountQuoteController {
     /// The terms of a discount code that can be used now.
     ///
     /// @param code the code to send as an order's `promoCode`
-    /// @param discount the discount on an order's subtotal; a percentage is rounded down
-    /// @param minimumSubtotal the minimum order subtotal, in minor units of the shop's currency
-    record DiscountQuote(String code, Discount discount, long minimumSubtotal) {}
+    /// @param discount the discount on an order's eligible lines, after automatic discounts; a
+    ///   percentage is rounded down
+    /// @param wines the wines to which the code applies; absent for all
+    /// @param fullPriceOnly true if the code excludes wines that are reduced, discounted
+    ///   automatically or in a mixed case; otherwise absent
+    /// @param minimumSubtotal the minimum order subtotal at list prices, in minor units of the
+    ///   shop's currency
+    record DiscountQuote(
+            String code,
+            Discount discount,
+            @Nullable WineSelection wines,
+            @Nullable Boolean fullPriceOnly,
+            long minimumSubtotal) {}
 }

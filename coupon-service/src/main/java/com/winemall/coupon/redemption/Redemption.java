@@ -3,9 +3,11 @@ package com.winemall.coupon.redemption;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.coupon.code.NormalizedCode;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The state of an order's coupon. An order has at most one, so its id makes duplicated and
@@ -28,13 +30,18 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
         };
     }
 
-    /// @param minimumSubtotal the code's minimum subtotal, in minor units
+    /// A snapshot of a discount code's terms, so that an edit cannot change a repeated reply.
+    ///
     /// @param mailbox the keyed hash of the customer's mailbox; null if it was unconfirmed
+    /// @param minimumSubtotal the code's minimum subtotal, in minor units
+    /// @param wines the order's eligible wines; null if the code is not limited
     public record DiscountCodeUse(
             CampaignId codeId,
+            int codeRevision,
             CustomerId customer,
             @Nullable String mailbox,
-            long minimumSubtotal) {}
+            long minimumSubtotal,
+            @Nullable List<ProductId> wines) {}
 
     public sealed interface State {
 

@@ -5,6 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
+import com.winemall.contracts.coupon.CouponCommand.DiscountableLine;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply;
@@ -15,6 +16,7 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.DiscountCode;
 import com.winemall.coupon.campaign.DiscountCodeUsage;
+import com.winemall.coupon.campaign.EligibleLines;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.Redemption.DiscountCodeUse;
 import com.winemall.coupon.redemption.Redemption.State;
@@ -23,6 +25,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -92,7 +95,7 @@ public final class RedemptionBatch {
 
     /// Checks a coupon without reserving it, so other orders may use it until this order is served.
     /// A coupon that is not valid yet passes, because it may be valid by then. The minimum subtotal
-    /// is not checked, because the order's price is not known yet.
+    /// and the eligible wines are not checked, because the order's lines are not priced yet.
     private CouponReply check(CheckCoupon command) {
         var problem = problem(command, command.customerId(), command.mailbox());
         return problem == null || problem == PromoCodeProblem.NOT_YET_VALID
@@ -112,7 +115,8 @@ public final class RedemptionBatch {
                             command.commandId(),
                             command.orderId(),
                             discount,
-                            minimumOf(command, use));
+                            minimumOf(command, use),
+                            use == null ? null : use.wines());
             case State.Rejected(var problem) -> rejected(command, problem);
             // The order ended before this command arrived.
             case State.Returned _ -> rejected(command, PromoCodeProblem.EXPIRED);
@@ -140,17 +144,29 @@ public final class RedemptionBatch {
         if (command.subtotal() < terms.minimumSubtotal()) {
             return new State.Rejected(PromoCodeProblem.BELOW_MINIMUM);
         }
-        var use = usage == null ? null : takeUse(usage, command);
-        return new State.Redeemed(terms.discount().on(command.subtotal()), now, use);
+        var eligible = usage == null ? EligibleLines.ALL : usage.code().eligibleLines();
+        var lines = eligible.among(command.lines());
+        if (eligible.isLimited() && lines.isEmpty()) {
+            return new State.Rejected(PromoCodeProblem.NO_ELIGIBLE_WINE);
+        }
+        long amount = lines.stream().mapToLong(DiscountableLine::amount).sum();
+        var use = usage == null ? null : takeUse(usage, command, lines);
+        return new State.Redeemed(terms.discount().on(amount), now, use);
     }
 
-    private static DiscountCodeUse takeUse(DiscountCodeUsage usage, RedeemCoupon command) {
+    private static DiscountCodeUse takeUse(
+            DiscountCodeUsage usage, RedeemCoupon command, List<DiscountableLine> lines) {
         usage.addUse(command.mailbox());
+        var code = usage.code();
         return new DiscountCodeUse(
-                usage.code().id(),
+                code.id(),
+                code.revision(),
                 command.customerId(),
                 command.mailbox(),
-                usage.code().terms().minimumSubtotal());
+                code.terms().minimumSubtotal(),
+                code.eligibleLines().isLimited()
+                        ? lines.stream().map(DiscountableLine::productId).toList()
+                        : null);
     }
 
     /// Matches by ID, because the code may have been closed and created again since.

@@ -3,11 +3,13 @@ package com.winemall.coupon.redemption;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
@@ -110,20 +112,19 @@ class RedemptionRepository {
                         select redemption.order_id, redemption.coupon_code, redemption.state,
                                redemption.discount, redemption.problem, redemption.redeemed_at,
                                redemption.discount_code_id, redemption.redeemed_by, redemption.mailbox,
-                               (select minimum_subtotal
-                                from discount_code
-                                where id = redemption.discount_code_id) as minimum_subtotal
+                               redemption.code_revision, redemption.minimum_subtotal, redemption.wines
                         from unnest((select :orders::uuid[])) as lookup (order_id)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at,
-                                   discount_code_id, redeemed_by, mailbox
+                                   discount_code_id, redeemed_by, mailbox, code_revision,
+                                   minimum_subtotal, wines
                             from redemption
                             where redemption.order_id = lookup.order_id
                             offset 0) redemption
                         union all
                         select redemption.order_id, redemption.coupon_code, redemption.state,
                                redemption.discount, redemption.problem, redemption.redeemed_at,
-                               null, null, null, null
+                               null, null, null, null, null, null
                         from unnest((select :codes::text[])) as lookup (code)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at
@@ -158,12 +159,19 @@ class RedemptionRepository {
                                 """
                                 insert into redemption (order_id, coupon_code, state, discount,
                                                         problem, redeemed_at, discount_code_id,
-                                                        redeemed_by, mailbox, updated_at)
-                                select *, :now
+                                                        redeemed_by, mailbox, code_revision,
+                                                        minimum_subtotal, wines, updated_at)
+                                select order_id, coupon_code, state, discount, problem, redeemed_at,
+                                       discount_code_id, redeemed_by, mailbox, code_revision,
+                                       minimum_subtotal, string_to_array(wines, ',')::uuid[], :now
                                 from unnest(:orders::uuid[], :codes::text[], :states::text[],
                                             :discounts::bigint[], :problems::text[],
                                             :redeemedAts::timestamptz[], :discountCodes::uuid[],
-                                            :customers::uuid[], :mailboxes::text[])
+                                            :customers::uuid[], :mailboxes::text[],
+                                            :revisions::integer[], :minimums::bigint[], :wines::text[])
+                                     as changed (order_id, coupon_code, state, discount, problem,
+                                                 redeemed_at, discount_code_id, redeemed_by, mailbox,
+                                                 code_revision, minimum_subtotal, wines)
                                 on conflict (order_id) do update
                                 set state = excluded.state, updated_at = excluded.updated_at
                                 where redemption.state = 'REDEEMED'
@@ -179,6 +187,9 @@ class RedemptionRepository {
                         .param("discountCodes", used(rows, DiscountCodeUse::codeId))
                         .param("customers", used(rows, DiscountCodeUse::customer))
                         .param("mailboxes", used(rows, DiscountCodeUse::mailbox))
+                        .param("revisions", used(rows, DiscountCodeUse::codeRevision))
+                        .param("minimums", used(rows, DiscountCodeUse::minimumSubtotal))
+                        .param("wines", used(rows, RedemptionRepository::joinedWines))
                         .update();
         if (stored != rows.size()) {
             throw new OptimisticLockingFailureException(
@@ -196,6 +207,12 @@ class RedemptionRepository {
 
     private static @Nullable PromoCodeProblem problemOf(Redemption redemption) {
         return redemption.state() instanceof State.Rejected(var problem) ? problem : null;
+    }
+
+    /// `unnest` would flatten an array of arrays, so each row's wines are passed as one string.
+    private static @Nullable String joinedWines(DiscountCodeUse use) {
+        var wines = use.wines();
+        return wines == null ? null : wines.stream().map(ProductId::toString).collect(joining(","));
     }
 
     private static @Nullable String[] redeemed(
@@ -236,9 +253,18 @@ class RedemptionRepository {
                 ? null
                 : new DiscountCodeUse(
                         new CampaignId(codeId),
+                        row.getInt("code_revision"),
                         new CustomerId(row.getObject("redeemed_by", UUID.class)),
                         row.getString("mailbox"),
-                        row.getLong("minimum_subtotal"));
+                        row.getLong("minimum_subtotal"),
+                        wines(row));
+    }
+
+    private static @Nullable List<ProductId> wines(ResultSet row) throws SQLException {
+        var wines = row.getArray("wines");
+        return wines == null
+                ? null
+                : Stream.of((UUID[]) wines.getArray()).map(ProductId::new).toList();
     }
 
     private static AssignedCoupon coupon(ResultSet row, int number) throws SQLException {

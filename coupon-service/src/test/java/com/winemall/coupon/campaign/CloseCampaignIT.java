@@ -16,6 +16,7 @@ import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.coupon.AllAtOnce;
 import com.winemall.coupon.Api;
 import com.winemall.coupon.CouponServiceTest;
+import com.winemall.coupon.Lines;
 import com.winemall.coupon.Mall;
 import com.winemall.coupon.redemption.CouponCommandHandler;
 import com.winemall.test.TestClock;
@@ -167,7 +168,13 @@ class CloseCampaignIT {
     private Object redeem(OrderId order, CustomerId customer, PromoCode code) {
         var command =
                 new RedeemCoupon(
-                        new CommandId(order + "/redeem"), order, customer, null, code, 5_000);
+                        new CommandId(order + "/redeem"),
+                        order,
+                        customer,
+                        null,
+                        code,
+                        5_000,
+                        Lines.costing(5_000));
         CouponReply reply = handler.handle(List.of(command)).getFirst();
         return reply instanceof CouponRejected rejected ? rejected.problem() : reply;
     }

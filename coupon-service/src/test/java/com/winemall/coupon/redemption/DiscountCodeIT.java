@@ -7,6 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
@@ -17,6 +18,7 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.coupon.AllAtOnce;
 import com.winemall.coupon.Api;
 import com.winemall.coupon.CouponServiceTest;
+import com.winemall.coupon.Lines;
 import com.winemall.coupon.Mall;
 import com.winemall.test.TestClock;
 import java.time.Duration;
@@ -84,7 +86,7 @@ class DiscountCodeIT {
                                 .formatted(code));
         assertRejected(order(anna, code, 4_999), PromoCodeProblem.BELOW_MINIMUM);
         assertThat(handle(order))
-                .isEqualTo(new CouponRedeemed(COMMAND, order.orderId(), 500, 5_000L));
+                .isEqualTo(new CouponRedeemed(COMMAND, order.orderId(), 500, 5_000L, null));
         assertThat(quote(mall.api().as(anna), code).problem())
                 .isEqualTo("409 DISCOUNT_CODE_ALREADY_USED");
         assertThat(quote(mall.api().as(mall.aCustomer()), code).status()).isEqualTo(200);
@@ -268,6 +270,139 @@ class DiscountCodeIT {
         assertThat(race(1, () -> anna)).hasSize(1);
     }
 
+    @Test
+    void a_limited_code_discounts_only_its_wines_at_full_price() {
+        var wines = new WineSelection(List.of("RED"), List.of(Lines.WHITE));
+        var created = create(Map.of("wines", wines, "fullPriceOnly", true));
+        var order = mixedOrder();
+
+        assertThat(List.of(created.body(), quote(mall.api().as(anna), code).body()))
+                .allSatisfy(body -> {
+                    assertThat(
+                                    JsonMapper.shared()
+                                            .treeToValue(body.path("wines"), WineSelection.class))
+                            .isEqualTo(wines);
+                    assertThat(body.path("fullPriceOnly").asBoolean()).isTrue();
+                });
+        var reply =
+                new CouponRedeemed(
+                        COMMAND, order.orderId(), 270, null, List.of(Lines.RED, Lines.WHITE));
+        assertThat(handle(order)).isEqualTo(reply);
+        assertThat(handle(order)).as("the duplicate").isEqualTo(reply);
+        assertThat(handle(returnCoupon(order.orderId()))).isInstanceOf(CouponReturned.class);
+    }
+
+    @Test
+    void a_limited_code_is_rejected_without_an_eligible_wine() {
+        create(Map.of("wines", new WineSelection(List.of("WHITE"), List.of())));
+
+        assertRejected(order(anna), PromoCodeProblem.NO_ELIGIBLE_WINE);
+        assertThat(handle(mixedOrder())).isInstanceOf(CouponRedeemed.class);
+    }
+
+    @Test
+    void an_empty_selection_does_not_limit_a_code() {
+        assertThat(create(Map.of("wines", WineSelection.ALL)).body().has("wines")).isFalse();
+        var order = mixedOrder();
+
+        assertThat(handle(order))
+                .isEqualTo(new CouponRedeemed(COMMAND, order.orderId(), 670, null, null));
+    }
+
+    @Test
+    void an_edit_keeps_the_counts_and_the_replies_of_earlier_orders() {
+        var id =
+                create(
+                                Map.of(
+                                        "minimumSubtotal",
+                                        1_000,
+                                        "fullPriceOnly",
+                                        true,
+                                        "validUntil",
+                                        clock.instant().plusSeconds(60)))
+                        .text("id");
+        var earlier = mixedOrder();
+        var reply = handle(earlier);
+        clock.advance(Duration.ofMinutes(1));
+
+        var edited = edit(id, Map.of("minimumSubtotal", 9_000, "usesPerCustomer", 1));
+
+        assertThat(edited.body().path("uses").asInt()).isEqualTo(1);
+        assertThat(handle(earlier)).isEqualTo(reply);
+        assertRejected(order(anna, code, 9_000), PromoCodeProblem.USED);
+        assertRejected(order(mall.aCustomer()), PromoCodeProblem.BELOW_MINIMUM);
+        assertThat(handle(order(mall.aCustomer(), code, 9_000))).isInstanceOf(CouponRedeemed.class);
+    }
+
+    @Test
+    void a_total_limit_below_the_uses_only_stops_new_orders() {
+        var id = create(Map.of("usesMax", 3)).text("id");
+        var orders = race(1, mall::aCustomer);
+
+        assertThat(edit(id, Map.of("usesMax", 2)).status()).isEqualTo(200);
+
+        assertThat(mall.broken()).isEmpty();
+        handle(returnCoupon(orders.get(0)));
+        assertRejected(order(anna), PromoCodeProblem.USED);
+        handle(returnCoupon(orders.get(1)));
+        assertThat(race(1, mall::aCustomer)).hasSize(1);
+    }
+
+    @Test
+    void an_added_limit_per_customer_counts_earlier_uses() {
+        var id = create(Map.of()).text("id");
+        edit(id, Map.of());
+        assertThat(
+                        handler.handle(
+                                List.of(
+                                        order(anna),
+                                        order(anna),
+                                        orderOfNewAccount(null),
+                                        orderOfNewAccount(null))))
+                .hasOnlyElementsOfType(CouponRedeemed.class);
+
+        edit(id, Map.of("usesPerCustomer", 1));
+
+        assertRejected(order(anna), PromoCodeProblem.USED);
+        assertRejected(orderOfNewAccount(null), PromoCodeProblem.EMAIL_NOT_CONFIRMED);
+        assertThat(handle(order(mall.aCustomer()))).isInstanceOf(CouponRedeemed.class);
+    }
+
+    @Test
+    void the_audit_finds_a_limit_that_is_exceeded_after_an_edit() {
+        var id = create(Map.of()).text("id");
+        handle(order(anna));
+        edit(id, Map.of("usesMax", 2));
+        var later = order(anna);
+        handle(later);
+        jdbc.sql("update discount_code set uses_max = 1 where code = ?").param(code).update();
+
+        var broken = mall.broken();
+        handle(returnCoupon(later.orderId()));
+
+        assertThat(broken).singleElement().asString().startsWith("DISCOUNT_CODE_WITHIN_LIMITS");
+    }
+
+    @Test
+    void edits_and_wines_are_validated() {
+        assertThat(
+                        create(Map.of("wines", new WineSelection(List.of("red wine"), List.of())))
+                                .invalidFields())
+                .containsExactly("wines.types");
+        var id = create(Map.of()).text("id");
+        var end = clock.instant().plusSeconds(60);
+
+        assertThat(edit(id, Map.of("usesMax", 0)).invalidFields()).containsExactly("usesMax");
+        assertThat(edit(id, Map.of("validFrom", end, "validUntil", end)).invalidFields())
+                .containsExactly("validFrom");
+        assertThat(mall.api().as(anna).put(PATH + "/" + id + "/limits", "{}").status())
+                .isEqualTo(403);
+        assertThat(edit(UUID.randomUUID().toString(), Map.of()).problem())
+                .isEqualTo("404 DISCOUNT_CODE_NOT_FOUND");
+        mall.admin().post(PATH + "/" + id + "/close");
+        assertThat(edit(id, Map.of()).problem()).isEqualTo("409 DISCOUNT_CODE_CLOSED");
+    }
+
     /// Handles ten batches concurrently, and returns the orders that got the discount.
     private List<OrderId> race(int batchSize, Supplier<CustomerId> customers) {
         var replies =
@@ -294,6 +429,10 @@ class DiscountCodeIT {
         return mall.admin().post(PATH, json(body));
     }
 
+    private Api.Response edit(String id, Map<String, ?> limits) {
+        return mall.admin().put(PATH + "/" + id + "/limits", json(limits));
+    }
+
     private static Api.Response quote(Api client, String input) {
         return client.post(PATH + "/quotes", json(Map.of("code", input)));
     }
@@ -313,12 +452,30 @@ class DiscountCodeIT {
                 customer,
                 "mailbox of " + customer,
                 new PromoCode(input),
-                subtotal);
+                subtotal,
+                Lines.costing(subtotal));
+    }
+
+    private RedeemCoupon mixedOrder() {
+        return new RedeemCoupon(
+                COMMAND,
+                mall.anOrder(),
+                anna,
+                "mailbox of " + anna,
+                new PromoCode(code),
+                Lines.MIXED_LIST_PRICE,
+                Lines.MIXED);
     }
 
     private RedeemCoupon orderOfNewAccount(String mailbox) {
         return new RedeemCoupon(
-                COMMAND, mall.anOrder(), mall.aCustomer(), mailbox, new PromoCode(code), 5_000);
+                COMMAND,
+                mall.anOrder(),
+                mall.aCustomer(),
+                mailbox,
+                new PromoCode(code),
+                5_000,
+                Lines.costing(5_000));
     }
 
     private ReturnCoupon returnCoupon(OrderId order) {

@@ -8,6 +8,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.PromoCodeProblem;
+import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
@@ -16,11 +17,13 @@ import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
+import com.winemall.coupon.Lines;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.CouponTerms.Validity;
 import com.winemall.coupon.campaign.Discount;
 import com.winemall.coupon.campaign.DiscountCode;
 import com.winemall.coupon.campaign.DiscountCodeUsage;
+import com.winemall.coupon.campaign.EligibleLines;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.Redemption.State;
 import java.time.Instant;
@@ -180,7 +183,8 @@ class RedemptionBatchTest {
                                 ANNA,
                                 "mailbox of " + ANNA,
                                 new PromoCode(code),
-                                5_000));
+                                5_000,
+                                Lines.costing(5_000)));
 
         assertThat(reply).isEqualTo(rejected(ORDER, "c1", problem));
     }
@@ -286,7 +290,7 @@ class RedemptionBatchTest {
         assertThat(batchOf(coupon).handle(redeem(ORDER, "c1", ANNA, 2_999)))
                 .isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.BELOW_MINIMUM));
         assertThat(batchOf(coupon).handle(redeem(ORDER, "c1", ANNA, 3_000)))
-                .isEqualTo(new CouponRedeemed(new CommandId("c1"), ORDER, 1_000, 3_000L));
+                .isEqualTo(new CouponRedeemed(new CommandId("c1"), ORDER, 1_000, 3_000L, null));
     }
 
     @Test
@@ -341,19 +345,86 @@ class RedemptionBatchTest {
                 .isEqualTo(rejected(ORDER, "c", PromoCodeProblem.UNKNOWN));
     }
 
+    @Test
+    void the_minimum_uses_list_prices_and_the_discount_uses_discounted_prices() {
+        var terms =
+                new CouponTerms(
+                        new Discount(Discount.Kind.PERCENT, 10L, null),
+                        Lines.MIXED_LIST_PRICE,
+                        OPEN);
+
+        assertThat(batchOf(new AssignedCoupon(CODE, ANNA, terms)).handle(redeemMixed(ORDER)))
+                .isEqualTo(
+                        new CouponRedeemed(
+                                new CommandId("c"), ORDER, 670, Lines.MIXED_LIST_PRICE, null));
+    }
+
+    @Test
+    void a_fixed_discount_is_capped_at_the_eligible_lines() {
+        var whites = new EligibleLines(new WineSelection(List.of("WHITE"), List.of()), false);
+
+        assertThat(batchWithDiscountCode(whites, 1, Map.of(ANNA, 1)).handle(redeemMixed(ORDER)))
+                .isEqualTo(
+                        new CouponRedeemed(
+                                new CommandId("c"), ORDER, 700, null, List.of(Lines.WHITE)));
+    }
+
+    @Test
+    void a_full_price_code_skips_discounted_lines() {
+        var batch = batchWithDiscountCode(new EligibleLines(null, true), 1, Map.of(ANNA, 1));
+
+        assertThat(batch.handle(redeemMixed(ORDER)))
+                .isEqualTo(
+                        new CouponRedeemed(
+                                new CommandId("c"),
+                                ORDER,
+                                1_000,
+                                null,
+                                List.of(Lines.RED, Lines.WHITE)));
+    }
+
+    @Test
+    void an_order_without_an_eligible_wine_is_rejected_and_takes_no_use() {
+        var wines = new WineSelection(List.of("ROSE"), List.of(Lines.DISCOUNTED_RED));
+        var batch = batchWithDiscountCode(new EligibleLines(wines, true), 1, Map.of(ANNA, 1));
+
+        assertThat(batch.handle(redeemMixed(ORDER)))
+                .isEqualTo(rejected(ORDER, "c", PromoCodeProblem.NO_ELIGIBLE_WINE));
+        assertThat(batch.handle(check(OTHER_ORDER, ANNA))).isInstanceOf(CouponChecked.class);
+        assertThat(batch.failedAttempts()).isEmpty();
+    }
+
     private static OrderId order(int number) {
         return new OrderId(new UUID(2, number));
     }
 
-    /// The code has the format of a coupon code, and one use per customer.
+    private static RedeemCoupon redeemMixed(OrderId order) {
+        return new RedeemCoupon(
+                new CommandId("c"),
+                order,
+                ANNA,
+                "mailbox of " + ANNA,
+                CODE.readable(),
+                Lines.MIXED_LIST_PRICE,
+                Lines.MIXED);
+    }
+
     private static RedemptionBatch batchWithDiscountCode(
             int usesMax, Map<CustomerId, Integer> remainingAttempts) {
+        return batchWithDiscountCode(EligibleLines.ALL, usesMax, remainingAttempts);
+    }
+
+    /// The code has the format of a coupon code, and one use per customer.
+    private static RedemptionBatch batchWithDiscountCode(
+            EligibleLines eligible, int usesMax, Map<CustomerId, Integer> remainingAttempts) {
         var code =
                 new DiscountCode(
                         new CampaignId(new UUID(3, 1)),
                         CODE.readable().value(),
                         annasCoupon(OPEN).terms(),
+                        eligible,
                         usesMax,
+                        1,
                         1);
         var batch =
                 new RedemptionBatch(
@@ -392,7 +463,8 @@ class RedemptionBatchTest {
                 customer,
                 "mailbox of " + customer,
                 CODE.readable(),
-                subtotal);
+                subtotal,
+                Lines.costing(subtotal));
     }
 
     private static ReturnCoupon returnCoupon(OrderId order, String command) {
@@ -400,7 +472,7 @@ class RedemptionBatchTest {
     }
 
     private static CouponReply redeemed(OrderId order, String command, long discount) {
-        return new CouponRedeemed(new CommandId(command), order, discount, null);
+        return new CouponRedeemed(new CommandId(command), order, discount, null, null);
     }
 
     private static CouponReply rejected(OrderId order, String command, PromoCodeProblem problem) {

@@ -23,6 +23,7 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.coupon.AllAtOnce;
 import com.winemall.coupon.CouponServiceTest;
+import com.winemall.coupon.Lines;
 import com.winemall.coupon.Mall;
 import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.coupon.claim.ClaimService;
@@ -105,7 +106,7 @@ class RedemptionIT {
         commands.send(redeem(order, anna, code, 10_009));
 
         assertThat(replyTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, 10_000L));
+                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, 10_000L, null));
         assertThat(
                         replies.records().stream()
                                 .filter(record -> record.key().equals(order.toString()))
@@ -125,7 +126,7 @@ class RedemptionIT {
         commands.send(redeem(order, anna, input, 700));
 
         assertThat(replyTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 700, null));
+                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 700, null, null));
     }
 
     @Test
@@ -143,7 +144,7 @@ class RedemptionIT {
         assertThat(mall.claimOf(campaign, anna).text("couponCode")).isEqualTo(code.value());
         commands.send(redeem(next, anna, code, 5_000));
         assertThat(replyTo(next, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(next, "redeem"), next, 1_000, null));
+                .isEqualTo(new CouponRedeemed(id(next, "redeem"), next, 1_000, null, null));
     }
 
     @Test
@@ -159,7 +160,7 @@ class RedemptionIT {
         var returned = repliesTo(order, "return", 2);
 
         assertThat(repliesTo(order, "redeem", 2))
-                .containsOnly(new CouponRedeemed(id(order, "redeem"), order, 1_000, null));
+                .containsOnly(new CouponRedeemed(id(order, "redeem"), order, 1_000, null, null));
         assertThat(returned).containsOnly(new CouponReturned(id(order, "return"), order));
         assertThat(
                         replies.records().stream()
@@ -192,7 +193,7 @@ class RedemptionIT {
 
         assertThat(repliesTo(order, "redeem", 2))
                 .containsExactly(
-                        new CouponRedeemed(id(order, "redeem"), order, 1_000, null),
+                        new CouponRedeemed(id(order, "redeem"), order, 1_000, null, null),
                         rejected(order, PromoCodeProblem.EXPIRED));
         assertThat(mall.returnCoupon(code, anna).status()).isEqualTo(204);
     }
@@ -267,7 +268,7 @@ class RedemptionIT {
         assertThat(mall.returnCoupon(annas, anna).problem()).isEqualTo("429 TOO_MANY_REQUESTS");
         commands.send(redeem(order, anna, annas, 5_000));
         assertThat(replyTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, null));
+                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, null, null));
         assertThat(rejectionOf(mall.aCustomer(), bens)).isEqualTo(PromoCodeProblem.NOT_OWNER);
         clock.advance(Duration.ofMinutes(10));
         assertThat(rejectionOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_OWNER);
@@ -373,7 +374,7 @@ class RedemptionIT {
         assertThat(replies)
                 .containsExactly(
                         new CouponReturned(id(order, "return"), order),
-                        new CouponRedeemed(id(next, "redeem"), next, 1_000, null));
+                        new CouponRedeemed(id(next, "redeem"), next, 1_000, null, null));
     }
 
     @Test
@@ -493,7 +494,14 @@ class RedemptionIT {
 
     private static RedeemCoupon redeem(
             OrderId order, CustomerId customer, PromoCode code, long subtotal) {
-        return new RedeemCoupon(id(order, "redeem"), order, customer, null, code, subtotal);
+        return new RedeemCoupon(
+                id(order, "redeem"),
+                order,
+                customer,
+                null,
+                code,
+                subtotal,
+                Lines.costing(subtotal));
     }
 
     private static ReturnCoupon returnCoupon(OrderId order, PromoCode code) {

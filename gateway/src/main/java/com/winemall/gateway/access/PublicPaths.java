@@ -17,6 +17,9 @@ public final class PublicPaths {
             patterns(
                     "/api/products",
                     "/api/products/*",
+                    "/api/products/*/discounts",
+                    "/api/mixed-cases",
+                    "/api/mixed-cases/*",
                     "/api/sales",
                     "/api/sales/*",
                     "/api/sales/*/statistics",
@@ -39,6 +42,7 @@ public final class PublicPaths {
             patterns(
                     "/api/users",
                     "/api/users/confirmations",
+                    "/api/price-quotes",
                     "/api/addresses/quotes",
                     "/api/addresses/searches",
                     "/api/discount-codes/quotes");

@@ -213,7 +213,7 @@ class HtmlHeadFactory {
         product.put("sku", textOr(wine, "sku", wine.path("id").asString()));
         // A case may have the barcode of its bottles, with whose price search engines would compare
         // its own.
-        if (wine.path("packSize").asInt(1) == 1) {
+        if (wine.path("packSize").asInt(1) <= 1) {
             Gtin.of(textOr(wine, "barcode", ""))
                     .filter(Gtin::isGloballyUnique)
                     .ifPresent(it -> product.put("gtin", it.digits()));
@@ -231,7 +231,7 @@ class HtmlHeadFactory {
                 product);
     }
 
-    /// Returns the path of the wine's photo, or else of a drawn bottle of its type.
+    /// Returns the path of the wine's photo, or else of a drawing of its type.
     static String picture(JsonNode wine) {
         var bottle = "/bottles/" + wine.path("type").asString().toLowerCase(Locale.ROOT) + ".png";
         return textOr(wine, "photo", bottle);

@@ -109,6 +109,12 @@ class Routes {
         add(PRODUCT_SERVICE, ORDINARY, "/api/products/**", "/api/supplier/**");
         add(PRODUCT_SERVICE, EXPORT, Routes::isPost, "/api/price-changes/**");
         add(PRODUCT_SERVICE, ORDINARY, "/api/price-changes/**", "/api/replenishments/**");
+        add(
+                PRODUCT_SERVICE,
+                ORDINARY,
+                "/api/discount-rules/**",
+                "/api/mixed-cases/**",
+                "/api/price-quotes");
         add(COUPON_SERVICE, ORDINARY, "/api/coupon-campaigns/**", "/api/coupons/**");
         add(COUPON_SERVICE, ORDINARY, "/api/discount-codes/**");
         add(USER_SERVICE, HASHING, Routes::isPost, "/api/users", "/api/auth/login");

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param quantity the units that the order still has
 /// @param writtenOff the removed units that are not restocked, or not until they are returned
-/// @param packSize the bottles in one unit; absent for single bottles
+/// @param packSize the bottles in one unit; absent for single bottles, and 0 for goods
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AdjustedLine(
         ProductId productId, int quantity, int writtenOff, @Nullable Integer packSize) {

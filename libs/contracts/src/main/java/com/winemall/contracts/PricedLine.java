@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// An order line with the title and price that the wine had when its stock was reserved.
 ///
 /// @param unitPrice the unit price in minor units
-/// @param packSize the bottles in one unit; absent for single bottles
+/// @param packSize the bottles in one unit; absent for single bottles, and 0 for goods
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PricedLine(
         ProductId productId,
@@ -18,6 +18,10 @@ public record PricedLine(
     /// Creates a line of single bottles.
     public PricedLine(ProductId productId, LocalizedText title, long unitPrice, int quantity) {
         this(productId, title, unitPrice, quantity, null);
+    }
+
+    public PricedLine withQuantity(int units) {
+        return new PricedLine(productId, title, unitPrice, units, packSize);
     }
 
     public Bottles bottles() {

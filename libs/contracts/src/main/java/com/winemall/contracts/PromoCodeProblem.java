@@ -9,5 +9,7 @@ public enum PromoCodeProblem {
     NOT_YET_VALID,
     BELOW_MINIMUM,
     /// The code has a limit per customer, and the email address is unconfirmed.
-    EMAIL_NOT_CONFIRMED
+    EMAIL_NOT_CONFIRMED,
+    /// The code is limited to some wines or to full-price lines, and the order has none of them.
+    NO_ELIGIBLE_WINE
 }

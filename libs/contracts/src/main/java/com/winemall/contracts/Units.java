@@ -8,7 +8,7 @@ public record Units(int count) {
 
     /// Returns the bottles in these units.
     ///
-    /// @param packSize the bottles in one unit; null for single bottles
+    /// @param packSize the bottles in one unit; null for single bottles, and 0 for goods
     public Bottles toBottles(@Nullable Integer packSize) {
         return new Bottles(Math.multiplyExact(count, packSize == null ? 1 : packSize));
     }

@@ -1,5 +1,6 @@
 package com.winemall.contracts;
 
+import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
@@ -169,6 +170,7 @@ final class Samples {
         samples.stock();
         samples.titles();
         samples.coupons();
+        samples.discounts();
         samples.concessions();
         samples.users();
         samples.settings();
@@ -214,7 +216,9 @@ final class Samples {
                         AT,
                         new DeliveryRate("Mainland", List.of(new DeliveryPrice(6, 3_000)), 50_000L),
                         "Asia/Seoul",
-                        true));
+                        true,
+                        null,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
@@ -233,6 +237,8 @@ final class Samples {
                         AT,
                         null,
                         "Asia/Seoul",
+                        null,
+                        null,
                         null));
         add(
                 Topics.ORDER_EVENTS,
@@ -252,6 +258,8 @@ final class Samples {
                         AT,
                         DeliveryRate.flat(3_000, null),
                         "Asia/Seoul",
+                        null,
+                        null,
                         null));
         add(Topics.ORDER_EVENTS, new OrderEvent.PaymentPageOpened(ORDER, 3, AT, LATER));
         add(Topics.ORDER_EVENTS, new PaymentExtended(ORDER, 3, AT, LATER));
@@ -582,6 +590,8 @@ final class Samples {
                         LATER,
                         null,
                         null,
+                        null,
+                        null,
                         null));
         add(
                 Topics.ORDER_OUTCOMES,
@@ -597,6 +607,8 @@ final class Samples {
                         989_000,
                         true,
                         LATER,
+                        null,
+                        null,
                         null,
                         null,
                         null));
@@ -723,7 +735,8 @@ final class Samples {
                         SALE,
                         Duration.ofSeconds(390),
                         Duration.ofMinutes(31),
-                        LATER));
+                        LATER,
+                        null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "bare",
@@ -736,7 +749,8 @@ final class Samples {
                         null,
                         Duration.ofSeconds(390),
                         Duration.ofMinutes(31),
-                        LATER));
+                        LATER,
+                        null));
         add(Topics.PRODUCT_COMMANDS, new CommitStock(COMMIT_STOCK, ORDER, LINES));
         add(Topics.PRODUCT_COMMANDS, new ReleaseStock(UNDO_CHECK_STOCK, ORDER, LINES));
         add(Topics.PRODUCT_COMMANDS, new AdjustHold(ADJUST_HOLD, ORDER, 6, LEFT));
@@ -780,7 +794,7 @@ final class Samples {
 
         add(
                 Topics.ORCHESTRATOR_REPLIES,
-                new StockReserved(CHECK_STOCK, ORDER, PRICED_LINES, true, LATER));
+                new StockReserved(CHECK_STOCK, ORDER, PRICED_LINES, true, LATER, null));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 new StockRejected(
@@ -991,7 +1005,7 @@ final class Samples {
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "minimum",
-                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, 300_000L));
+                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, 300_000L, null));
         add(
                 Topics.ORDER_OUTCOMES,
                 "minimum",
@@ -1008,7 +1022,9 @@ final class Samples {
                         LATER,
                         300_000L,
                         SALE,
-                        true));
+                        true,
+                        null,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "repriced",
@@ -1175,13 +1191,117 @@ final class Samples {
         add(Topics.ORDER_EVENTS, new PaymentChargedBack(ORDER, 10, 939_000, true, AT));
     }
 
+    private void discounts() {
+        var id = new UUID(0, 12);
+        var pricing =
+                new PriceRequest(
+                        List.of(new CustomerGroupId(id)),
+                        List.of(new PriceRequest.OrderedCase(id, 1)),
+                        true);
+        var terms =
+                new PriceTerms(
+                        List.of(new PriceTerms.Wine(MARGAUX, "RED", false)),
+                        List.of(
+                                new PriceTerms.Rule(
+                                        LocalizedText.of("Any twelve"),
+                                        10,
+                                        12,
+                                        new WineSelection(List.of("RED"), List.of(MARGAUX)))),
+                        List.of(
+                                new PriceTerms.MixedCase(
+                                        id,
+                                        LocalizedText.of("Pair"),
+                                        700_000,
+                                        1,
+                                        List.of(new PriceTerms.Part(MARGAUX, 2)))));
+        var priced = List.of(new PricedLine(MARGAUX, LocalizedText.of("Margaux"), 400_000, 2));
+        var minutes = Duration.ofMinutes(5);
+        add(
+                Topics.ORDER_EVENTS,
+                "discounted",
+                new OrderPlaced(
+                        ORDER,
+                        1,
+                        CUSTOMER,
+                        LINES,
+                        COUPON,
+                        null,
+                        WhenOutOfStock.CANCEL,
+                        null,
+                        minutes,
+                        minutes,
+                        AT,
+                        AT,
+                        null,
+                        "UTC",
+                        null,
+                        pricing,
+                        terms));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "discounted",
+                new ReserveStock(
+                        CHECK_STOCK,
+                        ORDER,
+                        CUSTOMER,
+                        LINES,
+                        WhenOutOfStock.CANCEL,
+                        null,
+                        minutes,
+                        minutes,
+                        AT,
+                        pricing));
+        add(
+                Topics.ORCHESTRATOR_REPLIES,
+                "discounted",
+                new StockReserved(CHECK_STOCK, ORDER, priced, false, AT, terms));
+        add(
+                Topics.COUPON_COMMANDS,
+                "discounted",
+                new RedeemCoupon(
+                        APPLY_COUPON,
+                        ORDER,
+                        CUSTOMER,
+                        null,
+                        COUPON,
+                        900_000,
+                        List.of(
+                                new CouponCommand.DiscountableLine(MARGAUX, "RED", 700_000, false),
+                                new CouponCommand.DiscountableLine(
+                                        new ProductId(id), null, 100_000, true))));
+        add(
+                Topics.ORCHESTRATOR_REPLIES,
+                "discounted",
+                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null, List.of(MARGAUX)));
+        add(
+                Topics.ORDER_OUTCOMES,
+                "discounted",
+                new OrderCompleted(
+                        ORDER,
+                        3,
+                        CUSTOMER,
+                        priced,
+                        COUPON,
+                        800_000,
+                        150_000,
+                        650_000,
+                        false,
+                        AT,
+                        null,
+                        null,
+                        null,
+                        terms,
+                        List.of(MARGAUX)));
+    }
+
     private void coupons() {
         add(
                 Topics.COUPON_COMMANDS,
                 new CheckCoupon(CHECK_COUPON, ORDER, CUSTOMER, MAILBOX, COUPON));
         add(
                 Topics.COUPON_COMMANDS,
-                new RedeemCoupon(APPLY_COUPON, ORDER, CUSTOMER, MAILBOX, COUPON, 989_000));
+                new RedeemCoupon(
+                        APPLY_COUPON, ORDER, CUSTOMER, MAILBOX, COUPON, 989_000, List.of()));
         add(
                 Topics.COUPON_COMMANDS,
                 "bare",
@@ -1189,11 +1309,13 @@ final class Samples {
         add(
                 Topics.COUPON_COMMANDS,
                 "bare",
-                new RedeemCoupon(APPLY_COUPON, ORDER, CUSTOMER, null, COUPON, 989_000));
+                new RedeemCoupon(APPLY_COUPON, ORDER, CUSTOMER, null, COUPON, 989_000, List.of()));
         add(Topics.COUPON_COMMANDS, new ReturnCoupon(UNDO_APPLY_COUPON, ORDER, COUPON));
 
         add(Topics.ORCHESTRATOR_REPLIES, new CouponChecked(CHECK_COUPON, ORDER));
-        add(Topics.ORCHESTRATOR_REPLIES, new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null));
+        add(
+                Topics.ORCHESTRATOR_REPLIES,
+                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null, null));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 new CouponRejected(APPLY_COUPON, ORDER, PromoCodeProblem.NOT_OWNER));

@@ -72,14 +72,15 @@ class WireTest {
         var types = Stream.concat(Vocabulary.messages().stream(), Vocabulary.parts().stream());
 
         // Messages carry units and bottles as plain numbers, and a language as its code. The
-        // reference of a transfer follows from the order's id.
+        // reference of a transfer follows from the order's id, and a saving from the price terms.
         var others =
                 Stream.of(
                         Topic.class,
                         Units.class,
                         Bottles.class,
                         Language.class,
-                        TransferReference.class);
+                        TransferReference.class,
+                        PriceTerms.Saving.class);
 
         assertThat(recordsAndEnums())
                 .containsExactlyInAnyOrderElementsOf(

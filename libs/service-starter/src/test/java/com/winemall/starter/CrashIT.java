@@ -280,7 +280,8 @@ class CrashIT {
                 new CustomerId(UUID.randomUUID()),
                 null,
                 new PromoCode("CODE"),
-                1000);
+                1000,
+                List.of());
     }
 
     /// The service in a separate process.

@@ -409,6 +409,12 @@ class DeadLetterIT {
     private static RedeemCoupon redeem() {
         var order = new OrderId(UUID.randomUUID());
         return new RedeemCoupon(
-                new CommandId(order + "/redeem"), order, ANNA, null, new PromoCode("CODE"), 1000);
+                new CommandId(order + "/redeem"),
+                order,
+                ANNA,
+                null,
+                new PromoCode("CODE"),
+                1000,
+                List.of());
     }
 }

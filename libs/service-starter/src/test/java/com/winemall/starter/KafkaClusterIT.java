@@ -271,7 +271,8 @@ class KafkaClusterIT {
         return Outgoing.to(
                 Topics.COUPON_COMMANDS,
                 id.value(),
-                new RedeemCoupon(id, order, customer, null, new PromoCode("CODE"), 1000));
+                new RedeemCoupon(
+                        id, order, customer, null, new PromoCode("CODE"), 1000, List.of()));
     }
 
     private static List<UUID> effects(ApplicationContext service) {

@@ -18,6 +18,7 @@ import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -164,7 +165,13 @@ class OutageIT {
             var order = new OrderId(UUID.randomUUID());
             var command =
                     new RedeemCoupon(
-                            new CommandId("c"), order, ANNA, null, new PromoCode("CODE"), 1000);
+                            new CommandId("c"),
+                            order,
+                            ANNA,
+                            null,
+                            new PromoCode("CODE"),
+                            1000,
+                            List.of());
             // The first poll of a partition reads from the database which offsets were handled
             // before. It would wait there for the end of the outage, and would not be counted.
             commands.send(command);

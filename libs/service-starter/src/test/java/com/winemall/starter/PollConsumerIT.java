@@ -68,7 +68,7 @@ class PollConsumerIT {
                 command.key(),
                 """
                 {"commandId":"%s","orderId":"%s","customerId":"%s","promoCode":"C","subtotal":1,
-                 "aFieldOfALaterVersion":[1]}
+                 "lines":[],"aFieldOfALaterVersion":[1]}
                 """
                         .formatted(command.commandId(), command.orderId(), command.customerId())
                         .getBytes(UTF_8),
@@ -321,7 +321,8 @@ class PollConsumerIT {
                 new CustomerId(UUID.randomUUID()),
                 null,
                 new PromoCode("CODE"),
-                1000);
+                1000,
+                List.of());
     }
 
     /// An exception that is retried.

@@ -101,6 +101,7 @@ public final class InitialSettings {
                                                 .distinct()
                                                 .map(OfferedMethod::toAll)
                                                 .toList())
+                                .set("onlineMethods", List.of(OnlineMethod.CARD))
                                 .set("account", methods.account())
                                 .build());
         requireFulfilment(settings.pickup(), settings.delivery());

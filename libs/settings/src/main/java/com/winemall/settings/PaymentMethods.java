@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
 /// The payment method settings.
 ///
 /// @param offered the enabled payment methods
+/// @param onlineMethods the methods that online payment offers if the provider is Stripe
 /// @param atPickupWithin how long stock is reserved for payment at pick-up, as an ISO 8601 duration
 /// @param transferWithin how long stock is reserved for a bank transfer, as an ISO 8601 duration
 /// @param account the bank account for transfers; retained when transfers are disabled, because
 ///   earlier orders may still await payment
 public record PaymentMethods(
         List<OfferedMethod> offered,
+        List<OnlineMethod> onlineMethods,
         @Setting(
                         initial = "3d",
                         min = "1m",
@@ -33,6 +35,14 @@ public record PaymentMethods(
 
     public boolean offers(PaymentMethod method) {
         return offered.stream().anyMatch(it -> it.method() == method);
+    }
+
+    /// Returns the online methods that can charge this currency, or cards if none of them can.
+    ///
+    /// @param currency the ISO 4217 code
+    public List<OnlineMethod> onlineMethodsIn(String currency) {
+        var usable = onlineMethods.stream().filter(it -> it.supports(currency)).toList();
+        return usable.isEmpty() ? List.of(OnlineMethod.CARD) : usable;
     }
 
     /// Returns the payment window of an offline method. [TimesToPay] has that of the provider.

@@ -30,6 +30,7 @@ class PaymentMethodsTest {
                                             toAll(PROVIDER),
                                             toAll(AT_PICKUP),
                                             new OfferedMethod(TRANSFER, List.of(CLUB))),
+                                    List.of(OnlineMethod.CARD),
                                     DAY,
                                     DAY,
                                     new BankAccount("Bank", "1", "Cellar")));
@@ -48,6 +49,20 @@ class PaymentMethodsTest {
 
         assertThat(withoutPickup.paymentMethodsFor(MEMBER, List.of(), false))
                 .containsExactly(TRANSFER);
+    }
+
+    @Test
+    void online_methods_of_another_currency_are_left_out_and_cards_replace_the_last_one() {
+        var initial = InitialSettings.of(Map.of()).paymentMethods();
+        var local =
+                SectionBuilder.from(initial)
+                        .set("onlineMethods", List.of(OnlineMethod.IDEAL, OnlineMethod.TWINT))
+                        .build();
+
+        assertThat(initial.onlineMethods()).containsExactly(OnlineMethod.CARD);
+        assertThat(local.onlineMethodsIn("EUR")).containsExactly(OnlineMethod.IDEAL);
+        assertThat(local.onlineMethodsIn("CHF")).containsExactly(OnlineMethod.TWINT);
+        assertThat(local.onlineMethodsIn("GBP")).containsExactly(OnlineMethod.CARD);
     }
 
     @Test
@@ -83,6 +98,7 @@ class PaymentMethodsTest {
                 .isEqualTo(
                         new PaymentMethods(
                                 List.of(toAll(AT_PICKUP), toAll(TRANSFER)),
+                                List.of(OnlineMethod.CARD),
                                 Duration.ofDays(3),
                                 Duration.ofDays(2),
                                 new BankAccount("bank", "number", "holder")));

@@ -39,6 +39,8 @@ class AnnouncementContentFactory {
                 draft.wines().stream()
                         .flatMap(id -> lookups.wine(id).stream())
                         .filter(wine -> wine.forSale() && wine.available() > 0)
+                        // Goods have no price per bottle or litre to announce.
+                        .filter(wine -> wine.packSize() > 0)
                         .map(wine -> SaleContentFactory.featuredAt(wine, wine.price()))
                         .toList();
         return wines.isEmpty() ? Optional.empty() : Optional.of(content(draft, wines, null));

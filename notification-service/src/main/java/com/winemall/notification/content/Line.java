@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A line of an order.
 ///
-/// @param packSize the bottles in one unit; absent for single bottles
+/// @param packSize the bottles in one unit; absent for single bottles, and 0 for goods
 @JsonInclude(NON_NULL)
 public record Line(
         LocalizedText title, Amount unitPrice, int quantity, @Nullable Integer packSize) {

@@ -1,6 +1,7 @@
 package com.winemall.notification.order;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.EmailContent;
@@ -8,6 +9,7 @@ import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.content.OrderEmail.PaymentRequest;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Pure functions from the outcomes of sagas to the content of emails.
@@ -43,7 +45,9 @@ final class OutcomeEmailFactory {
     private static EmailContent paymentRequest(OrderOutcome.OrderCompleted completed) {
         return new PaymentRequest(
                 completed.orderId(),
-                OrderEmailFactory.lines(completed.lines()),
+                OrderEmailFactory.lines(
+                        Objects.requireNonNullElse(completed.priceTerms(), PriceTerms.NONE)
+                                .itemsOf(completed.lines())),
                 completed.promoCode(),
                 new Amount(completed.subtotal()),
                 new Amount(completed.discount()),

@@ -59,9 +59,13 @@ final class ValueFormatter implements Mustache.Formatter {
 
     private String words(Quantity quantity) {
         int count = quantity.units().count();
-        return quantity.packSize() == null
-                ? TEXTS.get(language, "Quantity.bottles", count)
-                : TEXTS.get(language, "Quantity.cases", count, quantity.packSize());
+        var packSize = quantity.packSize();
+        if (packSize == null) {
+            return TEXTS.get(language, "Quantity.bottles", count);
+        }
+        return packSize == 0
+                ? TEXTS.get(language, "Quantity.items", count)
+                : TEXTS.get(language, "Quantity.cases", count, packSize);
     }
 
     /// Formats a duration in its largest fitting unit, rounded down. Thirty seconds are added

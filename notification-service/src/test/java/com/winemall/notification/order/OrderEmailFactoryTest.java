@@ -104,6 +104,8 @@ class OrderEmailFactoryTest {
                         NOW,
                         null,
                         null,
+                        null,
+                        null,
                         null);
 
         assertThat(OutcomeEmailFactory.contentOf(completed, null))
@@ -179,6 +181,8 @@ class OrderEmailFactoryTest {
                         180_000,
                         true,
                         NOW,
+                        null,
+                        null,
                         null,
                         null,
                         null);

@@ -1062,6 +1062,8 @@ class RestockServiceIT {
                 dueAt,
                 null,
                 sale,
+                null,
+                null,
                 null);
     }
 

@@ -210,7 +210,7 @@ class MustacheEmailRendererTest {
                         - Riesling Kabinett, 38,500원 x 12병 = 462,000원
 
                         상품 금액: 2,962,000원
-                        쿠폰 할인 (SPRING): -100,000원
+                        할인 (SPRING): -100,000원
                         주문 당시 합계: 2,862,000원
 
                         수령 방법이나 배송지에 따라 합계가 달라질 수 있습니다. 최종 금액은 주문 페이지에서 확인해 주세요.
@@ -257,7 +257,7 @@ class MustacheEmailRendererTest {
                         - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
 
                         Subtotal: ₩2,962,000
-                        Coupon discount (SPRING): -₩100,000
+                        Discount (SPRING): -₩100,000
                         Order total: ₩2,862,000
 
                         Your total may change depending on the delivery method you choose. See your order page for the final amount.
@@ -306,7 +306,7 @@ class MustacheEmailRendererTest {
         var email = write(content, JANE);
 
         assertThat(email.text()).contains("Order total: ₩5,000").doesNotContain("Subtotal");
-        assertThat(email.html()).contains("Order total").doesNotContain("Coupon discount");
+        assertThat(email.html()).contains("Order total").doesNotContain("Discount");
     }
 
     @Test
@@ -573,7 +573,7 @@ class MustacheEmailRendererTest {
         assertThat(write(content, JANE).text())
                 .contains("waiting for is available")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
-                .contains("Coupon discount (SPRING): -₩100,000")
+                .contains("Discount (SPRING): -₩100,000")
                 .contains("the wine will go to the next customer in line");
         assertThat(write(content, JANE).html())
                 .contains("waiting for is available", ">₩2,500,000</td>");
@@ -729,7 +729,7 @@ class MustacheEmailRendererTest {
                         - Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
                         - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
 
-                        Coupon discount: -₩100,000
+                        Discount: -₩100,000
                         Total: ₩2,862,000
                         VAT included (5.5%): ₩149,204
 
@@ -785,7 +785,7 @@ class MustacheEmailRendererTest {
         assertThat(write(paid, JANE).html())
                 .contains("Delivery</td>", ">₩3,000</td>")
                 .doesNotContain("VAT");
-        assertThat(write(paid, HANEUL).text()).contains("쿠폰 할인: -100,000원\n배송비: 3,000원\n");
+        assertThat(write(paid, HANEUL).text()).contains("할인: -100,000원\n배송비: 3,000원\n");
         assertThat(write(PAYMENT_REQUEST, JANE).text()).doesNotContain("Delivery");
         assertThat(write(paid, JANE).text()).contains("delivery to 1 Sejong-daero, Seoul 04524\n");
         assertThat(write(paid, HANEUL).html()).contains("배송 (1 Sejong-daero, Seoul 04524)");

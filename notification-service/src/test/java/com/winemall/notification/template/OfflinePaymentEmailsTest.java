@@ -19,6 +19,7 @@ import com.winemall.notification.email.TestSettings;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.Languages;
 import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.OnlineMethod;
 import com.winemall.settings.PaymentMethods;
 import com.winemall.settings.ShopSettings;
 import java.time.Duration;
@@ -35,6 +36,7 @@ class OfflinePaymentEmailsTest {
             TestSettings.KOREAN_SHOP.with(
                     new PaymentMethods(
                             List.of(OfferedMethod.toAll(PaymentMethod.TRANSFER)),
+                            List.of(OnlineMethod.CARD),
                             Duration.ofDays(3),
                             Duration.ofDays(2),
                             new BankAccount("Hana", "987-654", "Cellar Ltd")));

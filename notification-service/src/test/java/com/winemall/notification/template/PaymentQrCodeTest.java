@@ -24,6 +24,7 @@ import com.winemall.notification.sending.Recipient;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.Languages;
 import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.OnlineMethod;
 import com.winemall.settings.PaymentMethods;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
@@ -56,6 +57,7 @@ class PaymentQrCodeTest {
                     .with(
                             new PaymentMethods(
                                     List.of(OfferedMethod.toAll(PaymentMethod.TRANSFER)),
+                                    List.of(OnlineMethod.CARD),
                                     Duration.ofDays(3),
                                     Duration.ofDays(2),
                                     new BankAccount("La Banque", IBAN, "Cœur de Léon")));

@@ -265,6 +265,8 @@ class OrderRepair implements Repair {
                             now,
                             null,
                             "UTC",
+                            null,
+                            null,
                             null);
         }
     }
@@ -311,6 +313,8 @@ class OrderRepair implements Repair {
                 order.placedAt(),
                 order.delivery(),
                 order.zone(),
-                order.won());
+                order.won(),
+                null,
+                null);
     }
 }

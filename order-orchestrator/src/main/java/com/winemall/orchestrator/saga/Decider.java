@@ -135,12 +135,12 @@ public final class Decider {
         }
         switch (reply) {
             case StockReserved reserved -> {
-                transition.reservation(reserved);
+                var agreed = saga.order().agreedTerms();
+                transition.reservation(reserved, agreed == null ? reserved.priceTerms() : agreed);
                 transition.completed(reply);
             }
             case CouponRedeemed redeemed -> {
-                transition.discount(
-                        discount(saga, redeemed.discount()), redeemed.minimumSubtotal());
+                transition.discount(discount(saga, redeemed.discount()), redeemed);
                 transition.completed(reply);
             }
             case CouponChecked _, StockCommitted _ -> transition.completed(reply);
@@ -182,8 +182,11 @@ public final class Decider {
     /// Returns the coupon's discount, or the whole subtotal if the remainder would be below the
     /// payment provider's minimum charge. The delivery cost is never waived.
     private long discount(Saga saga, long couponDiscount) {
-        long remainder = saga.subtotal() - couponDiscount + saga.deliveryCost();
-        return remainder < charges.chargeMin() ? saga.subtotal() : couponDiscount;
+        long discount = Objects.requireNonNull(saga.reservation()).saving() + couponDiscount;
+        long remainder = saga.subtotal() - discount + saga.deliveryCost();
+        return remainder < charges.chargeMin()
+                ? saga.subtotal()
+                : Math.min(discount, saga.subtotal());
     }
 
     private static Decision onEvent(Saga saga, Transition transition, OrderEvent event) {

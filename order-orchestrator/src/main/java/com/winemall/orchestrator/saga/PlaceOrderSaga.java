@@ -5,10 +5,12 @@ import static com.winemall.orchestrator.saga.Step.Kind.COMPENSATABLE;
 import static com.winemall.orchestrator.saga.Step.Kind.PIVOT;
 
 import com.winemall.contracts.CommandId;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
+import com.winemall.contracts.coupon.CouponCommand.DiscountableLine;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
@@ -96,7 +98,8 @@ public final class PlaceOrderSaga {
                 // extended if it would end at night, so this allows for the longest extension.
                 times.holdFor(QuietHours.longest(order.paymentWindow())),
                 times.holdFor(QuietHours.longest(order.unattendedPaymentWindow())),
-                order.waitUntil());
+                order.waitUntil(),
+                order.pricing());
     }
 
     private static ReleaseStock releaseStock(Saga saga, CommandId id) {
@@ -119,7 +122,26 @@ public final class PlaceOrderSaga {
                 saga.order().customerId(),
                 saga.order().mailbox(),
                 promoCodeOf(saga),
-                saga.subtotal());
+                saga.subtotal(),
+                discountableLines(saga));
+    }
+
+    private static List<DiscountableLine> discountableLines(Saga saga) {
+        var reservation = Objects.requireNonNull(saga.reservation());
+        var terms = reservation.terms();
+        var savings = terms.savingsByWine(reservation.lines());
+        return reservation.lines().stream()
+                .map(line -> {
+                    var wine = terms.wineOf(line.productId());
+                    long saving = savings.getOrDefault(line.productId(), 0L);
+                    boolean isReduced = wine.map(PriceTerms.Wine::reduced).orElse(false);
+                    return new DiscountableLine(
+                            line.productId(),
+                            wine.map(PriceTerms.Wine::type).orElse(null),
+                            line.unitPrice() * line.quantity() - saving,
+                            saving == 0 && !isReduced);
+                })
+                .toList();
     }
 
     private static ReturnCoupon returnCoupon(Saga saga, CommandId id) {
@@ -151,7 +173,9 @@ public final class PlaceOrderSaga {
                 Objects.requireNonNull(saga.paymentDueAt()),
                 saga.promoCodeMinimum(),
                 saga.order().saleId(),
-                wonInBallot);
+                wonInBallot,
+                reservation.priceTerms(),
+                reservation.promoCodeWines());
     }
 
     private static OrderOutcome stockCommitted(Saga saga) {

@@ -1,11 +1,14 @@
 package com.winemall.orchestrator.saga;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.Shortage;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable snapshot of one order's saga.
@@ -188,7 +192,24 @@ public record Saga(
     ///
     /// @param heldUntil when the hold expires
     /// @param fromBackorder whether the order was backordered
-    public record Reservation(List<PricedLine> lines, Instant heldUntil, boolean fromBackorder) {
+    /// @param priceTerms the automatic discounts and mixed cases that apply; null if there are none
+    /// @param promoCodeWines the wines that the redeemed promo code discounts; null for all
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Reservation(
+            List<PricedLine> lines,
+            Instant heldUntil,
+            boolean fromBackorder,
+            @Nullable PriceTerms priceTerms,
+            @Nullable List<ProductId> promoCodeWines) {
+
+        /// Returns the automatic discounts and the savings of the mixed cases, in minor units.
+        public long saving() {
+            return terms().savingsOn(lines).stream().mapToLong(PriceTerms.Saving::amount).sum();
+        }
+
+        public PriceTerms terms() {
+            return Objects.requireNonNullElse(priceTerms, PriceTerms.NONE);
+        }
 
         public Reservation {
             lines = List.copyOf(lines);

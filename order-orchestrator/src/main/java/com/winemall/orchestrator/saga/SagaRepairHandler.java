@@ -63,7 +63,7 @@ public class SagaRepairHandler {
         var now = clock.instant();
         var saga =
                 reset(findOrStart(order, now), seenVersion)
-                        .repairedAsPaid(new Reservation(lines, now, false), discount);
+                        .repairedAsPaid(new Reservation(lines, now, false, null, null), discount);
         var entry = LogEntry.ofOperator(saga, null, "REPAIR: " + REPAIR_NOTE, actor, now);
         store(saga, List.of(entry), now);
     }

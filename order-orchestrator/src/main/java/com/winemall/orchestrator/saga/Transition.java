@@ -4,10 +4,12 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
+import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -111,14 +113,29 @@ final class Transition {
 
     // Replies.
 
-    void reservation(StockReserved reserved) {
+    void reservation(StockReserved reserved, @Nullable PriceTerms priceTerms) {
         reservation =
-                new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromBackorder());
+                new Reservation(
+                        reserved.lines(),
+                        reserved.heldUntil(),
+                        reserved.fromBackorder(),
+                        priceTerms,
+                        null);
+        discount = reservation.saving();
     }
 
-    void discount(long amount, @Nullable Long minimum) {
+    /// @param amount the whole discount, including the savings
+    void discount(long amount, CouponRedeemed redeemed) {
+        var held = Objects.requireNonNull(reservation);
+        reservation =
+                new Reservation(
+                        held.lines(),
+                        held.heldUntil(),
+                        held.fromBackorder(),
+                        held.priceTerms(),
+                        redeemed.wines());
         discount = amount;
-        promoCodeMinimum = minimum;
+        promoCodeMinimum = redeemed.minimumSubtotal();
     }
 
     void completed(SagaReply reply) {
@@ -240,7 +257,13 @@ final class Transition {
     /// Applies a payment deadline that order-service has extended.
     void extend(Instant nextPaymentDueAt, Instant heldUntil) {
         var held = Objects.requireNonNull(reservation);
-        reservation = new Reservation(held.lines(), heldUntil, held.fromBackorder());
+        reservation =
+                new Reservation(
+                        held.lines(),
+                        heldUntil,
+                        held.fromBackorder(),
+                        held.priceTerms(),
+                        held.promoCodeWines());
         paymentDueAt = nextPaymentDueAt;
         dueAt = publishDeadline(heldUntil);
     }

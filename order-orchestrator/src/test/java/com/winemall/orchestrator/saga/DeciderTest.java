@@ -30,6 +30,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
@@ -104,7 +105,8 @@ class DeciderTest {
                                 null,
                                 HOLD,
                                 TIMES.holdFor(order.unattendedPaymentWindow()),
-                                order.waitUntil()));
+                                order.waitUntil(),
+                                null));
         assertThat(kinds(decision)).containsExactly(LogEntry.Kind.PLACED, LogEntry.Kind.COMMAND);
     }
 
@@ -144,6 +146,8 @@ class DeciderTest {
                                 NOON.plus(PAYMENT_WINDOW),
                                 null,
                                 null,
+                                null,
+                                null,
                                 null));
     }
 
@@ -162,7 +166,13 @@ class DeciderTest {
                                 order.customerId(),
                                 null,
                                 order.promoCode(),
-                                60_000));
+                                60_000,
+                                List.of(
+                                        new CouponCommand.DiscountableLine(
+                                                order.lines().getFirst().productId(),
+                                                null,
+                                                60_000,
+                                                true))));
     }
 
     @Test
@@ -206,7 +216,8 @@ class DeciderTest {
                                 order.orderId(),
                                 List.of(twoCases),
                                 false,
-                                HELD_UNTIL));
+                                HELD_UNTIL,
+                                null));
 
         assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(69_000);
     }
@@ -1171,7 +1182,8 @@ class DeciderTest {
                 order.orderId(),
                 List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), 30_000, 2)),
                 true,
-                heldUntil);
+                heldUntil,
+                null);
     }
 
     private static StockBackordered awaited(OrderPlaced order, int position) {

@@ -80,7 +80,8 @@ class HoldAdjustmentsTest {
                         command(withCoupon, "apply-coupon", "forward"),
                         order.orderId(),
                         1_000,
-                        50_000L);
+                        50_000L,
+                        null);
         var completed = reply(held, redeemed);
         assertThat(completed.messages())
                 .singleElement()

@@ -82,6 +82,8 @@ class OtherVersionsIT {
                         clock.instant(),
                         null,
                         "Asia/Seoul",
+                        null,
+                        null,
                         null);
         orders.put(type, order);
         switch (type) {

@@ -25,6 +25,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
@@ -92,7 +93,8 @@ class PlaceOrderIT {
                                 null,
                                 PAYMENT_WINDOW.plus(BUDGET_AND_MARGIN),
                                 UNATTENDED_PAYMENT_WINDOW.plus(BUDGET_AND_MARGIN),
-                                order.waitUntil()));
+                                order.waitUntil(),
+                                null));
         assertThat(completed)
                 .isEqualTo(
                         new OrderCompleted(
@@ -106,6 +108,8 @@ class PlaceOrderIT {
                                 60_000,
                                 false,
                                 clock.instant().plus(PAYMENT_WINDOW),
+                                null,
+                                null,
                                 null,
                                 null,
                                 null));
@@ -130,7 +134,13 @@ class PlaceOrderIT {
                                 order.customerId(),
                                 null,
                                 COUPON,
-                                60_000));
+                                60_000,
+                                List.of(
+                                        new CouponCommand.DiscountableLine(
+                                                pricedLines().getFirst().productId(),
+                                                null,
+                                                60_000,
+                                                true))));
         assertThat(completed)
                 .isEqualTo(
                         new OrderCompleted(
@@ -144,6 +154,8 @@ class PlaceOrderIT {
                                 55_000,
                                 false,
                                 clock.instant().plus(PAYMENT_WINDOW),
+                                null,
+                                null,
                                 null,
                                 null,
                                 null));

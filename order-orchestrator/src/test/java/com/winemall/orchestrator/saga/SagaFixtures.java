@@ -73,6 +73,8 @@ public final class SagaFixtures {
                 order.placedAt(),
                 null,
                 "Asia/Seoul",
+                null,
+                null,
                 null);
     }
 
@@ -93,6 +95,8 @@ public final class SagaFixtures {
                 order.placedAt(),
                 null,
                 "Asia/Seoul",
+                null,
+                null,
                 null);
     }
 
@@ -117,6 +121,8 @@ public final class SagaFixtures {
                 order.placedAt(),
                 rate,
                 "Asia/Seoul",
+                null,
+                null,
                 null);
     }
 
@@ -137,6 +143,8 @@ public final class SagaFixtures {
                 NOON,
                 null,
                 "Asia/Seoul",
+                null,
+                null,
                 null);
     }
 
@@ -150,6 +158,7 @@ public final class SagaFixtures {
                 order.orderId(),
                 List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), PRICE, 2)),
                 false,
-                heldUntil);
+                heldUntil,
+                null);
     }
 }

@@ -11,8 +11,12 @@ import java.util.List;
 /// offers.
 public interface PackSizeRepository {
 
-    /// Returns 1 for single bottles, and for an unknown wine. This needs no query.
+    /// Returns 1 for single bottles and for an unknown wine, and 0 for goods. This needs no query.
     int of(ProductId product);
+
+    default boolean isGoods(ProductId product) {
+        return of(product) == 0;
+    }
 
     /// Stores the sizes that are newer than the stored ones, in the caller's transaction.
     void store(List<PackSizeChanged> events);

@@ -9,6 +9,7 @@ import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
@@ -119,6 +120,7 @@ public class PayOrderHandler {
             return switch (response) {
                 case Declined(var reason) -> new Outcome.Declined(order, reason);
                 case Rejected(var reason) -> new Outcome.Rejected(order, reason);
+                case AmountMismatch _ -> new Outcome.Rejected(order, AmountMismatch.REASON);
                 case ActionRequired(var url) ->
                         order.status() == OrderStatus.NOTPAYED
                                 ? new Outcome.ActionRequired(order, url)

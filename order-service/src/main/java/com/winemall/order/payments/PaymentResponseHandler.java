@@ -3,6 +3,7 @@ package com.winemall.order.payments;
 import com.winemall.order.orders.CheckoutGroupCommitter;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.ProviderResponse;
 import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
@@ -55,7 +56,8 @@ class PaymentResponseHandler {
         boolean needsAttention =
                 response instanceof Unknown
                         || response instanceof CaptureRejected
-                        || response instanceof Rejected;
+                        || response instanceof Rejected
+                        || response instanceof AmountMismatch;
         (needsAttention ? log.atWarn() : log.atInfo())
                 .addKeyValue("orderId", paymentAtRequest.orderId())
                 .addKeyValue("attempt", paymentAtRequest.attempt())

@@ -401,10 +401,13 @@ final class SettingsForms {
     /// The payment method settings to save.
     ///
     /// @param offered the payment methods to offer
+    /// @param onlineMethods the methods to offer through Stripe: `CARD` (with wallets), `PAYPAL`,
+    ///   `KLARNA`, `IDEAL`, `BANCONTACT`, `EPS` or `TWINT`; omit to keep the current ones
     /// @param account the bank account for transfers; omit to keep the current one
     /// @param settings the section's single-value settings, by name
     record PaymentMethodsForm(
             @NotNull @Size(min = 1) List<@NotNull @Valid PaymentMethodForm> offered,
+            @Nullable @Size(min = 1, max = 20) List<@NotNull String> onlineMethods,
             @Nullable @Valid BankAccountForm account,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<PaymentMethods> {
@@ -417,7 +420,14 @@ final class SettingsForms {
                     && methods.stream().anyMatch(it -> it.method() == PaymentMethod.TRANSFER)) {
                 throw ProblemException.invalid("value.account", "is needed for transfers");
             }
-            section.set("offered", methods).set("account", next);
+            section.set("offered", methods)
+                    .set(
+                            "onlineMethods",
+                            onlineMethods == null
+                                    ? before.onlineMethods()
+                                    : OnlineMethodParser.parse(
+                                            "value.onlineMethods", onlineMethods))
+                    .set("account", next);
         }
     }
 

@@ -18,6 +18,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -112,7 +113,13 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
 
     private static User user(Profile it) {
         return new User(
-                it.id(), it.email(), it.name(), it.emailConfirmed(), it.adult(), it.unclaimed());
+                it.id(),
+                it.email(),
+                it.name(),
+                it.emailConfirmed(),
+                it.adult(),
+                it.unclaimed(),
+                Objects.requireNonNullElse(it.groups(), List.of()));
     }
 
     private static Account account(DirectoryApi.DirectoryEntry it) {

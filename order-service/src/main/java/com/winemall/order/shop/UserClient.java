@@ -1,5 +1,6 @@
 package com.winemall.order.shop;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
 import com.winemall.starter.clients.api.ConfirmedEmailLookupApi.ConfirmedEmail;
@@ -46,7 +47,8 @@ public interface UserClient {
             String name,
             boolean emailConfirmed,
             boolean adult,
-            @Nullable Boolean unclaimed) {
+            @Nullable Boolean unclaimed,
+            List<CustomerGroupId> groups) {
 
         /// Whether only a person who reads the mailbox can use the account. A stranger may have
         /// signed up with an address that is not confirmed, but cannot claim an imported account.

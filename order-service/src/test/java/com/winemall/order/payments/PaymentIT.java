@@ -343,6 +343,36 @@ class PaymentIT {
     }
 
     @Test
+    void a_customer_who_pays_at_the_bank_and_never_returns_gets_the_order() {
+        var order = paidAtTheBank();
+
+        saga.commitStock(order);
+
+        customer.awaitStatus(order, "PREPARING");
+        assertThat(provider.booksOf(order))
+                .isEqualTo(new Books(IntentStatus.CAPTURED, 1, TOTAL, TOTAL, 0));
+    }
+
+    @Test
+    void money_from_the_bank_is_refunded_if_the_stock_is_gone() {
+        var order = paidAtTheBank();
+
+        saga.cancel(order, CancelReason.STOCK_LOST);
+
+        assertThat(saga.await(order, OrderRefunded.class).amount()).isEqualTo(TOTAL);
+        assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL);
+    }
+
+    private OrderId paidAtTheBank() {
+        var order = shop.paymentRequested();
+        customer.pay(order, "tok_action").expect(402);
+        provider.chargeLate(order, TOTAL);
+        shop.webhook("good", order + " pay_1").expect(204);
+        saga.await(order, PaymentAuthorized.class);
+        return order;
+    }
+
+    @Test
     void the_provider_is_not_queried_about_the_approval_of_an_order_that_is_paid() {
         var order = shop.pay(shop.paymentRequested());
         provider.down(true);

@@ -76,7 +76,8 @@ class CallersIT {
 
     @Test
     void staff_cannot_order_what_the_customer_could_not_nor_accept_the_terms() {
-        var stranger = new User(new CustomerId(UUID.randomUUID()), "", "", true, true, null);
+        var stranger =
+                new User(new CustomerId(UUID.randomUUID()), "", "", true, true, null, List.of());
 
         assertThat(orderFor(stranger, lines(1, ""), "1").code()).isEqualTo("CUSTOMER_NOT_FOUND");
         assertThat(orderFor(users.add("Park", false), lines(1, ""), "2").code())

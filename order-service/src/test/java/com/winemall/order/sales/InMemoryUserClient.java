@@ -35,7 +35,7 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
     }
 
     public User add(CustomerId id, String name, boolean emailConfirmed) {
-        var user = new User(id, id + "@example.com", name, emailConfirmed, false, null);
+        var user = new User(id, id + "@example.com", name, emailConfirmed, false, null, List.of());
         users.add(user);
         return user;
     }
@@ -43,7 +43,7 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
     /// Adds an imported account that has not been claimed.
     public User addUnclaimed(String name) {
         var id = new CustomerId(UUID.randomUUID());
-        var user = new User(id, id + "@example.com", name, false, false, true);
+        var user = new User(id, id + "@example.com", name, false, false, true, List.of());
         users.add(user);
         return user;
     }

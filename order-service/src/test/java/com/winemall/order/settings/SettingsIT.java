@@ -581,6 +581,8 @@ class SettingsIT {
                     languages    | {"offered":[]}                                                        | offered
                     languages    | {"offered":["fr","la"]}                                               | offered
                     payment-methods  | {"offered":[{"method":"TRANSFER"}],"atPickupWithin":"P2D","transferWithin":"P2D","account":{"bank":"B","number":"DE89 3704 0044 0532 0130 01","holder":"C"}} | account.number
+                    payment-methods  | {"offered":[{"method":"PROVIDER"}],"onlineMethods":["CARD","SEPA_DEBIT"],"atPickupWithin":"P2D","transferWithin":"P2D"} | onlineMethods
+                    payment-methods  | {"offered":[{"method":"PROVIDER"}],"onlineMethods":[],"atPickupWithin":"P2D","transferWithin":"P2D"} | onlineMethods
                     vat          | {"percent":-1}                                                        | percent
                     vat          | {"percent":5.555}                                                     | percent
                     vat          | {}                                                                    | percent

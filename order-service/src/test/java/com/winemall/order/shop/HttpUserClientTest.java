@@ -48,7 +48,8 @@ class HttpUserClientTest {
 
         assertThat(found)
                 .containsExactly(
-                        new UserClient.User(id, "kim@example.com", "Kim", true, false, null));
+                        new UserClient.User(
+                                id, "kim@example.com", "Kim", true, false, null, List.of()));
         assertThat(userService.requests().getLast().body())
                 .isEqualTo("{\"emails\":[\"501@example.com\"]}");
         assertThat(userService.requests().getLast().header("Authorization"))

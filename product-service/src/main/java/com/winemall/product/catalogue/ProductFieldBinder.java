@@ -66,8 +66,8 @@ public final class ProductFieldBinder {
         return json.treeToValue(partFields, type);
     }
 
-    /// Checks each field by itself. A translation has the constraints of the text that it
-    /// translates.
+    /// Checks each field, and that a wine has bottles. A translation has the constraints of the
+    /// text that it translates.
     public List<InvalidField> violations(NewProduct product) {
         List<InvalidField> violations = new ArrayList<>();
         for (var part : List.of(product.wine(), product.policy(), product.availability())) {
@@ -75,6 +75,9 @@ public final class ProductFieldBinder {
                 var path = violation.getPropertyPath().toString().replace(".<list element>", "");
                 violations.add(new InvalidField(path, violation.getMessage()));
             }
+        }
+        if (product.wine().type() != WineType.GOODS && product.wine().packSize() == 0) {
+            violations.add(new InvalidField("packSize", "must be greater than or equal to 1"));
         }
         var texts = product.translations().fields();
         for (var field : TRANSLATIONS) {

@@ -3,6 +3,7 @@ package com.winemall.product.catalogue;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.TitleColumns;
 import com.winemall.product.vocabulary.TermCache;
@@ -15,6 +16,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -106,6 +108,23 @@ public class ProductQueryRepository {
     /// Returns the products in the order of these ids. Unknown ids are left out.
     public List<Product> find(List<UUID> ids, Instant now) {
         return select(ids, now).query(products()).list();
+    }
+
+    /// Returns what price terms need to know about these products. Unknown ids are left out.
+    public List<PriceTerms.Wine> priceFacts(Collection<ProductId> ids, Instant now) {
+        return jdbc.sql(
+                        "select id, product.type, found.price_before from ("
+                                + PRODUCTS
+                                + "where p.id = any(:ids::uuid[])) found join product using (id)")
+                .param("now", utc(now))
+                .param("comparedWith", comparedWith())
+                .param("ids", texts(ids, ProductId::value))
+                .query((row, _) ->
+                        new PriceTerms.Wine(
+                                new ProductId(row.getObject("id", UUID.class)),
+                                row.getString("type"),
+                                row.getObject("price_before") != null))
+                .list();
     }
 
     Optional<Product> find(ProductId id, Instant now) {

@@ -37,15 +37,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name the wine name
 /// @param producer the producer name
-/// @param type the wine type
+/// @param type the wine type, or `GOODS` for a product that is not wine, such as a gift box. Goods
+///   are taxed like wine, and have no grapes, vintage, alcohol or LWIN
 /// @param country the country of origin
 /// @param region the region, with its parts separated by commas; empty if unknown
 /// @param grapes the grape varieties; empty if unknown. Requests may send a single name instead of
 ///   a list
 /// @param vintage the vintage year
 /// @param nonVintage whether the wine is a blend of several years
-/// @param bottleMl the bottle size, in millilitres; 750 for a new product by default
-/// @param packSize the number of bottles sold as one unit; 1 for a new product by default
+/// @param bottleMl the bottle size, in millilitres; 750 for a new product by default. It has no
+///   meaning for goods
+/// @param packSize the number of bottles sold as one unit; 1 for a new product by default. It is
+///   always 0 for goods, and at least 1 for a wine
 /// @param lwin the Liv-ex Wine Identification Number (LWIN), with 7, 11, 16 or 18 digits
 /// @param sku the merchant's unique stock keeping unit (SKU)
 /// @param barcode the barcode (GTIN) of the bottle or case; vintages may share one
@@ -76,7 +79,7 @@ public record Wine(
         @Nullable @Min(1800) @Max(2100) Integer vintage,
         Boolean nonVintage,
         @Min(Wine.BOTTLE_ML_MIN) @Max(Wine.BOTTLE_ML_MAX) Integer bottleMl,
-        @Min(1) @Max(99) Integer packSize,
+        @Min(0) @Max(99) Integer packSize,
         @Nullable @Pattern(regexp = Bottling.LWIN, message = "must have 7, 11, 16 or 18 digits")
                 String lwin,
         @Nullable @Pattern(regexp = Wine.NOT_BLANK) @Size(max = 60) String sku,
@@ -112,6 +115,15 @@ public record Wine(
         featured = requireNonNullElse(featured, false);
         pairings = requireNonNullElse(pairings, List.of());
         scores = requireNonNullElse(scores, List.of());
+        if (type == WineType.GOODS) {
+            grapes = List.of();
+            vintage = null;
+            nonVintage = false;
+            bottleMl = Bottling.BOTTLE_ML_DEFAULT;
+            packSize = 0;
+            lwin = null;
+            abv = null;
+        }
     }
 
     public Bottling bottling() {

@@ -78,7 +78,8 @@ record PriceRule(
         if (percent != null) {
             return old.add(old.multiply(percent).movePointLeft(2));
         }
-        int times = requireNonNullElse(perBottle, true) ? packSize : 1;
+        // Goods have no bottles, and change by the amount once.
+        int times = requireNonNullElse(perBottle, true) ? Math.max(1, packSize) : 1;
         return old.add(BigDecimal.valueOf(Math.multiplyExact(requireNonNull(amount), times)));
     }
 

@@ -79,7 +79,7 @@ class FacetRepository {
                             ofColumn(
                                     """
                                     select json_build_object('en', p.bottle_ml::text) as name, count(*) as wines
-                                    %s
+                                    %s and p.pack_size > 0
                                     group by p.bottle_ml order by p.bottle_ml
                                     """,
                                     selection, nameFilter);

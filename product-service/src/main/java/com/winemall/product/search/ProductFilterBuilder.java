@@ -139,7 +139,7 @@ class ProductFilterBuilder {
                 where.and("p.price <= %s", max);
             }
             case SearchQuery.BottleSize size -> {
-                where.and("p.bottle_ml = %s", size.ml());
+                where.and("p.bottle_ml = %s and p.pack_size > 0", size.ml());
                 where.and("p.pack_size = %s", size.bottles());
             }
             case SearchQuery.NonVintage _ -> where.and(IS_NON_VINTAGE);
@@ -175,7 +175,7 @@ class ProductFilterBuilder {
                     where.and("p.vintage = %s::integer", search.vintage());
                 }
             }
-            case BOTTLE_ML -> where.and("p.bottle_ml = %s", search.bottleMl());
+            case BOTTLE_ML -> where.and("p.bottle_ml = %s and p.pack_size > 0", search.bottleMl());
         }
     }
 

@@ -253,7 +253,9 @@ class SearchIndexJob implements PollingJob {
             parts.add(score.points().stripTrailingZeros().toPlainString(), SearchTerms.OTHER);
         }
         parts.addWords("type." + wine.type());
-        parts.addWords("size." + wine.bottleMl());
+        if (wine.packSize() > 0) {
+            parts.addWords("size." + wine.bottleMl());
+        }
         if (wine.bottleMl() != Bottling.BOTTLE_ML_DEFAULT) {
             parts.add(wine.bottleMl().toString(), SearchTerms.OTHER);
         }

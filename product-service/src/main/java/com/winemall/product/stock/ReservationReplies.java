@@ -66,7 +66,7 @@ final class ReservationReplies {
         var reserved =
                 lines.stream().map(it -> pricedLine(it, stocks.get(it.productId()))).toList();
         boolean isBackorder = lines.stream().anyMatch(Hold::isBackorder);
-        return new StockReserved(commandId, orderId, reserved, isBackorder, heldUntil);
+        return new StockReserved(commandId, orderId, reserved, isBackorder, heldUntil, null);
     }
 
     /// The reply for a backorder that has moved up.

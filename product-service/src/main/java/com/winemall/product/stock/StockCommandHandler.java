@@ -1,7 +1,9 @@
 package com.winemall.product.stock;
 
+import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand;
@@ -15,12 +17,14 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.starter.messaging.Outgoing;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -37,24 +41,58 @@ public class StockCommandHandler {
     private final StockChangeService changes;
     private final OfferItemRepository items;
     private final Clock clock;
+    private final PriceTermsSource priceTerms;
 
     StockCommandHandler(
             StockRepository stocks,
             StockChangeService changes,
             OfferItemRepository items,
-            Clock clock) {
+            Clock clock,
+            PriceTermsSource priceTerms) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;
         this.clock = clock;
+        this.priceTerms = priceTerms;
     }
 
     /// @return one reply for each command, in the same order
     public List<Outgoing> handle(List<? extends ProductCommand> commands) {
         var now = clock.instant();
         var scope = scopeOf(commands);
-        return handleOptimistically(commands, scope, now)
-                .orElseGet(() -> handleLocked(commands, scope, now));
+        // The terms are read first, because queries after the decision would prolong its locks.
+        var terms =
+                priceTerms.termsOf(
+                        commands.stream()
+                                .filter(ReserveStock.class::isInstance)
+                                .map(ReserveStock.class::cast)
+                                .toList(),
+                        now);
+        var replies =
+                handleOptimistically(commands, scope, now)
+                        .orElseGet(() -> handleLocked(commands, scope, now));
+        return replies.stream().map(reply -> withTerms(reply, terms)).toList();
+    }
+
+    /// The saga keeps the reply that it accepts, so the terms are not stored with the holds. A
+    /// served backorder gets neither discounts nor mixed cases.
+    private static Outgoing withTerms(Outgoing reply, Map<CommandId, PriceTerms> termsByCommand) {
+        if (!(reply.message()
+                instanceof
+                StockReserved(
+                        var commandId,
+                        var orderId,
+                        var lines,
+                        var isBackorder,
+                        var heldUntil,
+                        _))) {
+            return reply;
+        }
+        var terms = termsByCommand.get(commandId);
+        return terms == null || isBackorder
+                ? reply
+                : StockReplies.outgoing(
+                        new StockReserved(commandId, orderId, lines, false, heldUntil, terms));
     }
 
     private Optional<List<Outgoing>> handleOptimistically(

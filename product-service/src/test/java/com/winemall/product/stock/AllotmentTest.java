@@ -305,7 +305,8 @@ class AllotmentTest {
                                 order(1),
                                 List.of(line(ALMAVIVA, SALE_PRICE, 3)),
                                 false,
-                                NOON.plus(HOLD)));
+                                NOON.plus(HOLD),
+                                null));
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(5);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(8);
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(2);

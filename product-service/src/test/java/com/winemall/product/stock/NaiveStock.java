@@ -454,7 +454,8 @@ final class NaiveStock {
                                                 price,
                                                 quantity)),
                                 isBackorder,
-                                heldUntil);
+                                heldUntil,
+                                null);
                 case BACKORDERED ->
                         new StockBackordered(
                                 request.commandId(),

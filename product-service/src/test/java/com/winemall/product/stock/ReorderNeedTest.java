@@ -213,6 +213,7 @@ class ReorderNeedTest {
                 null,
                 Duration.ofMinutes(6),
                 Duration.ofMinutes(11),
-                NOON.plus(Duration.ofDays(1)));
+                NOON.plus(Duration.ofDays(1)),
+                null);
     }
 }

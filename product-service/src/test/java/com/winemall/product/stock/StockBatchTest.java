@@ -507,13 +507,15 @@ class StockBatchTest {
                                 order(1),
                                 List.of(line(ALMAVIVA, 3)),
                                 true,
-                                now.plus(HOLD_AFTER_BACKORDER)),
+                                now.plus(HOLD_AFTER_BACKORDER),
+                                null),
                         new StockReserved(
                                 reserveId(order(2)),
                                 order(2),
                                 List.of(line(ALMAVIVA, 1)),
                                 true,
-                                now.plus(HOLD_AFTER_BACKORDER)));
+                                now.plus(HOLD_AFTER_BACKORDER),
+                                null));
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(2);
     }
 
@@ -806,7 +808,8 @@ class StockBatchTest {
                 null,
                 HOLD,
                 HOLD_AFTER_BACKORDER,
-                WAIT_UNTIL);
+                WAIT_UNTIL,
+                null);
     }
 
     private static OrderId order(int number) {
@@ -836,7 +839,7 @@ class StockBatchTest {
     // Then.
 
     private static StockReserved reserved(OrderId order, Instant until, PricedLine... lines) {
-        return new StockReserved(reserveId(order), order, List.of(lines), false, until);
+        return new StockReserved(reserveId(order), order, List.of(lines), false, until, null);
     }
 
     private static StockRejected stockOut(OrderId order, Shortage... shortages) {

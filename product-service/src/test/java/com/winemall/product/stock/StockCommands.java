@@ -93,7 +93,8 @@ public final class StockCommands {
                 sale,
                 hold,
                 HOLD_AFTER_BACKORDER,
-                waitUntil);
+                waitUntil,
+                null);
     }
 
     public static CommitStock commit(OrderId order, OrderLine... lines) {

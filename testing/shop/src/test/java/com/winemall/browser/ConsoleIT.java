@@ -75,6 +75,8 @@ class ConsoleIT extends ConsoleTest {
                     "/console/translations",
                     "/console/coupons",
                     "/console/discount-codes",
+                    "/console/discount-rules",
+                    "/console/mixed-cases",
                     "/console/reports/sales",
                     "/console/vat",
                     "/console/opening",

@@ -274,7 +274,7 @@ class CrawlersIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"red", "white", "rose", "sparkling", "dessert", "fortified"})
+    @ValueSource(strings = {"red", "white", "rose", "sparkling", "dessert", "fortified", "goods"})
     void each_type_of_wine_has_a_picture(String type) throws Exception {
         var png = get("/bottles/" + type + ".png", BodyHandlers.ofByteArray());
 

@@ -54,7 +54,8 @@ class NewMallIT extends ShoppingTest {
 
         assertThat(heading("Sassicaia 2019").first()).isVisible();
         assertThat(page.locator(".release-banner .number")).containsText("6");
-        assertThat(heading(SampleWine.all().size() + " wines")).isVisible();
+        // The shelf also has the gift box.
+        assertThat(heading((SampleWine.all().size() + 1) + " wines")).isVisible();
     }
 
     @Test

@@ -367,7 +367,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         assertThat(form).containsText("Underpaid by 1,000 won");
         form.getByLabel("Record anyway").check();
         form.locator("button").click();
-        assertThat(row("Aunt Park")).containsText("matched by staff");
+        assertThat(row("Aunt Park").last()).containsText("matched by staff");
         for (var payer : List.of("Card settlement", "Choi Minjun")) {
             row(payer).getByText("Dismiss", new Locator.GetByTextOptions().setExact(true)).click();
             assertThat(page.getByLabel("Recorded or dismissed").first()).containsText(payer);

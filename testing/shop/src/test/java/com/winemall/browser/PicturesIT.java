@@ -366,7 +366,8 @@ class PicturesIT extends ConsoleTest {
         "ROSE, Rosé",
         "SPARKLING, Sparkling",
         "DESSERT, Dessert",
-        "FORTIFIED, Fortified"
+        "FORTIFIED, Fortified",
+        "GOODS, Goods"
     })
     void bottle(String type, String name) throws IOException {
         // The label names only the type. The shop accepts no wine without a producer or a country.

@@ -238,6 +238,7 @@ class SettingsPagesIT extends ConsoleTest {
         english.fill("Closed");
         save(content);
 
+        page.reload();
         english.fill("Monday\nFriday");
         content.getByLabel("Insert a picture")
                 .last()

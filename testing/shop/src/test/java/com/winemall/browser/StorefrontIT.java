@@ -861,6 +861,8 @@ class StorefrontIT extends ShoppingTest {
 
     @Test
     void a_page_that_could_not_be_downloaded_opens_when_the_connection_is_back() {
+        // A shelf with mixed cases would download the later pages at once.
+        page.route("**/api/mixed-cases", route -> respond(route, List.of()));
         open("/");
         assertThat(page.locator("#wines")).isVisible();
 

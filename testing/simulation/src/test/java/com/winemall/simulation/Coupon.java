@@ -25,8 +25,12 @@ enum Coupon {
 
     /// Returns what the coupon takes off the price of these bottles.
     long on(Bottles bottles) {
-        long price = bottles.listPrice();
-        return price < minimum ? 0 : Math.min(max, price * percent / 100);
+        return on(bottles, bottles.listPrice());
+    }
+
+    /// @param price the price of the bottles after automatic discounts
+    long on(Bottles bottles, long price) {
+        return bottles.listPrice() < minimum ? 0 : Math.min(max, price * percent / 100);
     }
 
     /// Returns the discount as coupon-service stores it.

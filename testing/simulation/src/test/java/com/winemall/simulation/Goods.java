@@ -29,7 +29,7 @@ record Goods(OrderNotes notes, Bottles kept, Bottles missing) {
     }
 
     long price() {
-        return notes.coupon.on(wanted()) > 0 ? notes.agreedPrice(kept) : kept.listPrice();
+        return notes.priceOf(kept, wanted(), notes.coupon.on(wanted()) > 0);
     }
 
     /// Returns what the customer would have after giving up all, some or none of the same paid

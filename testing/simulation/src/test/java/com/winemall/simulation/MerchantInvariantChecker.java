@@ -593,10 +593,17 @@ final class MerchantInvariantChecker {
     /// they needed.
     private static long priceOfRemoved(Adjustment adjustment) {
         var before = adjustment.before();
-        long listPrice = before.subtotal() - adjustment.after().subtotal();
-        long coupon = before.lines().stream().mapToLong(it -> it.discount() - it.goodwill()).sum();
-        return listPrice
-                - (listPrice == 0 ? 0 : coupon * listPrice / before.subtotal())
+        return before.lines().stream()
+                        .filter(it -> it.quantity() > 0)
+                        .mapToLong(it ->
+                                (it.price() + it.goodwill())
+                                        * (it.quantity()
+                                                - adjustment
+                                                        .after()
+                                                        .lineOf(it.productId())
+                                                        .quantity())
+                                        / it.quantity())
+                        .sum()
                 + Math.max(0, before.deliveryCost() - adjustment.after().deliveryCost());
     }
 

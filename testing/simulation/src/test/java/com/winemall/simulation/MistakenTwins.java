@@ -22,7 +22,7 @@ record MistakenTwins(OrderNotes original, Place place, Ending ending) {
     /// @return the stock, the money and the report at the end
     List<?> play(boolean withMistake) {
         var shop = new SimulatedShop();
-        var copy = shop.order(original.customer, original.ordered, original.coupon, place, null);
+        var copy = shop.orderLike(original, place);
         var choice =
                 new Choice(
                         PaymentMethod.TRANSFER,

@@ -248,6 +248,7 @@ final class MoneyActions {
         if (outcome instanceof ReinstatementRules.Outcome.Placed(var placed) && isNew) {
             var successor = shop.notesOf(placed.id());
             successor.coupon = placed.checkout().promoCode() == null ? Coupon.NONE : lapsed.coupon;
+            successor.hasDiscounts = lapsed.hasDiscounts;
             successor.entries.putAll(lapsed.entries);
             lapsed.entries.clear();
             if (late != null) {

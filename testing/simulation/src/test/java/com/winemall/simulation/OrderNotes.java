@@ -26,6 +26,7 @@ final class OrderNotes {
     private final String name;
 
     Coupon coupon = Coupon.NONE;
+    boolean hasDiscounts;
 
     /// What the provider had refunded when the audit named the order. It is null unless the finding
     /// is open.
@@ -126,9 +127,32 @@ final class OrderNotes {
         return kept.plus(takenOutByShop);
     }
 
-    /// Returns the price of some of the ordered bottles, less their part of the coupon.
+    /// Returns the price of some of the ordered bottles, less their savings and their part of the
+    /// coupon.
     long agreedPrice(Bottles bottles) {
-        return bottles.listPrice() - coupon.on(ordered) * bottles.listPrice() / ordered.listPrice();
+        return priceOf(bottles, ordered, true);
+    }
+
+    /// @param counted the bottles that count towards the minimums of the automatic discounts
+    long priceOf(Bottles bottles, Bottles counted, boolean hasCoupon) {
+        double base =
+                ordered.wines().stream()
+                        .mapToDouble(it -> unitPrice(it, ordered) * ordered.count(it))
+                        .sum();
+        double couponRate = hasCoupon && base > 0 ? coupon.on(ordered, Math.round(base)) / base : 0;
+        return Math.round(
+                bottles.wines().stream()
+                        .mapToDouble(it ->
+                                bottles.count(it)
+                                        * Math.max(
+                                                0,
+                                                unitPrice(it, counted)
+                                                        - couponRate * unitPrice(it, ordered)))
+                        .sum());
+    }
+
+    private double unitPrice(Wine wine, Bottles counted) {
+        return wine.price - (hasDiscounts ? Discounts.perUnit(wine, counted, ordered) : 0);
     }
 
     Duration timeToAct(OrderStatus status) {

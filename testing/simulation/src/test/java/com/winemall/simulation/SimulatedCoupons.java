@@ -10,6 +10,7 @@ import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.Discount;
 import com.winemall.coupon.campaign.DiscountCode;
 import com.winemall.coupon.campaign.DiscountCodeUsage;
+import com.winemall.coupon.campaign.EligibleLines;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.AssignedCoupon;
 import com.winemall.coupon.redemption.Redemption;
@@ -62,7 +63,13 @@ final class SimulatedCoupons implements SimulatedService {
         add(new AssignedCoupon(CODE, OWNER, terms));
         discountCodes.add(
                 new DiscountCode(
-                        new CampaignId(new UUID(2, 3)), DISCOUNT_CODE.value(), terms, USES_MAX, 1));
+                        new CampaignId(new UUID(2, 3)),
+                        DISCOUNT_CODE.value(),
+                        terms,
+                        EligibleLines.ALL,
+                        USES_MAX,
+                        1,
+                        1));
     }
 
     void add(AssignedCoupon coupon) {

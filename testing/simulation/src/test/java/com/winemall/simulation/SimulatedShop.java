@@ -2,6 +2,7 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -141,6 +142,27 @@ final class SimulatedShop {
     /// @param staff the staff member who takes a phone order; otherwise null
     OrderNotes order(
             Customer customer, Bottles bottles, Coupon coupon, Place place, Order.Staff staff) {
+        return order(customer, bottles, coupon, place, staff, Discounts.applyTo(bottles));
+    }
+
+    /// Places the twin of an order of another shop.
+    OrderNotes orderLike(OrderNotes original, Place place) {
+        return order(
+                original.customer,
+                original.ordered,
+                original.coupon,
+                place,
+                null,
+                original.hasDiscounts);
+    }
+
+    private OrderNotes order(
+            Customer customer,
+            Bottles bottles,
+            Coupon coupon,
+            Place place,
+            Order.Staff staff,
+            boolean hasDiscounts) {
         var order =
                 Order.placed(
                         new OrderId(new UUID(1, ++ids)),
@@ -155,13 +177,19 @@ final class SimulatedShop {
                                 null,
                                 null,
                                 null,
-                                staff),
+                                staff,
+                                null,
+                                hasDiscounts
+                                        ? new PriceRequest(
+                                                List.of(), List.of(), coupon != Coupon.NONE)
+                                        : null),
                         place.fulfilment,
                         orders.times(),
                         now());
         run(orders.place(order));
         var placed = notesOf(order.id());
         placed.coupon = coupon;
+        placed.hasDiscounts = hasDiscounts;
         return placed;
     }
 

@@ -124,7 +124,9 @@ final class SimulatedStock implements SimulatedService {
         }
         return transaction((batch, following) -> {
             switch (message) {
-                case StockCommand command -> following.then(orchestrator, batch.handle(command));
+                case StockCommand command ->
+                        following.then(
+                                orchestrator, Discounts.attach(command, batch.handle(command)));
                 case ExtendHold command -> following.then(orders, batch.handle(command));
                 case AllotmentCommand command -> following.then(orders, batch.handle(command));
                 default -> throw new Violation("product-service got " + message);

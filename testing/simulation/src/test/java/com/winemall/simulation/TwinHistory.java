@@ -51,7 +51,7 @@ final class TwinHistory {
 
     private OrderNotes buy(Goods goods, Place place) {
         var original = goods.notes();
-        var copy = shop.order(original.customer, original.ordered, original.coupon, place, null);
+        var copy = shop.orderLike(original, place);
         cancel(copy, original.ordered.minus(goods.wanted()), CancelReason.CUSTOMER_REQUEST);
         cancel(copy, goods.missing(), CancelReason.OPERATOR);
         copy.kept = goods.kept();

@@ -281,7 +281,8 @@ final class World {
                 List.of(line),
                 random.nextInt(3) == 0 ? WhenOutOfStock.BACKORDER : WhenOutOfStock.CANCEL,
                 hasCoupon
-                        ? new Checkout(code, customer.toString(), null, null, null, null)
+                        ? new Checkout(
+                                code, customer.toString(), null, null, null, null, null, null)
                         : Checkout.NONE,
                 random.nextInt(3) == 0 ? null : TO_ADDRESS,
                 ORDER_TIMES,

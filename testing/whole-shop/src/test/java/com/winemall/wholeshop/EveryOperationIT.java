@@ -55,6 +55,13 @@ class EveryOperationIT {
     @AfterEach
     void undo_what_concerns_the_whole_shop() {
         MALL.client().delete("/api/holiday", MALL.admin()).expect(204);
+        var rules =
+                MALL.client().get("/api/discount-rules?size=100", MALL.admin()).expect(200).body();
+        for (var rule : rules.get("content")) {
+            MALL.client()
+                    .delete("/api/discount-rules/" + rule.get("id").asString(), MALL.admin())
+                    .expect(204);
+        }
         MALL.client()
                 .put(
                         "/api/notifications/new-order-recipients",

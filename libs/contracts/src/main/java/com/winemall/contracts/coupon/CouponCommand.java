@@ -1,10 +1,13 @@
 package com.winemall.contracts.coupon;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A saga command for an order's coupon.
@@ -35,15 +38,32 @@ public sealed interface CouponCommand extends Message {
     /// Redeem the coupon for the order.
     ///
     /// @param mailbox the keyed hash of the customer's mailbox; absent if it is unconfirmed
-    /// @param subtotal the price of all lines in minor units, from which the discount is calculated
+    /// @param subtotal the list price of all lines in minor units, which is compared with the
+    ///   minimum
+    /// @param lines the lines after automatic discounts, from which the discount is calculated
     record RedeemCoupon(
             CommandId commandId,
             OrderId orderId,
             CustomerId customerId,
             @Nullable String mailbox,
             PromoCode promoCode,
-            long subtotal)
-            implements CouponCommand {}
+            long subtotal,
+            List<DiscountableLine> lines)
+            implements CouponCommand {
+        public RedeemCoupon {
+            lines = List.copyOf(lines);
+        }
+    }
+
+    /// An order line as a promo code sees it.
+    ///
+    /// @param type the wine type, such as `RED`; absent if it is unknown
+    /// @param amount the line's price after automatic discounts, in minor units
+    /// @param fullPrice whether the wine is neither reduced, nor discounted automatically or in a
+    ///   mixed case
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record DiscountableLine(
+            ProductId productId, @Nullable String type, long amount, boolean fullPrice) {}
 
     /// Compensating command. The order was cancelled: make the coupon usable again. Also valid if
     /// `RedeemCoupon` has not arrived.

@@ -10,6 +10,8 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.PriceRequest;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.SaleId;
@@ -46,6 +48,9 @@ public sealed interface OrderEvent extends Message {
     /// @param zone the shop's time zone, such as Asia/Seoul; a window of an hour or more never ends
     ///   at night there
     /// @param won true if the order was won in a ballot, and otherwise absent
+    /// @param pricing absent unless the order can get an automatic discount or has a promo code
+    /// @param agreedTerms the price terms of the lapsed order that this one reinstates; otherwise
+    ///   absent
     record OrderPlaced(
             OrderId orderId,
             long version,
@@ -61,7 +66,9 @@ public sealed interface OrderEvent extends Message {
             Instant placedAt,
             @Nullable DeliveryRate delivery,
             String zone,
-            @Nullable Boolean won)
+            @Nullable Boolean won,
+            @Nullable PriceRequest pricing,
+            @Nullable PriceTerms agreedTerms)
             implements OrderEvent {
         public OrderPlaced {
             lines = List.copyOf(lines);
@@ -84,7 +91,9 @@ public sealed interface OrderEvent extends Message {
                     placedAt,
                     delivery,
                     zone,
-                    won);
+                    won,
+                    null,
+                    null);
         }
 
         /// Returns whether this is a replacement order. No other order has an agreed price of 0.

@@ -5,6 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCode;
@@ -42,6 +43,8 @@ public sealed interface OrderOutcome extends Message {
     ///   absent if there is none
     /// @param saleId the sale that the order comes from; absent for the catalogue
     /// @param won true if the order was won in a ballot, and otherwise absent
+    /// @param priceTerms the terms whose savings are part of the discount; absent if there are none
+    /// @param promoCodeWines the wines that the promo code discounts; absent for all
     record OrderCompleted(
             OrderId orderId,
             long version,
@@ -55,7 +58,9 @@ public sealed interface OrderOutcome extends Message {
             Instant paymentDueAt,
             @Nullable Long promoCodeMinimum,
             @Nullable SaleId saleId,
-            @Nullable Boolean won)
+            @Nullable Boolean won,
+            @Nullable PriceTerms priceTerms,
+            @Nullable List<ProductId> promoCodeWines)
             implements OrderOutcome {
         public OrderCompleted {
             lines = List.copyOf(lines);

@@ -5,6 +5,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -31,6 +32,7 @@ public sealed interface StockCommand extends ProductCommand {
     /// @param holdFor the duration of the hold if the units are in stock now
     /// @param holdForAfterBackorder the duration of the hold once a backorder is filled
     /// @param waitUntil when the order leaves the backorder queue without stock
+    /// @param pricing what the reply's price terms depend on; absent if it needs none
     record ReserveStock(
             CommandId commandId,
             OrderId orderId,
@@ -40,7 +42,8 @@ public sealed interface StockCommand extends ProductCommand {
             @Nullable SaleId saleId,
             Duration holdFor,
             Duration holdForAfterBackorder,
-            Instant waitUntil)
+            Instant waitUntil,
+            @Nullable PriceRequest pricing)
             implements StockCommand {
         public ReserveStock {
             lines = List.copyOf(lines);

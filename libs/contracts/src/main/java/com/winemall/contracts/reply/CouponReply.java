@@ -2,7 +2,9 @@ package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.PromoCodeProblem;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The reply to a command about an order's coupon.
@@ -15,8 +17,13 @@ public sealed interface CouponReply extends SagaReply {
     ///
     /// @param discount the discount in minor units, at most the subtotal
     /// @param minimumSubtotal the coupon's minimum subtotal, in minor units; absent if it has none
+    /// @param wines the wines that the discount is for; absent for all
     record CouponRedeemed(
-            CommandId commandId, OrderId orderId, long discount, @Nullable Long minimumSubtotal)
+            CommandId commandId,
+            OrderId orderId,
+            long discount,
+            @Nullable Long minimumSubtotal,
+            @Nullable List<ProductId> wines)
             implements CouponReply {}
 
     /// The coupon cannot be used for the order.

@@ -4,11 +4,13 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The reply to a command about an order's stock.
 public sealed interface StockReply extends SagaReply {
@@ -17,12 +19,15 @@ public sealed interface StockReply extends SagaReply {
     ///
     /// @param fromBackorder whether the order was backordered
     /// @param heldUntil when the hold expires
+    /// @param priceTerms the discounts and mixed cases that apply; absent if there are none, and
+    ///   the order has no promo code
     record StockReserved(
             CommandId commandId,
             OrderId orderId,
             List<PricedLine> lines,
             boolean fromBackorder,
-            Instant heldUntil)
+            Instant heldUntil,
+            @Nullable PriceTerms priceTerms)
             implements StockReply {
         public StockReserved {
             lines = List.copyOf(lines);

@@ -48,8 +48,9 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ProblemAdvice.class);
 
-    /// PostgreSQL's `character_not_in_repertoire`: U+0000.
-    private static final String INVALID_CHARACTER = "22021";
+    /// PostgreSQL's `character_not_in_repertoire` and, in `jsonb`, `untranslatable_character`:
+    /// U+0000.
+    private static final List<String> INVALID_CHARACTER = List.of("22021", "22P05");
 
     private static final String WRONG_TYPE = "has the wrong type";
 
@@ -111,7 +112,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             return unavailable(e, request);
         }
         if (NestedExceptionUtils.getMostSpecificCause(e) instanceof SQLException sqlException
-                && INVALID_CHARACTER.equals(sqlException.getSQLState())) {
+                && INVALID_CHARACTER.contains(String.valueOf(sqlException.getSQLState()))) {
             return invalid(
                     List.of(new InvalidField("request", "contains the character U+0000")), request);
         }

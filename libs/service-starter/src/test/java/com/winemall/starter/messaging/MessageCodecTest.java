@@ -48,7 +48,8 @@ class MessageCodecTest {
                         new SaleId(ID),
                         Duration.ofMinutes(6),
                         Duration.ofMinutes(7),
-                        NOW);
+                        NOW,
+                        null);
         var outgoing =
                 Outgoing.to(Topics.PRODUCT_COMMANDS, "c-1", message).withTraceparent(TRACEPARENT);
 

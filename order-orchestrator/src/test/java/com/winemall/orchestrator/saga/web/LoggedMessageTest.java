@@ -35,7 +35,8 @@ class LoggedMessageTest {
                     /* pending= */ null,
                     /* dueAt= */ null,
                     /* lastRepliedCommand= */ null,
-                    new Saga.Reservation(reserved(anOrderWithCoupon(), NOON).lines(), NOON, false),
+                    new Saga.Reservation(
+                            reserved(anOrderWithCoupon(), NOON).lines(), NOON, false, null, null),
                     /* discount= */ 0,
                     /* promoCodeMinimum= */ null,
                     /* paymentDueAt= */ NOON,

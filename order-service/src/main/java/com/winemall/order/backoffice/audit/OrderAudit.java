@@ -46,7 +46,8 @@ class OrderAudit {
                         from jsonb_array_elements(lines) as line) as units,
                        promo_code is not null and exists (
                            select from jsonb_array_elements(lines) as line
-                           where (line ->> 'discount')::bigint > coalesce((line ->> 'goodwill')::bigint, 0))
+                           where (line ->> 'discount')::bigint > coalesce((line ->> 'goodwill')::bigint, 0)
+                                                                 + coalesce((line ->> 'saving')::bigint, 0))
                            as uses_coupon
                 from customer_order
                 where id > :after and (:all or id = any(:ids::uuid[]))

@@ -46,7 +46,7 @@ class ShippedBottleRepository {
             cross join jsonb_to_recordset(lines)
                 as line ("productId" uuid, title jsonb, quantity integer, "packSize" integer)
             cross join lateral (select quantity * coalesce("packSize", 1) as bottles) as counted
-            where at >= :start and at < :end and quantity > 0
+            where at >= :start and at < :end and bottles > 0
             group by country, "productId"
             order by country, sent desc, "productId"
             """;

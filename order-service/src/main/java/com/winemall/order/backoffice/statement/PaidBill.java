@@ -15,7 +15,7 @@ record PaidBill(AmountBreakdown payment, List<AmountBreakdown> refunds) {
     static PaidBill of(PaidOrder order) {
         var payment = AmountBreakdown.of(order.billAsPaid()).withTotal(order.paid());
         List<AmountBreakdown> refunds = new ArrayList<>();
-        int withWines = 0;
+        int withUnits = 0;
         for (var adjustment : order.adjustments()) {
             if (adjustment.amount() > 0) {
                 var removed =
@@ -23,8 +23,8 @@ record PaidBill(AmountBreakdown payment, List<AmountBreakdown> refunds) {
                                 .minus(AmountBreakdown.of(adjustment.after()));
                 refunds.add(
                         removed.minus(removed.inProportion(removed.total() - adjustment.amount())));
-                if (adjustment.before().bottles().count() > 0) {
-                    withWines = refunds.size();
+                if (adjustment.before().hasUnits()) {
+                    withUnits = refunds.size();
                 }
             }
         }
@@ -32,7 +32,7 @@ record PaidBill(AmountBreakdown payment, List<AmountBreakdown> refunds) {
             var remaining = refunds.stream().reduce(payment, AmountBreakdown::minus);
             // It comes before the later refunds of the delivery, which may have the same amount.
             refunds.add(
-                    withWines,
+                    withUnits,
                     remaining.minus(AmountBreakdown.of(DELIVERY, 0, order.keptForBox())));
         }
         return new PaidBill(payment, refunds);

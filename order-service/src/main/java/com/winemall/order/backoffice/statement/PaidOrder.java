@@ -83,7 +83,7 @@ record PaidOrder(
     Bill billAsPaid() {
         return adjustments.stream()
                 .map(Adjusted::before)
-                .filter(it -> it.bottles().count() > 0)
+                .filter(Bill::hasUnits)
                 .findFirst()
                 .orElse(bill);
     }

@@ -145,7 +145,7 @@ final class FacturX {
     private Item item(Invoice.Line line) {
         boolean hasUnits = line.units() != 0 && Long.signum(line.net()) * line.units() >= 0;
         int quantity = hasUnits ? line.units() : line.net() < 0 ? -1 : 1;
-        var unit = !hasUnits ? ONE : line.packSize() > 1 ? CASE : BOTTLE;
+        var unit = !hasUnits || line.packSize() == 0 ? ONE : line.packSize() > 1 ? CASE : BOTTLE;
         var product =
                 new Product(
                         texts.nameOf(line),

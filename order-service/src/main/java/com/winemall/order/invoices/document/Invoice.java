@@ -150,7 +150,7 @@ public record Invoice(
     /// A line may be negative, and may have units without an amount or VAT without an amount.
     ///
     /// @param title the wine's title in the document's language; null for other lines
-    /// @param packSize the bottles in one unit
+    /// @param packSize the bottles in one unit; 0 for goods
     /// @param units the number of units; 0 for non-wine lines and amount-only refunds
     /// @param unitPrice the shelf price of one unit, with VAT and before any discount
     /// @param amount the amount in minor units, including VAT and after discounts

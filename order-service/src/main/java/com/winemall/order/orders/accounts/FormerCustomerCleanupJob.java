@@ -33,9 +33,9 @@ import org.springframework.stereotype.Component;
 /// Cancels the orders of former customers that are unpaid or cannot be sent, and removes these
 /// customers from the waitlists of releases. Paid orders with an address are still sent.
 ///
-/// It also deletes the addresses and notes in their orders, adjustments and refunds. For paid
-/// orders, this happens when the retention period for contracts is over, and for other orders at
-/// once.
+/// It also deletes the addresses, gift messages and notes in their orders, adjustments and refunds.
+/// For paid orders, this happens when the retention period for contracts is over, and for other
+/// orders at once.
 @Component
 class FormerCustomerCleanupJob {
 
@@ -56,6 +56,7 @@ class FormerCustomerCleanupJob {
             join customer_order using (customer_id)
             left join payment on payment.order_id = customer_order.id
             where (fulfilment ->> 'type' = 'DELIVERY'
+                   or gift_message is not null
                    or cancel_note is not null or cancel_message is not null
                    or exists (select from order_note where order_id = customer_order.id)
                    or exists (select from order_adjustment

@@ -95,8 +95,8 @@ class QuoteController {
     /// @param refund the refund amount, in minor units of the shop's currency; 0 for an unpaid
     ///   order
     /// @param total the total for the remaining items, in minor units of the shop's currency
-    /// @param discountLost the discount lost by falling below the coupon's minimum, in minor units
-    ///   of the shop's currency
+    /// @param discountLost the discount lost by falling below a minimum or breaking a mixed case,
+    ///   in minor units of the shop's currency
     /// @param deliveryCostAdded the delivery cost added by falling below the free delivery
     ///   threshold, in minor units of the shop's currency
     /// @param shortfall the cost of the remaining items beyond the amount paid, in minor units of

@@ -8,6 +8,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -57,6 +58,13 @@ final class OrderRowMapper {
                             column("lines", "jsonb", it -> json(it.lines())),
                             column("promo_code", "text", it -> it.checkout().promoCode()),
                             column("mailbox", "text", it -> it.checkout().mailbox()),
+                            column(
+                                    "pricing",
+                                    "jsonb",
+                                    it ->
+                                            it.checkout().pricing() == null
+                                                    ? null
+                                                    : json(it.checkout().pricing())),
                             column("hold", "text", Order::storedHold),
                             column("minimum_bottles", "integer", Order::minimumBottles),
                             column("when_out_of_stock", "text", Order::whenOutOfStock),
@@ -98,6 +106,7 @@ final class OrderRowMapper {
                                     it -> it.conditions().withdrawalDays()),
                             column("traceparent", "text", it -> it.checkout().traceparent()),
                             column("fulfilment", "jsonb", it -> json(it.fulfilment())),
+                            column("gift_message", "text", it -> it.checkout().giftMessage()),
                             column("confirmed_age", "integer", it -> it.checkout().confirmedAge()),
                             column("terms_version", "text", it -> it.checkout().termsVersion())));
 
@@ -192,6 +201,7 @@ final class OrderRowMapper {
                             column("hold", "text", Order::storedHold),
                             column("is_short", "boolean", Order::isShort),
                             column("in_doubt", "boolean", Order::isInDoubt),
+                            column("gift_message", "text", it -> it.checkout().giftMessage()),
                             column("confirmed_age", "integer", it -> it.checkout().confirmedAge()),
                             column("terms_version", "text", it -> it.checkout().termsVersion()),
                             column("due_at", "timestamptz", Order::dueAt),
@@ -236,7 +246,11 @@ final class OrderRowMapper {
                         row.getString("terms_version"),
                         row.getObject("confirmed_age", Integer.class),
                         row.getString("traceparent"),
-                        placedBy(row));
+                        placedBy(row),
+                        row.getString("gift_message"),
+                        convert(
+                                row.getString("pricing"),
+                                it -> JSON.readValue(it, PriceRequest.class)));
         return new OrderBuilder(
                         checkout,
                         bill,

@@ -94,6 +94,7 @@ class CustomerOrderController {
         "409 BACKORDER_LIMIT_REACHED",
         "409 SHOP_ON_HOLIDAY",
         "409 UNPAID_LIMIT_REACHED",
+        "409 WINE_REQUIRED",
         "503 SELLING_STOPPED"
     })
     @PostMapping
@@ -117,11 +118,15 @@ class CustomerOrderController {
         }
         var customer = new CustomerId(id);
         duties.requireNotBarredFrom(customer);
-        requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var user = requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
         var mailbox = body.promoCode() == null ? null : users.confirmedEmailOf(customer).mailbox();
         var order =
                 newOrders.buildOrder(
-                        body, customer, mailbox, new Order.Staff(staff.id(), staff.name()));
+                        body,
+                        customer,
+                        mailbox,
+                        user.groups(),
+                        new Order.Staff(staff.id(), staff.name()));
         var accepted =
                 ResponseEntity.accepted()
                         .location(URI.create("/api/orders/" + order.id()))
@@ -132,7 +137,7 @@ class CustomerOrderController {
 
     /// Checks that the customer may order. Staff cannot vouch for the age of a customer on the
     /// phone; only the agency's age check counts.
-    private void requireMayOrder(CustomerId customer, String authorization) {
+    private UserClient.User requireMayOrder(CustomerId customer, String authorization) {
         var user =
                 users.withIds(List.of(customer), authorization).stream()
                         .findAny()
@@ -146,5 +151,6 @@ class CustomerOrderController {
                     "The payment link is sent by email, so the customer must confirm the address first");
         }
         age.requireForOrdering(user.adult(), "The customer has to pass the age check first");
+        return user;
     }
 }

@@ -1,10 +1,12 @@
 package com.winemall.order.orders.web;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.BlockedMailboxLookup;
+import com.winemall.order.orders.PackSizeRepository;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
@@ -17,9 +19,11 @@ import com.winemall.starter.IdGenerator;
 import com.winemall.starter.messaging.MessageTracing;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ClientNetwork;
+import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyService;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,7 @@ class NewOrderService {
     private final IdGenerator ids;
     private final Clock clock;
     private final BlockedMailboxLookup blocks;
+    private final PackSizeRepository packSizes;
 
     NewOrderService(
             TermsVersionResolver termsVersions,
@@ -50,7 +55,8 @@ class NewOrderService {
             Supplier<OrderSettings> settings,
             IdGenerator ids,
             Clock clock,
-            BlockedMailboxLookup blocks) {
+            BlockedMailboxLookup blocks,
+            PackSizeRepository packSizes) {
         this.termsVersions = termsVersions;
         this.placeOrderHandler = placeOrderHandler;
         this.idempotency = idempotency;
@@ -61,16 +67,24 @@ class NewOrderService {
         this.ids = ids;
         this.clock = clock;
         this.blocks = blocks;
+        this.packSizes = packSizes;
     }
 
     /// @param mailbox the keyed hash of the customer's mailbox; null if it is unconfirmed
     /// @param placedBy the staff member, or null if the customer places the order
-    /// @throws ProblemException if the shop does not offer its fulfilment, or has no such terms
+    /// @throws ProblemException if the order has only goods, or the shop does not offer its
+    ///   fulfilment, or has no such terms
     Order buildOrder(
             NewOrder body,
             CustomerId customer,
             @Nullable String mailbox,
+            Collection<CustomerGroupId> groups,
             Order.@Nullable Staff placedBy) {
+        // Delivery is priced by bottles, so goods alone would ship free.
+        if (body.lines().stream().allMatch(it -> packSizes.isGoods(it.item().productId()))) {
+            throw new ProblemException(
+                    OrderProblem.WINE_REQUIRED, "Goods are sold only with wine. Add a wine");
+        }
         // The customer of an order by staff accepts the terms when paying.
         var terms = placedBy == null ? termsVersions.resolve(body.termsVersion()) : null;
         var promoCode = body.promoCode() == null ? null : new PromoCode(body.promoCode());
@@ -87,13 +101,20 @@ class NewOrderService {
                         terms,
                         body.confirmedAge(),
                         tracing.sampledTraceparent(),
-                        placedBy),
+                        placedBy,
+                        giftMessageOf(body),
+                        body.priceRequest(groups)),
                 fulfilment == null
                         ? null
                         : fulfilment.resolve(
                                 current.fulfilment(), current.law().country(), "fulfilment."),
                 current.times(),
                 clock.instant());
+    }
+
+    private static @Nullable String giftMessageOf(NewOrder body) {
+        var text = body.giftMessage();
+        return text == null || text.isBlank() ? null : text.strip();
     }
 
     /// Places the order, unless a request with the same idempotency key has placed one.

@@ -98,6 +98,7 @@ class OrderController {
                       customers at this IP address have too many unpaid or lapsed orders. Confirming
                       the address lifts this limit.
                     - `FULFILMENT_NOT_POSSIBLE`: the shop does not offer the fulfilment method.
+                    - `WINE_REQUIRED`: the order has only goods, such as a gift box.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -111,6 +112,7 @@ class OrderController {
         "409 SHOP_ON_HOLIDAY",
         "409 SHOP_NOT_OPEN",
         "409 UNPAID_LIMIT_REACHED",
+        "409 WINE_REQUIRED",
         "503 SELLING_STOPPED"
     })
     @PostMapping
@@ -128,7 +130,9 @@ class OrderController {
         if (body.whenOutOfStock() == WhenOutOfStock.BACKORDER) {
             caller.requireConfirmedEmail();
         }
-        var order = newOrders.buildOrder(body, caller.id(), caller.confirmedMailbox(), null);
+        var order =
+                newOrders.buildOrder(
+                        body, caller.id(), caller.confirmedMailbox(), caller.groups(), null);
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {
             var accepted = accepted(order, null);
@@ -182,6 +186,7 @@ class OrderController {
 
                     - Until stock is reserved, lines have no names and their prices are 0. `name`
                       and `nameKo` are snapshots of the wine's `title` and `titleKo` at reservation.
+                    - For goods, such as a gift box, `packSize` is 0.
                     - For a wine sold by the case, `packSize` is the number of bottles per case, and
                       `quantity` and `unitPrice` refer to cases.
                     - Cancelled and refunded items are removed from `lines` and `total`. If they

@@ -44,6 +44,7 @@ public interface OrderProblem {
     Problem BAD_SIGNATURE = new Problem("BAD_SIGNATURE", 401, "The signature is invalid");
     Problem BACKORDER_LIMIT_REACHED =
             new Problem("BACKORDER_LIMIT_REACHED", 409, "Too many bottles are backordered");
+    Problem WINE_REQUIRED = new Problem("WINE_REQUIRED", 409, "An order needs at least one wine");
     Problem FULFILMENT_NOT_POSSIBLE =
             new Problem(
                     "FULFILMENT_NOT_POSSIBLE",

@@ -24,7 +24,9 @@ import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.starter.web.Caller;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// An order.
@@ -55,6 +57,7 @@ import org.jspecify.annotations.Nullable;
 ///   absent if there is no minimum
 /// @param shipment the carrier and tracking details, once shipped
 /// @param fulfilment the pick-up or delivery choice
+/// @param giftMessage the gift message, which is printed on the packing slip
 /// @param pickup the pick-up deadline and handover details
 /// @param pickupCode the code to present at the store, for an order that is ready or is paid at
 ///   pick-up; visible only to the customer
@@ -82,6 +85,9 @@ import org.jspecify.annotations.Nullable;
 /// @param placedAt when the order was placed
 /// @param updatedAt when the order last changed
 /// @param customerId the customer ID; staff only
+/// @param savings the automatic discounts and the savings of mixed cases, which are part of
+///   `discount`; absent if there are none
+/// @param cases the complete mixed cases, whose bottles are in `lines`; absent if there are none
 public record OrderView(
         OrderId id,
         OrderStatus status,
@@ -102,6 +108,7 @@ public record OrderView(
         @Nullable Integer minimumBottles,
         @Nullable ShipmentView shipment,
         @Nullable Fulfilment fulfilment,
+        @Nullable String giftMessage,
         @Nullable PickupView pickup,
         @Nullable String pickupCode,
         @Nullable String termsVersion,
@@ -120,7 +127,9 @@ public record OrderView(
         @Nullable String cancellationNote,
         Instant placedAt,
         Instant updatedAt,
-        @Nullable CustomerId customerId) {
+        @Nullable CustomerId customerId,
+        @Nullable List<OrderSaving> savings,
+        @Nullable List<OrderCase> cases) {
 
     public static OrderView of(Order order) {
         return view(order, false, false);
@@ -163,6 +172,7 @@ public record OrderView(
                         : order.billing().minimumBottlesRemaining(),
                 ShipmentView.of(order.handover().shipment()),
                 order.fulfilment(),
+                order.checkout().giftMessage(),
                 PickupView.of(order.handover().pickup()),
                 forStaff ? null : order.handover().code(),
                 order.checkout().termsVersion(),
@@ -181,7 +191,9 @@ public record OrderView(
                 byStaff == null || !forStaff ? null : byStaff.note(),
                 order.placedAt(),
                 order.updatedAt(),
-                forStaff ? order.customerId() : null);
+                forStaff ? order.customerId() : null,
+                OrderSaving.allOf(order),
+                OrderCase.allOf(order));
     }
 
     /// An order's offline payment: at pick-up or by bank transfer.
@@ -262,6 +274,44 @@ public record OrderView(
                     collection == null ? null : collection.at(),
                     collection == null ? null : collection.staffName(),
                     (collection != null && collection.withoutCode()) ? true : null);
+        }
+    }
+
+    /// What an order saves through one automatic discount or mixed case.
+    ///
+    /// @param name the name of the discount or the case
+    /// @param amount the saving, in minor units
+    public record OrderSaving(LocalizedText name, long amount) {
+
+        private static @Nullable List<OrderSaving> allOf(Order order) {
+            var savings = order.billing().basis().savingsByName(order.bill());
+            return savings.isEmpty()
+                    ? null
+                    : savings.entrySet().stream()
+                            .map(it -> new OrderSaving(it.getKey(), it.getValue()))
+                            .toList();
+        }
+    }
+
+    /// A mixed case in an order.
+    ///
+    /// @param name the name of the case
+    /// @param quantity the number of complete cases
+    public record OrderCase(LocalizedText name, int quantity) {
+
+        private static @Nullable List<OrderCase> allOf(Order order) {
+            var terms = order.billing().basis().priceTerms();
+            if (terms == null) {
+                return null;
+            }
+            Map<ProductId, Integer> units = new HashMap<>();
+            order.lines().forEach(it -> units.merge(it.productId(), it.quantity(), Integer::sum));
+            var cases =
+                    terms.cases().stream()
+                            .map(it -> new OrderCase(it.name(), it.takeFrom(units)))
+                            .filter(it -> it.quantity() > 0)
+                            .toList();
+            return cases.isEmpty() ? null : cases;
         }
     }
 

@@ -139,7 +139,7 @@ class OrderRepairController implements OrderRepairApi {
                         .toList(),
                 lines.stream().filter(it -> it.title() != null).map(LineItem::priced).toList(),
                 order.bill().discount(),
-                lines.stream().mapToLong(it -> it.discount() - it.goodwill()).sum(),
+                order.bill().couponDiscount(),
                 order.sagaVersion(),
                 keepOption,
                 intent == null ? 0 : rules.unrecordedRefund(intent));

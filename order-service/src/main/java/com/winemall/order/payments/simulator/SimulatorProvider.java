@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.order.payments.http.ProviderClient;
@@ -83,7 +84,9 @@ class SimulatorProvider implements PaymentProvider {
                         "currency",
                         mode.get().currency(),
                         "returnTo",
-                        returnTo);
+                        returnTo,
+                        "test",
+                        mode.get().test());
         var response =
                 providerClient.send(it ->
                         it.post()
@@ -112,10 +115,13 @@ class SimulatorProvider implements PaymentProvider {
         var response = post(charge, "authorization", charge.key("authorization"), body);
         if (response.isSuccessful()) {
             var reference = charge.orderId().toString();
-            return intentStatus(response.body()).orElse(IntentStatus.AUTHORIZED)
-                            == IntentStatus.CAPTURED
+            if (intentStatus(response.body()).orElse(IntentStatus.AUTHORIZED)
+                    != IntentStatus.CAPTURED) {
+                return new Authorized(reference);
+            }
+            return response.body().path("amount").asLong(charge.amount()) == charge.amount()
                     ? new AutoCaptured(reference)
-                    : new Authorized(reference);
+                    : new AmountMismatch();
         }
         if (response.isRetryable()) {
             return new NotProcessed(response.code());

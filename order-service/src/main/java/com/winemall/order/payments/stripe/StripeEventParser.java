@@ -33,13 +33,10 @@ final class StripeEventParser {
     static final String ORDER = "order_id";
 
     private static final String AUTHORIZED = "payment_intent.amount_capturable_updated";
+    private static final String SUCCEEDED = "payment_intent.succeeded";
 
     static final List<String> MONEY_MOVED =
-            List.of(
-                    AUTHORIZED,
-                    "payment_intent.succeeded",
-                    "payment_intent.canceled",
-                    "charge.refunded");
+            List.of(AUTHORIZED, SUCCEEDED, "payment_intent.canceled", "charge.refunded");
 
     private static final long TOLERANCE_SECONDS = 300;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -70,7 +67,7 @@ final class StripeEventParser {
             // The customer may have approved the payment at the bank's page and never return to the
             // shop, so the webhook confirms it.
             var approved =
-                    event.path("type").asString("").equals(AUTHORIZED)
+                    isApproval(event.path("type").asString(""), object)
                             ? new PaymentToken(object.path("id").asString(""))
                             : null;
             return orderId(object)
@@ -81,6 +78,14 @@ final class StripeEventParser {
         } catch (JacksonException _) {
             return new Irrelevant();
         }
+    }
+
+    /// An immediate method succeeds without an authorisation. With manual capture, success only
+    /// reports this service's own capture.
+    private static boolean isApproval(String eventType, JsonNode intent) {
+        return eventType.equals(AUTHORIZED)
+                || (eventType.equals(SUCCEEDED)
+                        && !intent.path("capture_method").asString("").equals("manual"));
     }
 
     /// @param object a PaymentIntent or a charge

@@ -11,6 +11,7 @@ import com.stripe.param.RefundCreateParams;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.settings.CurrentSettings;
@@ -31,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/// The adapter for [Stripe](https://docs.stripe.com/api). The customer's browser sends the card to
-/// Stripe, and this service authorises the order's amount with it. Stripe's own payment page is not
-/// used, because it authorises by itself, and stays open for at least half an hour, which is longer
-/// than an order holds its wine.
+/// The adapter for [Stripe](https://docs.stripe.com/api). The customer's browser sends the payment
+/// method to Stripe, and this service authorises the order's amount with it. Stripe's own payment
+/// page is not used, because it authorises by itself, and stays open for at least half an hour,
+/// which is longer than an order holds its wine.
 ///
 /// An order has one open PaymentIntent. If the order's total changes, that PaymentIntent is
 /// cancelled before the next one is created.
@@ -101,6 +102,7 @@ class StripeProvider implements PaymentProvider {
     /// Sends the browser to a page of the shop, because only Stripe's script can ask for the card.
     @Override
     public BeginResponse begin(Charge charge, URI returnTo) {
+        var methods = methods();
         return new PaymentPage(
                 URI.create("/pay/" + charge.orderId()),
                 Map.of(
@@ -111,7 +113,16 @@ class StripeProvider implements PaymentProvider {
                         "currency",
                         currency(),
                         "amount",
-                        Long.toString(amountOf(charge))));
+                        Long.toString(amountOf(charge)),
+                        "paymentMethodTypes",
+                        String.join(",", methods.types()),
+                        "captureMethod",
+                        methods.captureMethod().getValue()));
+    }
+
+    private StripeMethods methods() {
+        return new StripeMethods(
+                currentSettings.get().paymentMethods().onlineMethodsIn(mode.get().currency()));
     }
 
     private String currency() {
@@ -143,7 +154,18 @@ class StripeProvider implements PaymentProvider {
         }
         var isSame =
                 earlier.getAmount() == amountOf(charge) && earlier.getCurrency().equals(currency());
-        return !(isSame ? earlier : cancel(id)).getStatus().equals("canceled");
+        return !(isSame && !lacksOfferedMethod(earlier) ? earlier : cancel(id))
+                .getStatus()
+                .equals("canceled");
+    }
+
+    /// Returns whether the merchant has added a method since this PaymentIntent was created. One
+    /// that the customer is approving, or has approved, is kept.
+    private boolean lacksOfferedMethod(PaymentIntent intent) {
+        var allowed = intent.getAllowedPaymentMethodTypes();
+        return intent.getStatus().equals("requires_payment_method")
+                && allowed != null
+                && !allowed.containsAll(methods().types());
     }
 
     private String create(Charge charge) {
@@ -155,13 +177,10 @@ class StripeProvider implements PaymentProvider {
                                 currentSettings.get().branding().name()
                                         + " "
                                         + charge.orderId().number())
-                        .setCaptureMethod(PaymentIntentCreateParams.CaptureMethod.MANUAL)
-                        .addAllowedPaymentMethodType(
-                                PaymentIntentCreateParams.AllowedPaymentMethodType.CARD)
-                        .putMetadata(StripeEventParser.ORDER, charge.orderId().toString())
-                        .build();
+                        .putMetadata(StripeEventParser.ORDER, charge.orderId().toString());
+        methods().applyTo(params);
         var key = key(charge.orderId() + "/payment/" + charge.attempt());
-        return client.send(stripe -> stripe.paymentIntents().create(params, key)).getId();
+        return client.send(stripe -> stripe.paymentIntents().create(params.build(), key)).getId();
     }
 
     /// @param token a payment method of the customer's browser; or the id of a PaymentIntent, if
@@ -174,9 +193,12 @@ class StripeProvider implements PaymentProvider {
                     token.value().startsWith("pi_")
                             ? client.send(stripe -> stripe.paymentIntents().retrieve(id))
                             : confirm(id, charge, token.value());
-            return intent.getAmount() == amountOf(charge)
-                    ? authorization(intent)
-                    : new Rejected("another amount was paid");
+            if (intent.getAmount() == amountOf(charge)) {
+                return authorization(intent);
+            }
+            return intent.getStatus().equals("succeeded")
+                    ? new AmountMismatch()
+                    : new Rejected(AmountMismatch.REASON);
         } catch (StripeApiClient.CallFailedException e) {
             return e.authorization();
         }
@@ -206,8 +228,12 @@ class StripeProvider implements PaymentProvider {
             }
             case "requires_payment_method", "requires_confirmation", "canceled" -> {
                 var error = intent.getLastPaymentError();
-                yield new Declined(error == null ? intent.getStatus() : error.getMessage());
+                yield new Declined(
+                        error == null || error.getMessage() == null
+                                ? intent.getStatus()
+                                : error.getMessage());
             }
+            case "processing" -> Unknown.PROCESSING;
             default -> new Unknown(intent.getStatus());
         };
     }
@@ -296,8 +322,7 @@ class StripeProvider implements PaymentProvider {
                             .flatMap(this::retrieve)
                             .map(PaymentIntent::getLatestChargeObject)
                             .map(paid -> paid.getPaymentMethodDetails())
-                            .map(method -> method.getCard())
-                            .map(card -> card.getFingerprint())
+                            .map(StripeResponseMapper::fingerprint)
                             .orElse(null));
         } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());

@@ -1,5 +1,6 @@
 package com.winemall.order.payments.stripe;
 
+import com.stripe.model.Charge.PaymentMethodDetails;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.Refund;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// What Stripe's records of a payment mean.
 final class StripeResponseMapper {
@@ -30,7 +32,9 @@ final class StripeResponseMapper {
     static IntentLookup intent(PaymentIntent intent, List<com.stripe.model.Dispute> disputes) {
         var intentStatus = StripeEventParser.intentStatus(intent.getStatus()).orElse(null);
         if (intentStatus == null) {
-            return new Unknown(intent.getStatus());
+            return intent.getStatus().equals("processing")
+                    ? Unknown.PROCESSING
+                    : new Unknown(intent.getStatus());
         }
         // Only a captured payment's charge is read, because Stripe also reports a released
         // authorisation as refunded.
@@ -55,6 +59,14 @@ final class StripeResponseMapper {
                 StripeEventParser.mode(currency, intent.getLivemode()),
                 refunds,
                 disputes.stream().map(StripeResponseMapper::dispute).toList());
+    }
+
+    /// Returns what identifies the card or the PayPal account, or null for other methods.
+    static @Nullable String fingerprint(PaymentMethodDetails method) {
+        if (method.getPaypal() != null) {
+            return method.getPaypal().getPayerId();
+        }
+        return method.getCard() == null ? null : method.getCard().getFingerprint();
     }
 
     static RefundResponse refundResponse(Refund refund) {

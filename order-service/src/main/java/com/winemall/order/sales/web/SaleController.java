@@ -1,6 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.PackSizeRepository;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.SaleChangeService;
@@ -71,6 +72,7 @@ class SaleController {
     private final ShopPictureRepository pictures;
     private final Beacon beacon;
     private final Clock clock;
+    private final PackSizeRepository packSizes;
 
     SaleController(
             SaleRepository sales,
@@ -82,7 +84,8 @@ class SaleController {
             StoryRepository stories,
             ShopPictureRepository pictures,
             Beacon beacon,
-            Clock clock) {
+            Clock clock,
+            PackSizeRepository packSizes) {
         this.sales = sales;
         this.saleFinder = saleFinder;
         this.views = views;
@@ -93,6 +96,7 @@ class SaleController {
         this.pictures = pictures;
         this.beacon = beacon;
         this.clock = clock;
+        this.packSizes = packSizes;
     }
 
     /// Waits briefly for product-service, so that stock is usually reserved before the response is
@@ -102,7 +106,7 @@ class SaleController {
             description =
                     """
                     Schedules a release (flash sale), allocation or ballot, and reserves its stock.
-                    Any `missing` units are reserved as they arrive.
+                    Any `missing` units are reserved as they arrive. A sale cannot offer goods.
 
                     - `tiers` open in sequence. Each targets a grade or group, and the last is open
                       to all customers. A tier whose group does not exist admits no one. A tier can
@@ -151,7 +155,7 @@ class SaleController {
     ResponseEntity<?> create(
             Caller caller, HttpServletRequest request, @Valid @RequestBody NewSale body) {
         var kind = Objects.requireNonNullElse(body.kind(), SaleKind.RELEASE);
-        var plans = NewSale.requireValid(kind, body.plans(beacon), clock.instant());
+        var plans = NewSale.requireValid(kind, requireWines(body.plans(beacon)), clock.instant());
         if (kind != SaleKind.ALLOCATION && body.leftover() != null) {
             throw ProblemException.invalid("leftover", "is for the kind ALLOCATION");
         }
@@ -172,6 +176,14 @@ class SaleController {
         return kind == SaleKind.RELEASE && offer.items().stream().allMatch(it -> it.missing() == 0)
                 ? response
                 : created(offer);
+    }
+
+    /// A sale's order may have a single line, and goods are sold only with wine.
+    private List<SalePlan> requireWines(List<SalePlan> plans) {
+        if (plans.stream().anyMatch(it -> packSizes.isGoods(it.productId()))) {
+            throw ProblemException.invalid("productId", "must be a wine: sales cannot offer goods");
+        }
+        return plans;
     }
 
     private Offer schedule(
@@ -299,7 +311,7 @@ class SaleController {
                         offer ->
                                 NewSale.requireValid(
                                         offer.first().kind(),
-                                        body.applyTo(offer, productId, beacon),
+                                        requireWines(body.applyTo(offer, productId, beacon)),
                                         clock.instant()),
                         plan ->
                                 saleFinder.requireValid(

@@ -194,7 +194,8 @@ class AllOrdersIT {
                         select :id::uuid, :customer, 'CANCELLED', 'OPERATOR',
                                jsonb_build_array(jsonb_build_object(
                                    'productId', :wine::text, 'title', jsonb_build_object('en', 'Almaviva'), 'unitPrice', 1000,
-                                   'quantity', 1, 'discount', 0, 'writtenOff', 0, 'goodwill', 0)),
+                                   'quantity', 1, 'discount', 0, 'writtenOff', 0, 'goodwill', 0,
+                                   'saving', 0)),
                                'CANCEL', now(), 1, now(), now(), '{"prices":[{"cost":0}]}', 7
                         """)
                 .param("id", id)

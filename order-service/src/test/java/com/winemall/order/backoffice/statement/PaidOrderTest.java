@@ -146,7 +146,17 @@ class PaidOrderTest {
     void a_case_counts_with_its_bottles_and_the_lines_have_the_vat_of_the_total() {
         var cases =
                 new LineItem(
-                        a(1, 0).productId(), LocalizedText.of("A"), 52, 2, null, 0, 0, 6, 0, null);
+                        a(1, 0).productId(),
+                        LocalizedText.of("A"),
+                        52,
+                        2,
+                        null,
+                        0,
+                        0,
+                        6,
+                        0,
+                        null,
+                        0);
 
         var payment = order(312, 104, cases, b(1, 96)).bookings().getFirst();
 
@@ -281,7 +291,8 @@ class PaidOrderTest {
                 0,
                 null,
                 0,
-                null);
+                null,
+                0);
     }
 
     private static LineItem a(int quantity, long discount) {
@@ -295,7 +306,8 @@ class PaidOrderTest {
                 0,
                 null,
                 0,
-                null);
+                null,
+                0);
     }
 
     private static LineItem b(int quantity, long discount) {
@@ -309,7 +321,8 @@ class PaidOrderTest {
                 0,
                 null,
                 0,
-                null);
+                null,
+                0);
     }
 
     private static Bill bill(long deliveryCost, LineItem... lines) {

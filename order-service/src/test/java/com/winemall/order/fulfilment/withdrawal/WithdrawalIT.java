@@ -153,6 +153,8 @@ class WithdrawalIT {
                         TestClock.now().plus(Shop.WINDOW),
                         300_000L,
                         null,
+                        null,
+                        null,
                         null));
         shop.customer.awaitStatus(order, "NOTPAYED");
         shop.deliver(shop.pay(order));

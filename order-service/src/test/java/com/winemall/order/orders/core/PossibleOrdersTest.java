@@ -306,6 +306,8 @@ class PossibleOrdersTest {
                             DUE,
                             null,
                             null,
+                            null,
+                            null,
                             null));
         }
         outcomes.add(

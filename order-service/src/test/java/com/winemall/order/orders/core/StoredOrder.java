@@ -189,6 +189,8 @@ public final class StoredOrder {
                         DUE,
                         promoCodeMinimum,
                         null,
+                        null,
+                        null,
                         null));
     }
 
@@ -463,6 +465,8 @@ public final class StoredOrder {
                 80_000 - discount + deliveryCost,
                 false,
                 DUE,
+                null,
+                null,
                 null,
                 null,
                 null);

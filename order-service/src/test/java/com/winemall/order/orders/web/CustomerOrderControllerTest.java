@@ -34,6 +34,8 @@ class CustomerOrderControllerTest {
                         null,
                         null,
                         null,
+                        null,
+                        null,
                         null);
 
         assertThatThrownBy(

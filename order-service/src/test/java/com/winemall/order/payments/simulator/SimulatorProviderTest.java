@@ -9,6 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
@@ -108,6 +109,13 @@ class SimulatorProviderTest {
         assertThat(provider.refund(CHARGE, PART)).isEqualTo(new RefundPending());
         assertThat(provider.refund(CHARGE, PART))
                 .isEqualTo(new RefundFailed("TOO_MANY_CANCELLATIONS"));
+    }
+
+    @Test
+    void an_immediate_payment_of_another_total_does_not_count() {
+        stubAllPosts(200, "{\"status\":\"CAPTURED\",\"amount\":500}");
+
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new AmountMismatch());
     }
 
     @Test

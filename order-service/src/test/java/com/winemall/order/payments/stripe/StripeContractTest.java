@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.stripe.Stripe;
+import com.stripe.StripeClient;
+import com.stripe.exception.StripeException;
+import com.stripe.param.PaymentMethodCreateParams;
+import com.stripe.param.PaymentMethodCreateParams.BillingDetails;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
@@ -29,18 +33,23 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
 import com.winemall.settings.InitialSettings;
+import com.winemall.settings.OnlineMethod;
+import com.winemall.settings.SectionBuilder;
+import com.winemall.settings.ShopSettings;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.secret.Secret;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the adapter relies on from Stripe. Runs against Stripe's test mode if the environment
@@ -53,6 +62,8 @@ class StripeContractTest {
 
     @AutoClose private final StripeStub stub;
     private final PaymentProvider stripe;
+    private final StripeClient browser;
+    private ShopSettings shop = InitialSettings.of(Map.of("winemall.shop.name", "Contract test"));
 
     /// Random, because Stripe remembers the idempotency keys of earlier runs.
     private final OrderId order = new OrderId(UUID.randomUUID());
@@ -60,10 +71,10 @@ class StripeContractTest {
     StripeContractTest() throws IOException {
         var key = System.getenv(KEY_VARIABLE);
         stub = new StripeStub();
-        stripe =
-                key == null
-                        ? provider(stub.url(), "sk_test_stub")
-                        : provider(Stripe.LIVE_API_BASE, key);
+        var url = key == null ? stub.url() : Stripe.LIVE_API_BASE;
+        var secretKey = key == null ? "sk_test_stub" : key;
+        stripe = provider(url, secretKey);
+        browser = StripeClient.builder().setApiKey(secretKey).setApiBase(url).build();
     }
 
     @Test
@@ -133,11 +144,66 @@ class StripeContractTest {
         assertAnotherCardPays(charge);
     }
 
+    @Test
+    void beside_an_immediate_method_a_card_is_still_only_authorised() {
+        offerCardsAnd(OnlineMethod.IDEAL);
+
+        var charge = authorised();
+
+        assertMoney(charge, IntentStatus.AUTHORIZED, 0);
+        assertThat(stripe.capture(charge)).isEqualTo(new Captured());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAYPAL", "KLARNA", "IDEAL", "BANCONTACT", "EPS"})
+    void a_method_needs_only_a_redirect_and_can_be_cancelled_meanwhile(OnlineMethod method)
+            throws StripeException {
+        var charge = redirectedTo(method);
+
+        assertThat(stripe.voidAuthorization(charge)).isEqualTo(new Voided());
+        assertMoney(charge, IntentStatus.RETURNED, 0);
+    }
+
+    @Test
+    void a_customer_who_comes_back_from_the_bank_unpaid_can_pay_by_card() throws StripeException {
+        assertAnotherCardPays(redirectedTo(OnlineMethod.IDEAL));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"sk_live_1", "rk_live_1", "sk_live_test_1", "pk_test_1", ""})
     void only_a_secret_test_key_is_accepted(String key) {
         assertThatThrownBy(() -> provider(stub.url(), key))
                 .hasMessage("STRIPE_CONTRACT_KEY must start with sk_test_ or rk_test_");
+    }
+
+    private void offerCardsAnd(OnlineMethod method) {
+        shop =
+                shop.with(
+                        SectionBuilder.from(shop.paymentMethods())
+                                .set("onlineMethods", List.of(OnlineMethod.CARD, method))
+                                .build());
+    }
+
+    /// Creates the payment method as the Payment Element would, and pays with it.
+    private Charge redirectedTo(OnlineMethod method) throws StripeException {
+        offerCardsAnd(method);
+        var params =
+                PaymentMethodCreateParams.builder()
+                        .setType(PaymentMethodCreateParams.Type.valueOf(method.name()))
+                        .setBillingDetails(
+                                BillingDetails.builder()
+                                        .setName("Jenny Rosen")
+                                        .setEmail("jenny@example.com")
+                                        .setAddress(
+                                                BillingDetails.Address.builder()
+                                                        .setCountry("DE")
+                                                        .build())
+                                        .build())
+                        .build();
+        var charge = open(1, null);
+        assertThat(pay(charge, browser.v1().paymentMethods().create(params).getId()))
+                .isInstanceOf(ActionRequired.class);
+        return charge;
     }
 
     private void assertAnotherCardPays(Charge unpaid) {
@@ -178,7 +244,7 @@ class StripeContractTest {
         return type.cast(response);
     }
 
-    private static PaymentProvider provider(String url, String key) {
+    private PaymentProvider provider(String url, String key) {
         // An assertion would print the key.
         if (!key.matches("[sr]k_test_\\w+")) {
             throw new IllegalArgumentException(
@@ -188,7 +254,7 @@ class StripeContractTest {
                 new StripeSettings(
                         url, new Secret(key), new Secret("whsec_unused"), "pk_test_unused"),
                 new ShopUrl("https://example.com"),
-                () -> InitialSettings.of(Map.of("winemall.shop.name", "Contract test")),
+                () -> shop,
                 () -> MODE,
                 TestGuard.of(Duration.ofSeconds(30), new SimpleMeterRegistry()),
                 Clock.systemUTC());

@@ -12,10 +12,13 @@ import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
+import com.winemall.order.orders.core.provider.PaymentProvider.CardFound;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
@@ -35,6 +38,9 @@ import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
 import com.winemall.settings.InitialSettings;
 import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.OnlineMethod;
+import com.winemall.settings.SectionBuilder;
+import com.winemall.settings.ShopSettings;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
@@ -77,6 +83,7 @@ class StripeProviderTest {
 
     @AutoClose private final ScriptedServer stripe = new ScriptedServer();
     private final TestClock clock = new TestClock(Instant.parse("2026-12-20T08:05:00Z"));
+    private ShopSettings shop = InitialSettings.of(Map.of("winemall.shop.name", "Cave"));
     private final PaymentProvider provider = provider("pk_live_1", LONG_TIMEOUT);
 
     @BeforeEach
@@ -103,6 +110,103 @@ class StripeProviderTest {
                         "allowed_payment_method_types[0]=card",
                         "metadata[order_id]=" + ORDER);
         assertThat(stripe.requests().getLast().body()).contains("payment_method=pm_1");
+    }
+
+    @Test
+    void methods_that_all_allow_it_keep_manual_capture() {
+        offer(OnlineMethod.CARD, OnlineMethod.PAYPAL, OnlineMethod.IDEAL);
+
+        var page = (PaymentPage) provider.begin(UNOPENED, URI.create("https://shop.example"));
+        provider.open(UNOPENED);
+
+        // iDEAL cannot charge won.
+        assertThat(page.parameters())
+                .containsEntry("paymentMethodTypes", "card,paypal")
+                .containsEntry("captureMethod", "manual");
+        assertThat(stripe.requests().getFirst().body())
+                .contains("capture_method=manual", "allowed_payment_method_types[1]=paypal")
+                .doesNotContain("payment_method_options", "ideal");
+    }
+
+    @Test
+    void beside_an_immediate_method_the_others_are_still_captured_manually() {
+        offer(OnlineMethod.CARD, OnlineMethod.PAYPAL, OnlineMethod.KLARNA, OnlineMethod.IDEAL);
+        var inEuros = provider("pk_live_1", new PaymentMode("EUR", false));
+
+        var page = (PaymentPage) inEuros.begin(UNOPENED, URI.create("https://shop.example"));
+        inEuros.open(UNOPENED);
+
+        assertThat(page.parameters())
+                .containsEntry("paymentMethodTypes", "card,paypal,klarna,ideal")
+                .containsEntry("captureMethod", "automatic");
+        assertThat(stripe.requests().getFirst().body().split("&"))
+                .contains(
+                        "capture_method=automatic",
+                        "allowed_payment_method_types[3]=ideal",
+                        "payment_method_options[card][capture_method]=manual",
+                        "payment_method_options[paypal][capture_method]=manual",
+                        "payment_method_options[klarna][capture_method]=manual");
+    }
+
+    @Test
+    void an_unused_payment_intent_is_replaced_if_it_lacks_a_new_method() {
+        offer(OnlineMethod.CARD, OnlineMethod.PAYPAL);
+        stripe.respond(
+                LOOKUP,
+                200,
+                intent("requires_payment_method", "\"allowed_payment_method_types\": [\"card\"],"));
+        stripe.respond(CANCEL, 200, intent("canceled", ""));
+
+        provider.open(CHARGE);
+
+        assertThat(stripe.requests())
+                .extracting(ScriptedServer.Request::line)
+                .containsExactly(LOOKUP, CANCEL, CREATE);
+    }
+
+    @Test
+    void success_is_an_approval_unless_it_reports_our_own_capture() throws Exception {
+        var captured = event("payment_intent.succeeded", intent("succeeded", ""));
+        var immediate = captured.replace("manual", "automatic");
+
+        assertThat(provider.parseWebhook(signed(immediate), immediate.getBytes(UTF_8)))
+                .isEqualTo(new PaymentUpdated(ORDER, new PaymentToken("pi_1")));
+        assertThat(provider.parseWebhook(signed(captured), captured.getBytes(UTF_8)))
+                .isEqualTo(new PaymentUpdated(ORDER, null));
+    }
+
+    @Test
+    void an_immediate_payment_counts_only_for_the_total_that_it_took() {
+        stripe.respond(LOOKUP, 200, intent("succeeded", ""));
+        var returned = new PaymentToken("pi_1");
+
+        assertThat(provider.authorize(CHARGE, returned)).isEqualTo(new AutoCaptured("pi_1"));
+        assertThat(provider.authorize(new Charge(ORDER, 58_000, 3, "pi_1"), returned))
+                .isEqualTo(new AmountMismatch());
+    }
+
+    @Test
+    void a_payment_that_the_bank_is_processing_differs_from_a_lost_response() {
+        stripe.respond(LOOKUP, 200, intent("processing", ""));
+
+        assertThat(provider.authorize(CHARGE, new PaymentToken("pi_1")))
+                .isEqualTo(Unknown.PROCESSING);
+        assertThat(provider.find(CHARGE)).isEqualTo(Unknown.PROCESSING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"card, fingerprint, F1", "paypal, payer_id, F1", "ideal, bank,"})
+    void a_payer_is_recognised_by_card_or_paypal_account(
+            String type, String field, @Nullable String fingerprint) {
+        var paid =
+                """
+                "latest_charge": {"id": "ch_1", "object": "charge",
+                  "payment_method_details": {"%s": {"%s": "F1"}}},
+                """
+                        .formatted(type, field);
+        stripe.respond(LOOKUP, 200, intent("succeeded", paid));
+
+        assertThat(provider.cardOf(CHARGE)).isEqualTo(new CardFound(fingerprint));
     }
 
     @Test
@@ -484,6 +588,14 @@ class StripeProviderTest {
                 .hasMessage("winemall.payments.stripe.publishable-key is not set");
     }
 
+    private void offer(OnlineMethod... methods) {
+        shop =
+                shop.with(
+                        SectionBuilder.from(shop.paymentMethods())
+                                .set("onlineMethods", List.of(methods))
+                                .build());
+    }
+
     private Map<String, String> signed(String body) throws Exception {
         var now = clock.instant().getEpochSecond();
         return Map.of(
@@ -556,7 +668,7 @@ class StripeProviderTest {
         return new StripeProvider(
                 settings,
                 new ShopUrl("https://shop.example"),
-                () -> InitialSettings.of(Map.of("winemall.shop.name", "Cave")),
+                () -> shop,
                 () -> mode,
                 TestGuard.of(timeLimit, new SimpleMeterRegistry()),
                 clock);

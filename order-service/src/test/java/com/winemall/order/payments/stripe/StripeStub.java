@@ -28,6 +28,8 @@ final class StripeStub implements AutoCloseable {
     static final String DECLINED_CARD = "pm_card_visa_chargeDeclinedInsufficientFunds";
     static final String THREE_D_SECURE_CARD = "pm_card_threeDSecure2Required";
 
+    private static final String REDIRECT_METHOD = "pm_redirect_";
+
     private final Map<String, ObjectNode> intents = new HashMap<>();
     private final Map<String, Response> responsesByKey = new HashMap<>();
     private final HttpServer server;
@@ -37,6 +39,8 @@ final class StripeStub implements AutoCloseable {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/v1/payment_intents", exchange -> serve(exchange, this::route));
         server.createContext("/v1/refunds", exchange -> serve(exchange, this::refund));
+        server.createContext(
+                "/v1/payment_methods", exchange -> serve(exchange, StripeStub::createMethod));
         server.start();
     }
 
@@ -94,12 +98,43 @@ final class StripeStub implements AutoCloseable {
                         .put("capture_method", request.field("capture_method"))
                         .put("livemode", false)
                         .put("status", "requires_payment_method");
+        var ofCards = request.form().get("payment_method_options[card][capture_method]");
+        if (ofCards != null) {
+            intent.withObject("/payment_method_options/card").put("capture_method", ofCards);
+        }
+        var types = intent.putArray("allowed_payment_method_types");
+        request.form()
+                .forEach((name, value) -> {
+                    if (name.startsWith("allowed_payment_method_types")) {
+                        types.add(value);
+                    }
+                });
         intents.put(intent.get("id").asString(), intent);
         return Response.ok(intent);
     }
 
+    private static Response createMethod(Request request) {
+        return Response.ok(
+                resource("payment_method", REDIRECT_METHOD)
+                        .put("id", REDIRECT_METHOD + request.field("type")));
+    }
+
+    private static Response redirect(ObjectNode intent, String type) {
+        if (intent.path("allowed_payment_method_types")
+                .valueStream()
+                .noneMatch(it -> it.asString().equals(type))) {
+            return Response.error(400, "payment_intent_incompatible_payment_method", intent);
+        }
+        intent.withObject("/next_action/redirect_to_url")
+                .put("url", "https://pm-redirects.stripe.com/authorize/" + UUID.randomUUID());
+        return Response.ok(intent.put("status", "requires_action"));
+    }
+
     private static Response confirm(ObjectNode intent, String card) {
         intent.remove(List.of("last_payment_error", "next_action"));
+        if (card.startsWith(REDIRECT_METHOD)) {
+            return redirect(intent, card.substring(REDIRECT_METHOD.length()));
+        }
         return switch (card) {
             case ACCEPTED_CARD -> authorize(intent);
             case DECLINED_CARD -> {
@@ -121,7 +156,10 @@ final class StripeStub implements AutoCloseable {
         var charge = resource("charge", "ch_").put("disputed", false).put("amount_refunded", 0);
         charge.putObject("refunds").put("object", "list").putArray("data");
         intent.set("latest_charge", charge);
-        boolean isManual = intent.get("capture_method").asString().equals("manual");
+        boolean isManual =
+                intent.at("/payment_method_options/card/capture_method")
+                        .asString(intent.get("capture_method").asString())
+                        .equals("manual");
         return Response.ok(intent.put("status", isManual ? "requires_capture" : "succeeded"));
     }
 

@@ -94,7 +94,7 @@ final class CasePriceResolver {
                         : named;
         bottles.ifPresent(it -> {
             row.put(PACK, it);
-            row.warnIf(!USUAL_PACKS.contains(it), PACK);
+            row.warnIf(it != 0 && !USUAL_PACKS.contains(it), PACK);
         });
     }
 }

@@ -40,7 +40,7 @@ final class HeadingReader {
     private static final String WINE = "WINE";
 
     private static final List<?> MEANINGS =
-            Stream.concat(Stream.of(WineType.values()), Stream.of(PRODUCER, COUNTRY, REGION, WINE))
+            Stream.concat(WineType.wines().stream(), Stream.of(PRODUCER, COUNTRY, REGION, WINE))
                     .toList();
 
     private static final Question OTHERS =

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class TypeColumns {
 
     private static final String FIELD = "type";
-    private static final List<WineType> TYPES = List.of(WineType.values());
+    private static final List<WineType> TYPES = WineType.wines();
 
     /// The first of these fields that a list has is its main column of types.
     private static final List<String> SOURCES = List.of(FIELD, "category", "colour", "style");
@@ -39,6 +39,11 @@ final class TypeColumns {
 
     void read(WrittenRow row) {
         row.take(FIELD);
+        // Only the word of the shop's own export means goods. Other lists may have food among them.
+        if (row.text(FIELD).equals(WineType.GOODS.name())) {
+            row.put(FIELD, WineType.GOODS);
+            return;
+        }
         // Many lists call a Champagne white, and show its type only by its region.
         boolean asksPlaces =
                 row.isGuided()

@@ -33,7 +33,7 @@ record TypeProposal(WineType type, String phrase) {
         }
         return RANKS.stream()
                 .map(rank ->
-                        Stream.of(WineType.values())
+                        WineType.wines().stream()
                                 .filter(it ->
                                         !words.namesStyle() || !TypeWords.COLOURS.contains(it))
                                 .flatMap(it ->

@@ -2,6 +2,7 @@ package com.winemall.product.imports.plan;
 
 import com.winemall.product.catalogue.Translations;
 import com.winemall.product.catalogue.WineStatus;
+import com.winemall.product.catalogue.WineType;
 import com.winemall.product.imports.plan.ImportResult.ChangedCell;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.KnownWines;
@@ -82,6 +83,9 @@ public record PlannedRow(
 
     /// The console applies the same rule to single wines, in `FoodNotice.tsx`.
     boolean lacksFoodInformation() {
+        if (after("type").equals(WineType.GOODS.name())) {
+            return false;
+        }
         var status = after(ProductSheet.STATUS);
         if (step == null || !(status.isEmpty() || status.equals(WineStatus.PUBLISHED.name()))) {
             return false;

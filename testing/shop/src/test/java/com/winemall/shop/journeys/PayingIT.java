@@ -9,6 +9,11 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.shop.BankStatement;
 import com.winemall.shop.Order;
 import com.winemall.shop.Wine;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -81,6 +86,50 @@ class PayingIT extends Journey {
         abandoned.awaitStatus("TIMEOUT");
         merchant.awaitStock(wine, available(1));
         assertThat(charged()).isEqualTo(PRICE);
+    }
+
+    @Test
+    void a_customer_who_pays_at_the_bank_and_never_returns_gets_the_order() throws Exception {
+        var order = shop.newShopper().order(merchant.addWine(1), 1);
+
+        payImmediately(paymentPageOf(order));
+
+        order.awaitStatus("PREPARING");
+        assertThat(charged()).isEqualTo(PRICE);
+    }
+
+    @Test
+    void money_that_arrives_after_the_bottle_is_gone_is_refunded() throws Exception {
+        var wine = merchant.addWine(1);
+        var late = shop.newShopper().order(wine, 1);
+        var page = paymentPageOf(late);
+        shop.advanceClockTo(late.paymentDueAt());
+        late.awaitStatus("TIMEOUT");
+        merchant.awaitStock(wine, available(1));
+        shop.newShopper().buy(wine, 1);
+
+        payImmediately(page);
+
+        awaitRefund(PRICE);
+        assertThat(late.status()).isEqualTo("TIMEOUT");
+    }
+
+    private static String paymentPageOf(Order order) {
+        order.awaitStatus("NOTPAYED");
+        var session = order.customer().login().post(order.path() + "/payment-sessions", Map.of());
+        session.expect(201);
+        return session.body().path("url").asString();
+    }
+
+    private static void payImmediately(String page) throws IOException, InterruptedException {
+        var request =
+                HttpRequest.newBuilder(URI.create(page + "/immediate-payment"))
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+        try (var browser = HttpClient.newHttpClient()) {
+            assertThat(browser.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(303);
+        }
     }
 
     @Test

@@ -121,6 +121,7 @@ final class Experiment {
                         .valueStream()
                         .filter(it ->
                                 it.get("available").asInt() > 0
+                                        && it.path("packSize").asInt(1) > 0
                                         && !it.get("producer")
                                                 .asString()
                                                 .equals(OfferClient.PRODUCER))

@@ -61,7 +61,8 @@ record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
 
     /// The lines as order-service stores them before the saga has priced them.
     String storedLines() {
-        return lines(",\"unitPrice\":0,\"discount\":0,\"writtenOff\":0,\"goodwill\":0");
+        return lines(
+                ",\"unitPrice\":0,\"discount\":0,\"writtenOff\":0,\"goodwill\":0,\"saving\":0");
     }
 
     private String pricedLines() {

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/// Gives a new mall its wines, and a release in which a newcomer can take part. Each step can be
-/// retried after a failure.
+/// Gives a new mall its wines and discounts, and a release in which a newcomer can take part. Each
+/// step can be retried after a failure.
 public final class SampleShop {
 
     private static final int CONCURRENCY = 4;
@@ -83,6 +83,21 @@ public final class SampleShop {
                             - [와인 목록](/)에서 주문하고 배송이나 픽업으로 받으세요.
                             - [한정 판매](/sales)에 참여하세요.
                             """));
+    private static final Map<String, Object> GIFT_BOX =
+            Map.ofEntries(
+                    Map.entry("name", "Wooden gift box"),
+                    Map.entry("nameFr", "Coffret cadeau en bois"),
+                    Map.entry("nameKo", "원목 선물 상자"),
+                    Map.entry("producer", "WineMall"),
+                    Map.entry("type", "GOODS"),
+                    Map.entry("country", "South Korea"),
+                    Map.entry("price", 12_000),
+                    Map.entry("initialStock", 200),
+                    Map.entry("description", "A pine box with a sliding lid, for two bottles."),
+                    Map.entry(
+                            "descriptionFr",
+                            "Un coffret en pin à glissière, pour deux bouteilles."),
+                    Map.entry("descriptionKo", "와인 두 병이 들어가는 미닫이 뚜껑의 소나무 상자입니다."));
     private static final int RELEASE_BOTTLES = 6;
     private static final Duration RELEASE_LENGTH = Duration.ofDays(30);
 
@@ -100,11 +115,14 @@ public final class SampleShop {
 
     /// @throws UnexpectedResponseException if the shop rejects a request, or stays too busy for it
     public void fill() {
+        // The shelf lists the newest products first, so the gift box comes after the wines.
+        create("/api/products", GIFT_BOX, "cellar-gift-box");
         var ids =
                 SampleWine.all().stream()
                         .gather(Gatherers.mapConcurrent(CONCURRENCY, this::add))
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         out.printf("  %d sample wines added%n", ids.size());
+        addDiscounts(new SampleDiscounts(ids));
         var sales = mall.get("/api/sales?size=1", admin).expect(200).body();
         if (sales.get("content").isEmpty()) {
             release(Objects.requireNonNull(ids.get(RELEASE_WINE)));
@@ -135,6 +153,13 @@ public final class SampleShop {
     private Map.Entry<String, String> add(SampleWine wine) {
         return Map.entry(
                 wine.key(), create("/api/products", wine.product(), "cellar-" + wine.key()));
+    }
+
+    private void addDiscounts(SampleDiscounts discounts) {
+        create("/api/discount-rules", discounts.caseDiscount(), "sample-case-discount");
+        create("/api/mixed-cases", discounts.redCase(), "sample-red-case");
+        create("/api/mixed-cases", discounts.sparklingCase(), "sample-sparkling-case");
+        out.println("  a case discount and 2 mixed cases added");
     }
 
     private void release(String wine) {

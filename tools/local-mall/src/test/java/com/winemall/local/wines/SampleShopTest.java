@@ -27,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 class SampleShopTest {
 
     private final Set<String> wines = ConcurrentHashMap.newKeySet();
+    private final Set<String> discounts = ConcurrentHashMap.newKeySet();
     private final List<JsonNode> releases = new CopyOnWriteArrayList<>();
     private final AtomicInteger requests = new AtomicInteger();
     private HttpServer shop;
@@ -56,7 +57,8 @@ class SampleShopTest {
         samples.fill();
         samples.fill();
 
-        assertThat(wines).hasSameSizeAs(SampleWine.all());
+        assertThat(wines).hasSize(SampleWine.all().size() + 1).contains("cellar-gift-box");
+        assertThat(discounts).hasSize(3);
         assertThat(releases)
                 .singleElement()
                 .extracting(release -> release.get("productId").asString())
@@ -80,6 +82,10 @@ class SampleShopTest {
         } else {
             if (exchange.getRequestURI().getPath().equals("/api/sales")) {
                 releases.add(JsonMapper.shared().readTree(exchange.getRequestBody()));
+            } else if (exchange.getRequestURI()
+                    .getPath()
+                    .matches(".*/(discount-rules|mixed-cases)")) {
+                discounts.add(key);
             } else {
                 wines.add(key);
             }

@@ -29,16 +29,19 @@ class CheckoutController {
     private final CheckoutSettings settings;
     private final PaymentWebhookSender webhooks;
     private final FaultInjector faultInjector;
+    private final PaymentIntentRepository payments;
 
     CheckoutController(
             CheckoutSessionRepository sessions,
             CheckoutSettings settings,
             PaymentWebhookSender webhooks,
-            FaultInjector faultInjector) {
+            FaultInjector faultInjector,
+            PaymentIntentRepository payments) {
         this.sessions = sessions;
         this.settings = settings;
         this.webhooks = webhooks;
         this.faultInjector = faultInjector;
+        this.payments = payments;
     }
 
     @PostMapping("/payment-sessions")
@@ -62,6 +65,18 @@ class CheckoutController {
             webhooks.approved(session);
         }
         return backToShop(session);
+    }
+
+    /// Stays on the provider's page, so that the customer can also leave without returning.
+    @PostMapping("/pay/{key}/immediate-payment")
+    ResponseEntity<Void> payImmediately(@PathVariable String key) {
+        var session = payments.chargeImmediately(key).orElseThrow(CheckoutController::unknown);
+        if (session.state() == State.CHARGED) {
+            webhooks.approved(session);
+        }
+        return ResponseEntity.status(HttpStatus.SEE_OTHER)
+                .location(settings.pagesAt().resolve("/pay/" + session.key()))
+                .build();
     }
 
     @PostMapping("/pay/{key}/rejection")

@@ -20,6 +20,8 @@ final class CheckoutPage {
                     "주문",
                     "연습용 결제창입니다. 돈은 빠져나가지 않습니다.",
                     "결제하기",
+                    "즉시 이체 (iDEAL)",
+                    "이체가 완료되었습니다. 상점으로 돌아가거나 이 탭을 닫으세요.",
                     "카드 거절",
                     "결제하지 않고 돌아가기",
                     "이미 끝난 결제입니다.",
@@ -31,6 +33,8 @@ final class CheckoutPage {
                     "Order",
                     "This is a simulation. You will not be charged.",
                     "Pay",
+                    "Simulate iDEAL (charged immediately)",
+                    "Your bank has sent the money. Return to the shop, or close this tab.",
                     "Simulate a declined card",
                     "Go back without paying",
                     "This payment session has ended.",
@@ -42,6 +46,8 @@ final class CheckoutPage {
             String order,
             String practice,
             String pay,
+            String immediate,
+            String charged,
             String decline,
             String leave,
             String ended,
@@ -87,7 +93,11 @@ final class CheckoutPage {
                         amount(session, text),
                         text.order,
                         session.orderId(),
-                        isOpen ? text.practice : text.ended,
+                        switch (session.state()) {
+                            case OPEN -> text.practice;
+                            case CHARGED -> text.charged;
+                            case APPROVED, DECLINED -> text.ended;
+                        },
                         isOpen ? choice(session.key(), text) : "",
                         HtmlUtils.htmlEscape(session.redirectUrl().toString()),
                         isOpen ? text.leave : text.back);
@@ -109,9 +119,10 @@ final class CheckoutPage {
         return """
         <form method="post">
           <button formaction="%s/approval">%s</button>
+          <button formaction="%s/immediate-payment">%s</button>
           <button formaction="%s/rejection">%s</button>
         </form>
         """
-                .formatted(key, text.pay, key, text.decline);
+                .formatted(key, text.pay, key, text.immediate, key, text.decline);
     }
 }

@@ -7,10 +7,12 @@ import java.time.Instant;
 import java.util.Currency;
 import org.jspecify.annotations.Nullable;
 
-/// A customer's visit to the payment page. No money moves before the shop has confirmed it.
+/// A customer's visit to the payment page. No money moves before the shop has confirmed it, unless
+/// the customer chooses the immediate method.
 ///
 /// @param key the browser takes it back to the shop, which confirms the payment with it
 /// @param currency the currency, in whose minor units the amount is given; won by default
+/// @param test whether the shop expects a payment of the test channel
 /// @param returnTo the shop's page
 /// @param updatedAt when the customer decided, or the visit was announced
 record CheckoutSession(
@@ -18,6 +20,7 @@ record CheckoutSession(
         String orderId,
         long amount,
         @Nullable Currency currency,
+        @Nullable Boolean test,
         URI returnTo,
         State state,
         Instant updatedAt) {
@@ -25,6 +28,8 @@ record CheckoutSession(
     enum State {
         OPEN,
         APPROVED,
+        /// The immediate method has taken the money.
+        CHARGED,
         DECLINED
     }
 
@@ -33,7 +38,7 @@ record CheckoutSession(
     private static final Duration CONFIRM_WITHIN = Duration.ofMinutes(10);
 
     CheckoutSession decided(State decision, Instant at) {
-        return new CheckoutSession(key, orderId, amount, currency, returnTo, decision, at);
+        return new CheckoutSession(key, orderId, amount, currency, test, returnTo, decision, at);
     }
 
     /// Null if the payment can be confirmed.
@@ -43,6 +48,7 @@ record CheckoutSession(
         }
         return switch (state) {
             case OPEN -> Rejection.NOT_APPROVED;
+            case CHARGED -> Rejection.INTENT_CLOSED;
             case DECLINED -> Rejection.CARD_DECLINED;
             case APPROVED -> {
                 if (updatedAt.plus(CONFIRM_WITHIN).isBefore(at)) {
@@ -61,7 +67,12 @@ record CheckoutSession(
     }
 
     /// The shop's request for a session.
-    record Request(String orderId, long amount, @Nullable Currency currency, URI returnTo) {
+    record Request(
+            String orderId,
+            long amount,
+            @Nullable Currency currency,
+            @Nullable Boolean test,
+            URI returnTo) {
 
         Request {
             PaymentIntent.checkId("orderId", orderId);

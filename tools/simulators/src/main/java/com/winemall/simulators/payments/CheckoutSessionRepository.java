@@ -33,6 +33,7 @@ class CheckoutSessionRepository {
                         requested.orderId(),
                         requested.amount(),
                         requested.currency(),
+                        requested.test(),
                         requested.returnTo(),
                         State.OPEN,
                         clock.instant());

@@ -76,6 +76,32 @@ class PaymentIntentRepository {
         return new Result(call, false);
     }
 
+    /// Takes the money without a request from the shop, as iDEAL does. The session is declined if
+    /// the order's intent has money already, or is closed.
+    @Transactional
+    Optional<CheckoutSession> chargeImmediately(String sessionKey) {
+        var session = sessions.find(sessionKey).orElse(null);
+        if (session == null || session.state() != CheckoutSession.State.OPEN) {
+            return Optional.ofNullable(session);
+        }
+        var id = session.orderId();
+        var before = intent(id).orElse(null);
+        if (before != null && before.status() != PaymentIntent.Status.REQUIRES_PAYMENT) {
+            return sessions.decide(sessionKey, CheckoutSession.State.DECLINED);
+        }
+        var now = clock.instant();
+        var currency = session.currency() == null ? null : session.currency().getCurrencyCode();
+        var authorize =
+                new MoneyMovement.Authorize(
+                        session.amount(), 1, sessionKey, currency, session.test());
+        var authorized = PaymentIntent.decide(id, before, authorize, null, now).intent();
+        var captured =
+                PaymentIntent.decide(
+                        id, authorized, new MoneyMovement.Capture(session.amount()), null, now);
+        put("payment_intent", id, Objects.requireNonNull(captured.intent()));
+        return sessions.decide(sessionKey, CheckoutSession.State.CHARGED);
+    }
+
     /// What the customer's bank does by itself.
     @Transactional
     PaymentIntent change(
@@ -97,6 +123,12 @@ class PaymentIntentRepository {
         if (!(movement instanceof MoneyMovement.Authorize authorize)) {
             return PaymentIntent.decide(id, before, movement, null, now);
         }
+        if (before != null
+                && before.status() == PaymentIntent.Status.CAPTURED
+                && isChargedSession(id, authorize.token())) {
+            // The confirmation of an immediate payment only reports it.
+            return new PaymentIntent.Decision(before, null);
+        }
         var authorized =
                 PaymentIntent.decide(id, before, movement, cardRejection(id, authorize), now);
         return authorized.rejection() == null && faultInjector.chargesAtOnce()
@@ -107,6 +139,13 @@ class PaymentIntentRepository {
                         null,
                         now)
                 : authorized;
+    }
+
+    private boolean isChargedSession(String id, String token) {
+        return sessions.find(token)
+                .filter(it ->
+                        it.orderId().equals(id) && it.state() == CheckoutSession.State.CHARGED)
+                .isPresent();
     }
 
     private @Nullable Rejection cardRejection(String id, MoneyMovement.Authorize authorize) {

@@ -135,11 +135,30 @@ class CheckoutTest {
     }
 
     @Test
+    void the_immediate_method_takes_the_money_once_and_before_the_shop_confirms() {
+        var page = begin();
+        var second = begin();
+        var key = page.substring("/pay/".length());
+
+        assertThat(simulator.call("POST", page + "/immediate-payment").header("Location"))
+                .endsWith(page);
+        simulator.call("POST", second + "/immediate-payment");
+
+        assertThat(simulator.call("GET", "/ledger").body().path("captured").asInt())
+                .isEqualTo(AMOUNT);
+        assertThat(simulator.call("GET", page).http().body()).contains("paymentKey=" + key);
+        await().until(() -> WEBHOOKS.stream().anyMatch(it -> it.startsWith(key + " ")));
+        assertThat(confirm("o-1", AMOUNT, key).body().path("status").asString())
+                .isEqualTo("CAPTURED");
+        assertThat(confirm("o-1", AMOUNT, second.substring(5)).code()).isEqualTo("INTENT_CLOSED");
+    }
+
+    @Test
     void an_approval_is_good_for_ten_minutes() {
         var at = Instant.parse("2026-12-01T00:00:00Z");
         var session =
                 new CheckoutSession(
-                        "pay_1", "o-1", AMOUNT, null, URI.create(SHOP), State.APPROVED, at);
+                        "pay_1", "o-1", AMOUNT, null, null, URI.create(SHOP), State.APPROVED, at);
 
         assertThat(session.rejection("o-1", AMOUNT, at.plusSeconds(600))).isNull();
         assertThat(session.rejection("o-1", AMOUNT, at.plusSeconds(601)))

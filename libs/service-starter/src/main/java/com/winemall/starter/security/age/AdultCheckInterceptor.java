@@ -16,7 +16,12 @@ public final class AdultCheckInterceptor implements HandlerInterceptor {
 
     private static final String ORDERING = "/api/orders";
     private static final String[] CATALOGUE = {
-        "/api/products/**", "/api/sales/**", "/api/allocations/**", "/api/coupon-campaigns/**"
+        "/api/products/**",
+        "/api/mixed-cases/**",
+        "/api/price-quotes",
+        "/api/sales/**",
+        "/api/allocations/**",
+        "/api/coupon-campaigns/**"
     };
 
     private final AgeCheck age;

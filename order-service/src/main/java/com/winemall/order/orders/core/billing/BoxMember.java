@@ -11,6 +11,7 @@ import com.winemall.order.orders.core.pricing.DiscountShares;
 import com.winemall.order.orders.core.pricing.LineItem;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// An order as [Box] sees it, and the price of its wines. Amounts are in minor units.
 ///
@@ -57,35 +58,65 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     }
 
     public UnitTotals keptTotals() {
+        return totalsOf(keptLines());
+    }
+
+    /// Returns the kept units, without any discount.
+    private List<LineItem> keptLines() {
         return bill.lines().stream()
-                .map(this::keptTotalsOf)
+                .map(it -> it.withUnits(basis.lineOf(it.productId()).kept()))
+                .toList();
+    }
+
+    private UnitTotals totalsOf(List<LineItem> lines) {
+        return basis.withSavings(lines).stream()
+                .map(this::totalsOf)
                 .reduce(UnitTotals.NONE, UnitTotals::plus)
                 .withCouponFrom(basis.promoCodeMinimum());
     }
 
-    private UnitTotals keptTotalsOf(LineItem item) {
-        var facts = basis.lineOf(item.productId());
-        return UnitTotals.of(item, facts, facts.kept());
+    private UnitTotals totalsOf(LineItem line) {
+        return UnitTotals.of(line, basis.lineOf(line.productId()));
     }
 
     /// Returns what the customer would have after removing fewer of the paid units.
     List<UnitTotals> alternatives() {
-        return UnitTotals.combinations(bill.lines().stream().map(this::alternativesOf)).stream()
-                .map(it -> it.withCouponFrom(basis.promoCodeMinimum()))
-                .toList();
+        var choices = keptLines().stream().map(this::alternativesOf).toList();
+        if (basis.priceTerms() == null) {
+            // Without savings each line has a price of its own, so equal sums need no second try.
+            return UnitTotals.combinations(
+                            choices.stream().map(it -> it.stream().map(this::totalsOf).toList()))
+                    .stream()
+                    .map(it -> it.withCouponFrom(basis.promoCodeMinimum()))
+                    .toList();
+        }
+        List<List<LineItem>> orders = List.of(List.of());
+        for (var choice : choices) {
+            orders =
+                    orders.stream()
+                            .flatMap(lines ->
+                                    choice.stream()
+                                            .map(it ->
+                                                    Stream.concat(lines.stream(), Stream.of(it))
+                                                            .toList()))
+                            .limit(UnitTotals.COMBINATIONS_MAX)
+                            .toList();
+        }
+        return orders.stream().map(this::totalsOf).distinct().toList();
     }
 
-    private List<UnitTotals> alternativesOf(LineItem item) {
-        var facts = basis.lineOf(item.productId());
-        return IntStream.rangeClosed(0, facts.refundedOnRequest())
-                .mapToObj(units -> UnitTotals.of(item, facts, facts.kept() + units))
+    private List<LineItem> alternativesOf(LineItem kept) {
+        return IntStream.rangeClosed(0, basis.lineOf(kept.productId()).refundedOnRequest())
+                .mapToObj(units -> kept.withUnits(kept.quantity() + units))
                 .toList();
     }
 
     /// Keeping fewer units never costs more than keeping more of them would.
     private long lowestPrice() {
         var kept = keptTotals();
-        return kept.counted() >= basis.promoCodeMinimum() || kept.price() == 0
+        boolean hasLostNothing =
+                kept.counted() >= basis.promoCodeMinimum() && basis.priceTerms() == null;
+        return hasLostNothing || kept.price() == 0
                 ? kept.price()
                 : alternatives().stream().mapToLong(UnitTotals::price).min().orElseThrow();
     }
@@ -93,7 +124,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     boolean hasPromoCodeLapsed() {
         var kept = keptTotals();
         return basis.promoCodeLapsed()
-                || (kept.bottles() > 0
+                || (!basis.keepsNothing()
                         && kept.counted() < basis.promoCodeMinimum()
                         && price() == kept.price());
     }
@@ -101,12 +132,21 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     /// Returns the bill of the kept wines, without delivery.
     Bill wines() {
 
-        var withCoupon = Bill.of(bill.lines().stream().map(this::withCoupon).toList(), 0);
+        var withCoupon =
+                Bill.of(basis.withSavings(keptLines()).stream().map(this::withCoupon).toList(), 0);
+        long more = price - withCoupon.total();
         var lines =
-                DiscountShares.remove(
-                        withCoupon.lines(),
-                        price - withCoupon.total(),
-                        it -> keptTotalsOf(it).priceWithoutCoupon() - it.price());
+                more < 0
+                        ? DiscountShares.addSaving(withCoupon.lines(), -more)
+                        : DiscountShares.remove(
+                                withCoupon.lines(),
+                                more,
+                                it ->
+                                        totalsOf(
+                                                                it.withUnits(it.quantity())
+                                                                        .plusSaving(it.saving()))
+                                                        .priceWithoutCoupon()
+                                                - it.price());
         if (hasPromoCodeLapsed()) {
             lines = lines.stream().map(LineItem::withDiscountAsGoodwill).toList();
         }
@@ -115,7 +155,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
 
     private LineItem withCoupon(LineItem item) {
         var facts = basis.lineOf(item.productId());
-        var line = item.withUnits(facts.kept()).plusCouponShare(facts.couponShareOf(facts.kept()));
+        var line = item.plusCouponShare(Math.min(item.price(), facts.couponShareOf(facts.kept())));
         return line.plusGoodwill(Math.min(facts.goodwill(), line.price()));
     }
 

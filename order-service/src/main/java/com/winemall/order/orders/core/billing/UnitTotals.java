@@ -19,16 +19,18 @@ public record UnitTotals(long counted, int bottles, long price, long priceWithou
     static final UnitTotals NONE = new UnitTotals(0, 0, 0, 0);
 
     /// Caps the combinations per list. It is enough for twelve returned units.
-    private static final int COMBINATIONS_MAX = 4_096;
+    static final int COMBINATIONS_MAX = 4_096;
 
     /// Goodwill stays with these units in full, so the others are worth what was paid for them.
-    static UnitTotals of(LineItem item, BillingBasis.Line facts, int units) {
-        var line = item.withUnits(units);
+    ///
+    /// @param line the units with their saving, and no other discount
+    static UnitTotals of(LineItem line, BillingBasis.Line facts) {
+        int units = line.quantity();
         return new UnitTotals(
-                item.withUnits(units + facts.removedByShop()).amount(),
+                line.withUnits(units + facts.removedByShop()).amount(),
                 line.bottles().count(),
-                Math.max(0, line.amount() - facts.goodwill() - facts.couponShareOf(units)),
-                Math.max(0, line.amount() - facts.goodwill()));
+                Math.max(0, line.price() - facts.goodwill() - facts.couponShareOf(units)),
+                Math.max(0, line.price() - facts.goodwill()));
     }
 
     /// Returns the sums that result from taking one selection of each list. If there are too many,

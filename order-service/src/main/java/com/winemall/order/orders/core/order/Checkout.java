@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.order;
 
+import com.winemall.contracts.PriceRequest;
 import com.winemall.contracts.PromoCode;
 import org.jspecify.annotations.Nullable;
 
@@ -11,25 +12,52 @@ import org.jspecify.annotations.Nullable;
 /// @param confirmedAge the minimum age that the customer confirmed, in years
 /// @param traceparent the W3C trace context of the request, if it was sampled
 /// @param placedBy the staff member who placed the order for the customer, if any
+/// @param giftMessage the text to print on the packing slip
+/// @param pricing the customer's groups and mixed cases; null if the order gets no automatic
+///   discount
 public record Checkout(
         @Nullable PromoCode promoCode,
         @Nullable String mailbox,
         @Nullable String termsVersion,
         @Nullable Integer confirmedAge,
         @Nullable String traceparent,
-        Order.@Nullable Staff placedBy) {
+        Order.@Nullable Staff placedBy,
+        @Nullable String giftMessage,
+        @Nullable PriceRequest pricing) {
 
-    public static final Checkout NONE = new Checkout(null, null, null, null, null, null);
+    public static final Checkout NONE =
+            new Checkout(null, null, null, null, null, null, null, null);
 
     static Checkout byStaff(Order.Staff staff) {
-        return new Checkout(null, null, null, null, null, staff);
+        return new Checkout(null, null, null, null, null, staff, null, null);
     }
 
     Checkout withTerms(String version) {
-        return new Checkout(promoCode, mailbox, version, confirmedAge, traceparent, placedBy);
+        return new Checkout(
+                promoCode,
+                mailbox,
+                version,
+                confirmedAge,
+                traceparent,
+                placedBy,
+                giftMessage,
+                pricing);
     }
 
     Checkout withConfirmedAge(int age) {
-        return new Checkout(promoCode, mailbox, termsVersion, age, traceparent, placedBy);
+        return new Checkout(
+                promoCode, mailbox, termsVersion, age, traceparent, placedBy, giftMessage, pricing);
+    }
+
+    Checkout withoutGiftMessage() {
+        return new Checkout(
+                promoCode,
+                mailbox,
+                termsVersion,
+                confirmedAge,
+                traceparent,
+                placedBy,
+                null,
+                pricing);
     }
 }

@@ -110,6 +110,7 @@ public final class Order {
         successor.conditions = conditions();
         successor.offlinePayment = ledger.withRequestedDeadline(next.at());
         successor.reinstates = id();
+        successor.basis = state.basis.forSuccessor(lines);
         return new Order(next, successor);
     }
 
@@ -318,6 +319,7 @@ public final class Order {
                 previous == null ? null : new Cancellation(previous.reason(), null);
         revision.edit(Change.INTERNAL).erasedCountry = handover().country();
         revision.edit(Change.INTERNAL).fulfilment = null;
+        revision.edit(Change.INTERNAL).checkout = state.checkout.withoutGiftMessage();
     }
 
     void move(OrderTransition transition, @Nullable Instant due) {

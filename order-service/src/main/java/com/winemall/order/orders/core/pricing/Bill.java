@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core.pricing;
 
 import com.winemall.contracts.Bottles;
+import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -26,9 +27,26 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
 
     /// Returns this bill with the prices and the discount that the saga has decided.
     public Bill priced(OrderCompleted completed) {
-        var priced = completed.lines().stream().map(this::priced).toList();
+        var savings =
+                Objects.requireNonNullElse(completed.priceTerms(), PriceTerms.NONE)
+                        .savingsByWine(completed.lines());
+        var priced =
+                completed.lines().stream()
+                        .map(it -> priced(it).plusSaving(savings.getOrDefault(it.productId(), 0L)))
+                        .toList();
+        long ofPromoCode = completed.discount() - priced.stream().mapToLong(LineItem::saving).sum();
+        var wines = Objects.requireNonNullElse(completed.promoCodeWines(), List.<ProductId>of());
+        // The saga waives a remainder that is too small to charge, and that is for all wines.
+        long ofWines =
+                Math.min(
+                        ofPromoCode,
+                        priced.stream()
+                                .filter(it -> wines.contains(it.productId()))
+                                .mapToLong(LineItem::price)
+                                .sum());
         return new Bill(
-                DiscountShares.add(priced, completed.discount()),
+                DiscountShares.add(
+                        DiscountShares.add(priced, ofWines, wines), ofPromoCode - ofWines),
                 completed.subtotal(),
                 completed.discount(),
                 completed.total() - completed.subtotal() + completed.discount());
@@ -52,7 +70,8 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                 0,
                 line.packSize(),
                 0,
-                ordered.isEmpty() ? null : ordered.getFirst().itemId());
+                ordered.isEmpty() ? null : ordered.getFirst().itemId(),
+                0);
     }
 
     /// Returns this bill with another line for the same wine.
@@ -67,6 +86,11 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
     /// Returns a bill of the same wines, without units and without delivery.
     public Bill emptied() {
         return of(lines.stream().map(it -> it.withUnits(0)).toList(), 0);
+    }
+
+    /// Returns the promo code's part of the discount.
+    public long couponDiscount() {
+        return lines.stream().mapToLong(LineItem::couponShare).sum();
     }
 
     /// Returns the total without the delivery.
@@ -84,6 +108,11 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
 
     public Bottles bottles() {
         return Bottles.sum(lines, LineItem::bottles);
+    }
+
+    /// Returns whether any wine or goods are left.
+    public boolean hasUnits() {
+        return lines.stream().anyMatch(line -> line.quantity() > 0);
     }
 
     public long total() {

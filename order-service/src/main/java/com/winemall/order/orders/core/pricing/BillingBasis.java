@@ -1,8 +1,16 @@
 package com.winemall.order.orders.core.pricing;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PriceTerms;
+import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The inputs from which `Box` computes what an order owes. They are sums, so they are independent
 /// of event order. Amounts are in minor units.
@@ -15,6 +23,8 @@ import java.util.List;
 /// @param goodwill the goodwill refunds for the whole order
 /// @param deliveryGoodwill the goodwill refunds for delivery
 /// @param deducted the amount that staff withheld from refunds
+/// @param priceTerms the automatic discounts and mixed cases under which the order was priced; null
+///   if there were none
 public record BillingBasis(
         long promoCodeMinimum,
         boolean promoCodeLapsed,
@@ -22,7 +32,8 @@ public record BillingBasis(
         List<Line> lines,
         long goodwill,
         long deliveryGoodwill,
-        long deducted) {
+        long deducted,
+        @Nullable PriceTerms priceTerms) {
 
     public static final BillingBasis NONE = of(0, false);
 
@@ -32,7 +43,7 @@ public record BillingBasis(
 
     /// Returns what has to be stored beside a bill that the saga has just priced.
     public static BillingBasis of(long promoCodeMinimum, boolean isSentForFree) {
-        return new BillingBasis(promoCodeMinimum, false, isSentForFree, List.of(), 0, 0, 0);
+        return new BillingBasis(promoCodeMinimum, false, isSentForFree, List.of(), 0, 0, 0, null);
     }
 
     /// Fills in the lines from the bill if they are not stored yet. That is the case until the bill
@@ -73,6 +84,115 @@ public record BillingBasis(
         return plus(0, 0, amount);
     }
 
+    /// Keeps only terms that can save anything.
+    public BillingBasis withPriceTerms(@Nullable PriceTerms terms) {
+        boolean hasSavings = terms != null && !(terms.rules().isEmpty() && terms.cases().isEmpty());
+        return new BillingBasis(
+                promoCodeMinimum,
+                promoCodeLapsed,
+                sent,
+                lines,
+                goodwill,
+                deliveryGoodwill,
+                deducted,
+                hasSavings ? terms : null);
+    }
+
+    /// Returns the basis of a new order for the remaining units of this one, under the same terms.
+    public BillingBasis forSuccessor(List<LineItem> remaining) {
+        if (priceTerms == null) {
+            return NONE;
+        }
+        var units = new HashMap<ProductId, Integer>();
+        remaining.forEach(it -> units.put(it.productId(), it.quantity()));
+        var cases =
+                priceTerms.cases().stream()
+                        .map(it ->
+                                new PriceTerms.MixedCase(
+                                        it.id(),
+                                        it.name(),
+                                        it.price(),
+                                        it.takeFrom(units),
+                                        it.parts()))
+                        .filter(it -> it.quantity() > 0)
+                        .toList();
+        return NONE.withPriceTerms(new PriceTerms(priceTerms.wines(), priceTerms.rules(), cases));
+    }
+
+    /// Returns the lines with their savings, if the customer keeps their units. Units that are
+    /// missing through the shop's fault still count, and each line's saving is averaged over its
+    /// units.
+    ///
+    /// @param kept the lines without any discount
+    public List<LineItem> withSavings(List<LineItem> kept) {
+        if (priceTerms == null) {
+            return kept;
+        }
+        var savings = priceTerms.savingsByWine(counted(kept));
+        return kept.stream()
+                .map(it ->
+                        it.quantity() == 0
+                                ? it
+                                : it.plusSaving(
+                                        Math.ceilDiv(
+                                                Math.multiplyExact(
+                                                        savings.getOrDefault(it.productId(), 0L),
+                                                        it.quantity()),
+                                                countedUnitsOf(it))))
+                .toList();
+    }
+
+    /// Splits the savings of a bill's lines among the rules and mixed cases that they come from.
+    public Map<LocalizedText, Long> savingsByName(Bill bill) {
+        Map<LocalizedText, Long> byName = new LinkedHashMap<>();
+        if (priceTerms == null || bill.lines().stream().allMatch(it -> it.saving() == 0)) {
+            return byName;
+        }
+        var basis = completedBy(bill);
+        var earned = priceTerms.savingsOn(basis.counted(bill.lines()));
+        var ordered =
+                bill.lines().stream()
+                        .map(it -> it.priced().withQuantity(basis.lineOf(it.productId()).ordered))
+                        .toList();
+        var firstName =
+                Stream.of(
+                                priceTerms.savingsOn(ordered).stream().map(PriceTerms.Saving::name),
+                                priceTerms.cases().stream().map(PriceTerms.MixedCase::name),
+                                priceTerms.rules().stream().map(PriceTerms.Rule::name))
+                        .flatMap(it -> it)
+                        .findFirst()
+                        .orElseThrow();
+        for (var line : bill.lines()) {
+            long rest = line.saving();
+            var own =
+                    earned.stream().filter(it -> it.productId().equals(line.productId())).toList();
+            for (var saving : own) {
+                long part = Math.min(rest, saving.amount());
+                byName.merge(saving.name(), part, Long::sum);
+                rest -= part;
+            }
+            // What is left is a saving that a return would otherwise have taken away.
+            if (rest > 0) {
+                byName.merge(firstName, rest, Long::sum);
+            }
+        }
+        byName.values().removeIf(it -> it == 0);
+        return byName;
+    }
+
+    /// Returns priced lines as the customer chose them, with each complete mixed case as one item.
+    public List<PricedLine> itemsOf(List<PricedLine> priced) {
+        return priceTerms == null ? priced : priceTerms.itemsOf(priced);
+    }
+
+    private List<PricedLine> counted(List<LineItem> kept) {
+        return kept.stream().map(it -> it.priced().withQuantity(countedUnitsOf(it))).toList();
+    }
+
+    private int countedUnitsOf(LineItem kept) {
+        return kept.quantity() + lineOf(kept.productId()).removedByShop;
+    }
+
     public BillingBasis withSent(boolean isSent) {
         return new BillingBasis(
                 promoCodeMinimum,
@@ -81,12 +201,20 @@ public record BillingBasis(
                 lines,
                 goodwill,
                 deliveryGoodwill,
-                deducted);
+                deducted,
+                priceTerms);
     }
 
     public BillingBasis withPromoCodeLapsed(boolean hasLapsed) {
         return new BillingBasis(
-                promoCodeMinimum, hasLapsed, sent, lines, goodwill, deliveryGoodwill, deducted);
+                promoCodeMinimum,
+                hasLapsed,
+                sent,
+                lines,
+                goodwill,
+                deliveryGoodwill,
+                deducted,
+                priceTerms);
     }
 
     private BillingBasis plus(long forOrder, long forDelivery, long deduction) {
@@ -97,7 +225,8 @@ public record BillingBasis(
                 lines,
                 goodwill + forOrder,
                 deliveryGoodwill + forDelivery,
-                deducted + deduction);
+                deducted + deduction,
+                priceTerms);
     }
 
     private BillingBasis with(List<Line> next) {
@@ -108,7 +237,8 @@ public record BillingBasis(
                 next,
                 goodwill,
                 deliveryGoodwill,
-                deducted);
+                deducted,
+                priceTerms);
     }
 
     public boolean keepsNothing() {

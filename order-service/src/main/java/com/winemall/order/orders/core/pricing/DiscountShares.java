@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core.pricing;
 
+import com.winemall.contracts.ProductId;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,22 @@ public final class DiscountShares {
     /// @param discount the additional discount in minor units, at most the price of all lines
     public static List<LineItem> add(List<LineItem> lines, long discount) {
         return split(lines, discount, LineItem::price, LineItem::plusCouponShare);
+    }
+
+    /// Like [#add], for a promo code that is limited to some wines.
+    ///
+    /// @param discount at most the price of these wines
+    static List<LineItem> add(List<LineItem> lines, long discount, List<ProductId> wines) {
+        return split(
+                lines,
+                discount,
+                it -> wines.contains(it.productId()) ? it.price() : 0,
+                LineItem::plusCouponShare);
+    }
+
+    /// Like [#add], for a saving that no single line has earned.
+    public static List<LineItem> addSaving(List<LineItem> lines, long amount) {
+        return split(lines, amount, LineItem::price, LineItem::plusSaving);
     }
 
     /// Like [#add], for an amount that staff refund for the whole order.

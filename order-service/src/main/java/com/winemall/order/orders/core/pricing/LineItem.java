@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// @param quantity the number of units; 0 if the line was cancelled or refunded
 /// @param expectedPrice the unit price shown before ordering, in minor units. The customer is
 ///   notified if the actual price is higher
-/// @param discount its share of the coupon's discount, plus its goodwill, in minor units
+/// @param discount its saving, its share of the coupon's discount and its goodwill, in minor units
 /// @param writtenOff units that were removed from the order and do not go back into the stock
-/// @param packSize the bottles in one unit; absent for single bottles, and until stock is reserved
+/// @param packSize the bottles in one unit; 0 for goods, and absent for single bottles and until
+///   stock is reserved
 /// @param goodwill the part of the discount that staff have refunded as an amount, in minor units
 /// @param itemId the item of an offer from whose allotment it draws; absent for the order's
 ///   `saleId`
+/// @param saving the part of the discount that comes from automatic discounts and mixed cases
 public record LineItem(
         ProductId productId,
         @Nullable LocalizedText title,
@@ -33,22 +35,24 @@ public record LineItem(
         int writtenOff,
         @Nullable Integer packSize,
         long goodwill,
-        @Nullable SaleId itemId) {
+        @Nullable SaleId itemId,
+        long saving) {
 
     /// A line without name and price.
     public static LineItem ordered(
             ProductId productId, int quantity, @Nullable Long expectedPrice) {
-        return new LineItem(productId, null, 0, quantity, expectedPrice, 0, 0, null, 0, null);
+        return new LineItem(productId, null, 0, quantity, expectedPrice, 0, 0, null, 0, null, 0);
     }
 
     /// A line that draws from an item of an offer.
     public static LineItem ofItem(SaleId itemId, ProductId productId, int quantity) {
-        return new LineItem(productId, null, 0, quantity, null, 0, 0, null, 0, itemId);
+        return new LineItem(productId, null, 0, quantity, null, 0, 0, null, 0, itemId, 0);
     }
 
     /// A line whose price does not depend on the list price.
     public static LineItem agreed(ProductId productId, int quantity, long unitPrice) {
-        return new LineItem(productId, null, unitPrice, quantity, unitPrice, 0, 0, null, 0, null);
+        return new LineItem(
+                productId, null, unitPrice, quantity, unitPrice, 0, 0, null, 0, null, 0);
     }
 
     /// Returns this line as one that draws from an item of an offer.
@@ -63,7 +67,8 @@ public record LineItem(
                 writtenOff,
                 packSize,
                 goodwill,
-                item);
+                item,
+                saving);
     }
 
     public Units units() {
@@ -102,35 +107,39 @@ public record LineItem(
     }
 
     /// Returns the coupon's part of the discount, in minor units.
-    long couponShare() {
-        return discount - goodwill;
+    public long couponShare() {
+        return discount - goodwill - saving;
     }
 
     /// Returns this line with another number of units, at their full price.
     public LineItem withUnits(int units) {
-        return with(units, 0, writtenOff, 0);
+        return with(units, 0, writtenOff, 0, 0);
     }
 
     /// Returns this line at the same price, with no part of it owed to a coupon.
     public LineItem withDiscountAsGoodwill() {
-        return with(quantity, discount, writtenOff, discount);
+        return with(quantity, discount, writtenOff, discount - saving, saving);
     }
 
     /// @param units the units to write off; negative to restock written-off units
     public LineItem plusWrittenOff(int units) {
-        return with(quantity, discount, writtenOff + units, goodwill);
+        return with(quantity, discount, writtenOff + units, goodwill, saving);
     }
 
     /// @param more the additional coupon discount in minor units; negative to reduce it
     public LineItem plusCouponShare(long more) {
-        return with(quantity, discount + more, writtenOff, goodwill);
+        return with(quantity, discount + more, writtenOff, goodwill, saving);
     }
 
     public LineItem plusGoodwill(long more) {
-        return with(quantity, discount + more, writtenOff, goodwill + more);
+        return with(quantity, discount + more, writtenOff, goodwill + more, saving);
     }
 
-    private LineItem with(int units, long share, int lost, long granted) {
+    public LineItem plusSaving(long more) {
+        return with(quantity, discount + more, writtenOff, goodwill, saving + more);
+    }
+
+    private LineItem with(int units, long share, int lost, long granted, long saved) {
         return new LineItem(
                 productId,
                 title,
@@ -141,6 +150,7 @@ public record LineItem(
                 lost,
                 packSize,
                 granted,
-                itemId);
+                itemId,
+                saved);
     }
 }

@@ -59,7 +59,7 @@ public interface PaymentProvider {
 
     IntentLookup find(Charge charge);
 
-    /// Looks up a captured payment's card fingerprint, never the card number.
+    /// Looks up a captured payment's card fingerprint or PayPal payer ID, never the card number.
     default CardLookup cardOf(Charge charge) {
         return new CardFound(null);
     }
@@ -129,7 +129,7 @@ public interface PaymentProvider {
 
     sealed interface CardLookup {}
 
-    /// @param fingerprint the card fingerprint; null if the provider has none, or no card was used
+    /// @param fingerprint the card fingerprint or PayPal payer ID; null if the payment has neither
     record CardFound(@Nullable String fingerprint) implements CardLookup {}
 
     /// The hosted payment page that the customer is redirected to.
@@ -157,8 +157,16 @@ public interface PaymentProvider {
     /// returned when the order ends.
     record Rejected(String reason) implements Authorization {}
 
-    /// The customer has to complete a step at the provider's page, and then pay again. No money
-    /// moves until then.
+    /// An immediate payment method took an earlier total, because the order changed while the
+    /// customer was at the bank. The intent cannot be paid again, so the order ends and the money
+    /// is refunded.
+    record AmountMismatch() implements Authorization {
+
+        public static final String REASON = "another amount was paid";
+    }
+
+    /// The customer has to complete a step at the provider's page, and then pay again. Only an
+    /// immediate payment method moves money before that.
     record ActionRequired(URI url) implements Authorization {}
 
     /// The request had no effect: the provider was unreachable or reported itself unavailable. This
@@ -251,7 +259,7 @@ public interface PaymentProvider {
             return Optional.of(
                     matchesCharge
                             ? new AutoCaptured(reference)
-                            : new Rejected("another amount was paid"));
+                            : new Rejected(AmountMismatch.REASON));
         }
 
         /// Returns the amount that is authorised, or captured and not refunded, in minor units.
@@ -314,7 +322,11 @@ public interface PaymentProvider {
                     IntentLookup,
                     ProviderResponse,
                     ProviderWebhook,
-                    CardLookup {}
+                    CardLookup {
+
+        /// The provider has responded, but is itself waiting for the bank, which can take days.
+        public static final Unknown PROCESSING = new Unknown("processing");
+    }
 
     /// @param approved the token of a payment that the customer has approved at the provider's
     ///   page, and that this service still has to confirm; null if the webhook is about something

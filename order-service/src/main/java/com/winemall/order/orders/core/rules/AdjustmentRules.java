@@ -67,6 +67,10 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                     "The offer has a minimum. Keep at least %d bottles, or cancel the whole order"
                             .formatted(order.billing().minimumBottlesRemaining()));
         }
+        if (isCustomer && leavesOnlyGoods(split)) {
+            return notPossible(
+                    "An order needs at least one wine. Keep a bottle, or cancel the whole order");
+        }
         var withdrawn = withdrawals().requestedAmong(split.removedUnits());
         var difference =
                 without(split, withdrawn, isCustomer ? WithdrawalReason.CHANGED_MIND : null);
@@ -79,6 +83,12 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         }
         withdrawals().refunded(withdrawn, null, false);
         return adjust(split, true, difference, cancellation.note(), cancellation.message());
+    }
+
+    /// Delivery is priced by bottles, so goods alone would ship free.
+    private boolean leavesOnlyGoods(LineSplit split) {
+        return order.bottles().count() > 0
+                && Bottles.sum(split.remaining(), LineItem::bottles).count() == 0;
     }
 
     /// Returns whether all these lines are already removed, which detects a retry that has no

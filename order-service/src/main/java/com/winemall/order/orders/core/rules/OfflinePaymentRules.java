@@ -13,7 +13,6 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome.Rejection;
-import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,7 +155,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                         store == null ? null : store.address(),
                         store == null ? null : store.hours(),
                         batch.now,
-                        order.remainingLines().stream().map(LineItem::priced).toList()));
+                        OrderEvents.items(order)));
     }
 
     /// Records an entry in any order status, because the money has already moved. Idempotent by

@@ -59,7 +59,9 @@ final class OrderEvents {
                 order.placedAt(),
                 isCharged ? rate : null,
                 settings.law().zone().getId(),
-                order.origin() == OrderOrigin.BALLOT ? Boolean.TRUE : null);
+                order.origin() == OrderOrigin.BALLOT ? Boolean.TRUE : null,
+                order.checkout().pricing(),
+                order.offline().reinstates() == null ? null : order.billing().basis().priceTerms());
     }
 
     private static OrderLine line(Order order, LineItem line, boolean isFree) {
@@ -126,7 +128,7 @@ final class OrderEvents {
         var store = chosenStore(order, settings);
         var purchase =
                 new Purchase(
-                        priced(order.remainingLines()),
+                        items(order),
                         order.bill().discount(),
                         ifPositive(order.bill().deliveryCost()),
                         store == null ? null : store.name(),
@@ -211,6 +213,11 @@ final class OrderEvents {
         return amount > 0 ? amount : null;
     }
 
+    /// Returns the remaining lines for an email, in which a mixed case is one item.
+    static List<PricedLine> items(Order order) {
+        return order.billing().basis().itemsOf(priced(order.remainingLines()));
+    }
+
     /// An order that was lost before it got its prices can still have a refund.
     static List<PricedLine> priced(List<LineItem> lines) {
         return lines.stream()
@@ -270,7 +277,7 @@ final class OrderEvents {
                 order.updatedAt(),
                 corrected,
                 shipment.parcels(),
-                priced(order.remainingLines()));
+                items(order));
     }
 
     /// @param extended whether the order was ready before, with an earlier deadline

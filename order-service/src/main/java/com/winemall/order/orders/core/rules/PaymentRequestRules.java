@@ -88,7 +88,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                         order.offline().paysAtPickup() ? order.handover().code() : null,
                         newAccount,
                         batch.now,
-                        OrderEvents.priced(order.remainingLines()),
+                        OrderEvents.items(order),
                         order.bill().discount()));
     }
 }

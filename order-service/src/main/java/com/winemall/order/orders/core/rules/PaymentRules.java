@@ -14,6 +14,7 @@ import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.AwaitingStockCommit;
@@ -208,6 +209,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
                     applyAuthorization(payment.amount(), reference, true);
             case Declined(var reason) -> declined(payment, reason);
             case Rejected(var reason) -> declined(payment, reason);
+            case AmountMismatch _ -> {
+                order.grace().setCustomerAtProvider(false);
+                end(CancelReason.OVERDUE, AmountMismatch.REASON);
+            }
             case NotProcessed(var reason) -> failed(payment, reason);
             case ActionRequired _ -> {
                 order.grace().setCustomerAtProvider(true);
@@ -237,7 +242,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 var delay = batch.settings.payments().refundRetryDelay();
                 batch.payments.put(payment.refundRejected(delay, reason, now));
             }
-            case Unknown(var reason) -> scheduleRetry(payment, reason);
+            case Unknown unknown -> scheduleRetry(payment, unknown);
         }
         return true;
     }
@@ -335,10 +340,16 @@ public record PaymentRules(Order order, OrderBatch batch) {
         order.setDueAt(authorized.updatedAt().plus(batch.settings.times().outcomeTimeout()));
     }
 
-    /// Schedules a retry. An authorisation without a response is a payment in progress.
-    private void scheduleRetry(Payment payment, String reason) {
+    /// Schedules a retry. An authorisation without a response is a payment in progress. A lookup,
+    /// or a payment that the bank is processing, is given up once the stock is no longer held. The
+    /// order then ends, and money that arrives later is refunded.
+    private void scheduleRetry(Payment payment, Unknown response) {
         var grace = new GraceRules(order, batch);
-        if (payment.isStatusCheckOnly() && !grace.isStockHeld()) {
+        var reason = response.reason();
+        boolean isProcessing =
+                payment.status() == PaymentStatus.AUTHORIZING
+                        && response.equals(Unknown.PROCESSING);
+        if ((payment.isStatusCheckOnly() || isProcessing) && !grace.isStockHeld()) {
             failed(payment, reason);
             return;
         }

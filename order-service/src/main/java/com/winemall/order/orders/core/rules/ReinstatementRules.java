@@ -12,6 +12,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.order.Placement;
+import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
 import java.time.Duration;
 import java.util.Map;
@@ -101,7 +102,9 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         agreed.termsVersion(),
                         agreed.confirmedAge(),
                         null,
-                        by);
+                        by,
+                        agreed.giftMessage(),
+                        null);
         var times = batch.settings.times();
 
         var terms =
@@ -149,7 +152,8 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         boolean counts =
                 order.wasRejected()
                         ? order.reason() != CancelReason.PROMO_CODE_REJECTED
-                        : order.bill().discount() > 0;
+                        : order.bill().discount()
+                                > order.bill().lines().stream().mapToLong(LineItem::saving).sum();
         return counts ? order.checkout().promoCode() : null;
     }
 

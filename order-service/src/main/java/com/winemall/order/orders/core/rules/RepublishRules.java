@@ -65,7 +65,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                 payment.amount(),
                 at,
                 new Purchase(
-                        lines,
+                        order.billing().basis().itemsOf(lines),
                         bill.discount(),
                         OrderEvents.ifPositive(bill.deliveryCost()),
                         current.storeName(),

@@ -63,8 +63,10 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
         order.billing()
                 .setBasis(
                         BillingBasis.of(
-                                Objects.requireNonNullElse(completed.promoCodeMinimum(), 0L),
-                                qualifiesForFreeDelivery(bill)));
+                                        Objects.requireNonNullElse(
+                                                completed.promoCodeMinimum(), 0L),
+                                        qualifiesForFreeDelivery(bill))
+                                .withPriceTerms(completed.priceTerms()));
         order.price(bill);
         // A pending cancellation keeps its retry time. If every outcome postponed it, the request
         // might never be resent.

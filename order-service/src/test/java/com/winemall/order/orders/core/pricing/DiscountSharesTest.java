@@ -70,6 +70,7 @@ class DiscountSharesTest {
                 0,
                 null,
                 0,
-                null);
+                null,
+                0);
     }
 }

@@ -25,7 +25,8 @@ class LineSplitTest {
                             0,
                             null,
                             0,
-                            null),
+                            null,
+                            0),
                     new LineItem(
                             BAROLO,
                             LocalizedText.of("Barolo"),
@@ -36,7 +37,8 @@ class LineSplitTest {
                             0,
                             null,
                             0,
-                            null));
+                            null,
+                            0));
 
     @Test
     void the_removed_units_and_the_rest_add_up() {

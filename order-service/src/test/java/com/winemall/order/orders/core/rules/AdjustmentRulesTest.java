@@ -14,7 +14,9 @@ import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.AdjustedLine;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -168,7 +170,7 @@ class AdjustmentRulesTest {
         resendAt(it, 29).assertUnchanged();
         assertThat(resendAt(it, 30).batch.events()).containsExactly(first);
         cancel(it, ONE_ALMAVIVA);
-        long second = it.order.version();
+        long second = it.event(OrderAdjusted.class).version();
 
         it.after(new OrderStockAdjusted(ID, 2, CUSTOMER, first.version()));
         assertThat(resendAt(it, 60).event(OrderAdjusted.class).version()).isEqualTo(second);
@@ -327,6 +329,25 @@ class AdjustmentRulesTest {
         delivered.requestWithdrawal(BAROLO, 1);
 
         assertThat(quote(delivered, WithdrawalReason.CHANGED_MIND)).isEmpty();
+    }
+
+    @Test
+    void goods_are_no_bottles_and_a_customer_cannot_keep_only_them() {
+        var box = BAROLO;
+        var it =
+                StoredOrder.anOrderOf(
+                                StoredOrder.TO_ADDRESS,
+                                0,
+                                null,
+                                StoredOrder.almaviva(2, 30_000),
+                                new PricedLine(box, LocalizedText.of("Gift box"), 12_000, 1, 0))
+                        .paid();
+        assertThat(it.order.bottles().count()).isEqualTo(2);
+
+        assertThat(cancel(it, BOTH_ALMAVIVAS)).isInstanceOf(Outcome.NotPossible.class);
+        assertThat(cancel(it, new OrderLine(box, 1))).isInstanceOf(Outcome.Adjusted.class);
+
+        assertThat(it.batch.requestedRefunds()).extracting(Refund::amount).containsExactly(12_000L);
     }
 
     private static StoredOrder withPromoCodeMinimum() {

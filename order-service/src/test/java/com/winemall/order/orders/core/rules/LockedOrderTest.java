@@ -33,6 +33,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
@@ -67,7 +68,8 @@ class LockedOrderTest {
                                 0,
                                 null,
                                 0,
-                                null),
+                                null,
+                                0),
                         new LineItem(
                                 BAROLO,
                                 LocalizedText.of("Barolo"),
@@ -78,7 +80,8 @@ class LockedOrderTest {
                                 0,
                                 null,
                                 0,
-                                null));
+                                null,
+                                0));
         assertThat(it.order.bill()).isEqualTo(new Bill(lines, 80_000, 1_000, 0));
         assertThat(it.order)
                 .extracting(
@@ -138,7 +141,8 @@ class LockedOrderTest {
                                         0,
                                         null,
                                         0,
-                                        null)
+                                        null,
+                                        0)
                                 .hasRisen())
                 .isEqualTo(isNotified);
     }
@@ -469,5 +473,15 @@ class LockedOrderTest {
 
         assertThat(ended.order.fulfilment()).isNull();
         assertThat(ended.order.cancellation().note()).isNull();
+    }
+
+    @Test
+    void the_order_of_a_deleted_account_loses_its_gift_message() {
+        var checkout = new Checkout(null, null, null, null, null, null, "For Jun", null);
+        var ended = anOrder(StoredOrder.TO_ADDRESS, checkout).cancelled();
+
+        ended.then(LockedOrder::erasePersonalData);
+
+        assertThat(ended.order.checkout().giftMessage()).isNull();
     }
 }

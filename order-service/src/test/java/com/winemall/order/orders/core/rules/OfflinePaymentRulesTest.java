@@ -1061,7 +1061,7 @@ class OfflinePaymentRulesTest {
 
     /// Lets an order with the coupon lapse, and returns the order that reinstates it.
     private Order reinstatedWithCoupon(long discount) {
-        var checkout = new Checkout(COUPON, null, null, null, null, null);
+        var checkout = new Checkout(COUPON, null, null, null, null, null, null, null);
         stored =
                 StoredOrder.anOrder(IN_STORE, checkout)
                         .after(StoredOrder.completed(2, discount, 0));

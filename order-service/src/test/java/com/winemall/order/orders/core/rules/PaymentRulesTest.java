@@ -31,6 +31,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.AwaitingStockCommit;
@@ -67,6 +68,34 @@ class PaymentRulesTest {
 
         var payment = it.change(locked -> locked.payment().start(StoredOrder.CARD, total + 1));
         assertThat(payment.orElseThrow().amount()).isEqualTo(total);
+    }
+
+    @Test
+    void money_that_was_taken_for_an_earlier_total_ends_the_order_and_is_refunded() {
+        var it = anOrder().paying().afterResponse(new AmountMismatch());
+
+        assertThat(it.order.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(it.batch.requestedPaymentSteps())
+                .extracting(Payment::status)
+                .containsExactly(PaymentStatus.RETURNING);
+        assertThat(it.afterResponse(new RefundDue(500)).refunds.values())
+                .extracting(Refund::amount)
+                .containsExactly(500L);
+    }
+
+    @Test
+    void a_payment_that_the_bank_is_processing_is_awaited_only_while_the_stock_is_held() {
+        var it = anOrder().paying().afterResponse(Unknown.PROCESSING);
+        assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);
+
+        it.at(DUE.plus(ExtensionRules.HOLD_MARGIN)).afterResponse(Unknown.PROCESSING);
+
+        assertThat(it.order.status()).isEqualTo(OrderStatus.TIMEOUT);
+        assertThat(it.afterResponse(Unknown.PROCESSING).payment.status())
+                .isEqualTo(PaymentStatus.RETURNING);
+        assertThat(it.afterResponse(new RefundDue(TOTAL)).refunds.values())
+                .extracting(Refund::amount)
+                .containsExactly(TOTAL);
     }
 
     @Test

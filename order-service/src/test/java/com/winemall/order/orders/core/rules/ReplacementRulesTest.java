@@ -117,6 +117,8 @@ class ReplacementRulesTest {
                                 DUE,
                                 null,
                                 null,
+                                null,
+                                null,
                                 null))
                 .afterResponse(new PaymentProvider.Authorized(null))
                 .committed()

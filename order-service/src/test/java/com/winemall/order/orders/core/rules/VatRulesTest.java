@@ -323,6 +323,8 @@ class VatRulesTest {
                 NEW_YEAR.plusSeconds(600),
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 

@@ -1,0 +1,228 @@
+package com.winemall.contracts;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/// The automatic discounts and mixed cases under which an order was priced. [#savingsOn] is the one
+/// pricing function of the quote, the order and all later changes (ADR 124). Amounts are in minor
+/// units.
+///
+/// @param wines what the terms need to know about each wine of the order
+/// @param rules the automatic discounts that the customer could get
+/// @param cases the mixed cases that the order's lines fill
+public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cases) {
+
+    public static final PriceTerms NONE = new PriceTerms(List.of(), List.of(), List.of());
+
+    public PriceTerms {
+        wines = List.copyOf(wines);
+        rules = List.copyOf(rules);
+        cases = List.copyOf(cases);
+    }
+
+    /// Returns what these lines save on their list prices.
+    ///
+    /// Each complete mixed case saves the difference to its own price. The units beyond those of
+    /// the ordered cases are singles, and each line's singles get its best rule. Reduced wines
+    /// count towards a minimum and get nothing. Goods do neither.
+    ///
+    /// @param lines one line for each wine
+    public List<Saving> savingsOn(List<PricedLine> lines) {
+        var singles = quantitiesOf(lines);
+        var unpacked = quantitiesOf(lines);
+        List<Saving> savings = new ArrayList<>();
+        for (var mixed : cases) {
+            savings.addAll(mixed.savingsOn(lines, mixed.takeFrom(unpacked)));
+            mixed.parts()
+                    .forEach(it ->
+                            singles.merge(
+                                    it.productId(),
+                                    -it.quantity() * mixed.quantity(),
+                                    Integer::sum));
+        }
+        var singleLines =
+                lines.stream()
+                        .map(it ->
+                                it.withQuantity(
+                                        Math.max(0, singles.getOrDefault(it.productId(), 0))))
+                        .toList();
+        var reached =
+                rules.stream()
+                        .filter(it -> bottlesFor(it, singleLines) >= it.minimumBottles())
+                        .toList();
+        for (var line : singleLines) {
+            reached.stream()
+                    .filter(rule -> benefits(line, rule))
+                    .max(Comparator.comparingInt(Rule::percent))
+                    .ifPresent(rule ->
+                            savings.add(
+                                    new Saving(
+                                            line.productId(), rule.name(), rule.savingOn(line))));
+        }
+        savings.removeIf(it -> it.amount() == 0);
+        return savings;
+    }
+
+    /// Returns the sum of [#savingsOn] for each wine that saves anything.
+    public Map<ProductId, Long> savingsByWine(List<PricedLine> lines) {
+        return savingsOn(lines).stream()
+                .collect(Collectors.toMap(Saving::productId, Saving::amount, Long::sum));
+    }
+
+    /// Returns the lines as the customer chose them: each complete mixed case as one line at the
+    /// list price of its bottles, and then the other units. The ID of such a line is that of the
+    /// case.
+    public List<PricedLine> itemsOf(List<PricedLine> lines) {
+        var unpacked = quantitiesOf(lines);
+        List<PricedLine> items = new ArrayList<>();
+        for (var mixed : cases) {
+            int sets = mixed.takeFrom(unpacked);
+            if (sets > 0) {
+                items.add(
+                        new PricedLine(
+                                new ProductId(mixed.id()),
+                                mixed.name(),
+                                mixed.listPriceIn(lines),
+                                sets,
+                                mixed.bottlesIn(lines)));
+            }
+        }
+        lines.stream()
+                .map(it -> it.withQuantity(unpacked.getOrDefault(it.productId(), 0)))
+                .filter(it -> it.quantity() > 0)
+                .forEach(items::add);
+        return items;
+    }
+
+    /// Returns the bottles of these singles that count towards a rule's minimum.
+    public int bottlesFor(Rule rule, List<PricedLine> singles) {
+        return singles.stream()
+                .filter(it -> isSelected(it, rule))
+                .mapToInt(it -> it.bottles().count())
+                .sum();
+    }
+
+    /// Returns whether a line's singles get a rule's discount once its minimum is reached.
+    public boolean benefits(PricedLine line, Rule rule) {
+        return isSelected(line, rule)
+                && line.bottles().count() > 0
+                && !wineOf(line.productId()).map(Wine::reduced).orElse(false);
+    }
+
+    public Optional<Wine> wineOf(ProductId id) {
+        return wines.stream().filter(it -> it.productId().equals(id)).findAny();
+    }
+
+    private boolean isSelected(PricedLine line, Rule rule) {
+        return rule.wines()
+                .includes(line.productId(), wineOf(line.productId()).map(Wine::type).orElse(null));
+    }
+
+    private static Map<ProductId, Integer> quantitiesOf(List<PricedLine> lines) {
+        return lines.stream()
+                .collect(
+                        Collectors.toMap(
+                                PricedLine::productId,
+                                PricedLine::quantity,
+                                Integer::sum,
+                                HashMap::new));
+    }
+
+    /// @param type the wine type, such as `RED`
+    /// @param reduced whether the wine is sold below its regular price
+    public record Wine(ProductId productId, String type, boolean reduced) {}
+
+    /// An automatic discount.
+    ///
+    /// @param percent the discount, from 1 to 100
+    /// @param minimumBottles the bottles of the selected wines that an order needs
+    public record Rule(LocalizedText name, int percent, int minimumBottles, WineSelection wines) {
+
+        /// Rounds down for each unit, so that all units of a line have the same price.
+        private long savingOn(PricedLine line) {
+            return Math.multiplyExact(
+                    Math.multiplyExact(line.unitPrice(), percent) / 100, line.quantity());
+        }
+    }
+
+    /// @param price the price of one case
+    /// @param quantity the number of cases ordered
+    /// @param parts the units of each wine in one case
+    public record MixedCase(
+            UUID id, LocalizedText name, long price, int quantity, List<Part> parts) {
+
+        public MixedCase {
+            parts = List.copyOf(parts);
+        }
+
+        /// Removes the units of the complete cases, and returns the number of these cases.
+        public int takeFrom(Map<ProductId, Integer> units) {
+            int sets =
+                    parts.stream()
+                            .mapToInt(it -> units.getOrDefault(it.productId(), 0) / it.quantity())
+                            .reduce(quantity, Math::min);
+            parts.forEach(it -> units.merge(it.productId(), -sets * it.quantity(), Integer::sum));
+            return sets;
+        }
+
+        private long listPriceIn(List<PricedLine> lines) {
+            return parts.stream().mapToLong(it -> it.listPriceIn(lines)).sum();
+        }
+
+        private int bottlesIn(List<PricedLine> lines) {
+            return parts.stream()
+                    .flatMap(part ->
+                            lines.stream()
+                                    .filter(it -> it.productId().equals(part.productId()))
+                                    .map(it -> it.withQuantity(part.quantity())))
+                    .mapToInt(it -> it.bottles().count())
+                    .sum();
+        }
+
+        /// Shares the saving by list price. The running total is rounded, so the shares sum
+        /// exactly.
+        private List<Saving> savingsOn(List<PricedLine> lines, int sets) {
+            long listPrice = listPriceIn(lines);
+            if (sets == 0 || listPrice <= price) {
+                return List.of();
+            }
+            List<Saving> savings = new ArrayList<>();
+            long cumulativePrice = 0;
+            long shared = 0;
+            for (var part : parts) {
+                cumulativePrice += part.listPriceIn(lines);
+                long next =
+                        BigInteger.valueOf(listPrice - price)
+                                .multiply(BigInteger.valueOf(cumulativePrice))
+                                .divide(BigInteger.valueOf(listPrice))
+                                .longValueExact();
+                savings.add(new Saving(part.productId(), name, (next - shared) * sets));
+                shared = next;
+            }
+            return List.copyOf(savings);
+        }
+    }
+
+    /// The units of one wine in a mixed case.
+    public record Part(ProductId productId, int quantity) {
+
+        private long listPriceIn(List<PricedLine> lines) {
+            return lines.stream()
+                    .filter(it -> it.productId().equals(productId))
+                    .mapToLong(it -> it.unitPrice() * quantity)
+                    .sum();
+        }
+    }
+
+    /// What one wine saves through one rule or mixed case.
+    ///
+    /// @param name the name of the rule or the case
+    public record Saving(ProductId productId, LocalizedText name, long amount) {}
+}

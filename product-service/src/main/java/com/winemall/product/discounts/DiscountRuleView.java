@@ -1,0 +1,41 @@
+package com.winemall.product.discounts;
+
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PriceTerms.Rule;
+import com.winemall.contracts.WineSelection;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// An automatic discount.
+///
+/// @param id the discount rule ID
+/// @param name the name that customers see
+/// @param percent the discount, in percent
+/// @param minimumBottles the bottles of the selected wines that an order needs
+/// @param wines the wines that count towards the minimum and get the discount
+/// @param groupId the customer group that gets the discount; absent for all customers
+/// @param startsAt the start time; absent if the rule applies from its creation
+/// @param endsAt the exclusive end time; absent if the rule does not end
+record DiscountRuleView(
+        UUID id,
+        LocalizedText name,
+        int percent,
+        int minimumBottles,
+        WineSelection wines,
+        @Nullable CustomerGroupId groupId,
+        @Nullable Instant startsAt,
+        @Nullable Instant endsAt) {
+
+    boolean appliesTo(Collection<CustomerGroupId> groups, Instant now) {
+        return (groupId == null || groups.contains(groupId))
+                && (startsAt == null || !now.isBefore(startsAt))
+                && (endsAt == null || now.isBefore(endsAt));
+    }
+
+    Rule rule() {
+        return new Rule(name, percent, minimumBottles, wines);
+    }
+}

@@ -1,0 +1,90 @@
+package com.winemall.product.discounts;
+
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.WineSelection;
+import com.winemall.product.catalogue.WineType;
+import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.StrictBody;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A request to create or replace an automatic discount.
+///
+/// @param name the name that customers see
+/// @param percent the discount, in percent
+/// @param minimumBottles the bottles of the selected wines that an order needs
+/// @param wines the wines that count towards the minimum and get the discount, with up to 1,000
+///   product IDs
+/// @param groupId the customer group that gets the discount; omit it for all customers
+/// @param startsAt the start time; omit it to start now
+/// @param endsAt the exclusive end time; omit it for no end
+record NewDiscountRule(
+        @NotNull @Valid DiscountName name,
+        @Min(1) @Max(100) int percent,
+        @Min(1) @Max(999) int minimumBottles,
+        @NotNull WineSelection wines,
+        @Nullable UUID groupId,
+        @Nullable Instant startsAt,
+        @Nullable Instant endsAt)
+        implements StrictBody {
+
+    private static final int PRODUCTS_MAX = 1_000;
+    private static final List<String> TYPES =
+            WineType.wines().stream().map(WineType::name).toList();
+
+    /// @param kept the wines that the rule already has. They may have been archived or deleted
+    ///   since, which must not keep the rule from being edited
+    List<InvalidField> violations(ProductsById products, Set<ProductId> kept) {
+        List<InvalidField> violations = new ArrayList<>();
+        if (startsAt != null && endsAt != null && !endsAt.isAfter(startsAt)) {
+            violations.add(new InvalidField("endsAt", "must be after startsAt"));
+        }
+        for (int i = 0; i < wines.types().size(); i++) {
+            if (!TYPES.contains(wines.types().get(i))) {
+                violations.add(
+                        new InvalidField(
+                                "wines.types[" + i + "]",
+                                "must be one of " + String.join(", ", TYPES)));
+            }
+        }
+        var ids = wines.productIds();
+        if (ids.size() > PRODUCTS_MAX) {
+            violations.add(
+                    new InvalidField(
+                            "wines.productIds", "must have at most " + PRODUCTS_MAX + " wines"));
+            return violations;
+        }
+        for (int i = 0; i < ids.size(); i++) {
+            if (!kept.contains(ids.get(i))) {
+                products.violation("wines.productIds[" + i + "]", ids.get(i))
+                        .ifPresent(violations::add);
+            }
+        }
+        return violations;
+    }
+
+    DiscountRuleView withId(UUID id) {
+        var selection =
+                new WineSelection(
+                        wines.types().stream().distinct().toList(),
+                        wines.productIds().stream().distinct().toList());
+        return new DiscountRuleView(
+                id,
+                name.text(),
+                percent,
+                minimumBottles,
+                selection,
+                groupId == null ? null : new CustomerGroupId(groupId),
+                startsAt,
+                endsAt);
+    }
+}

@@ -1,0 +1,108 @@
+package com.winemall.product.discounts;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PriceTerms;
+import com.winemall.contracts.PriceTerms.Rule;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What a basket costs before promo codes and delivery.
+///
+/// @param subtotal the sum of the list prices, in minor units of the shop's currency
+/// @param saving the sum of `savings`, in minor units of the shop's currency
+/// @param savings the saving of each discount rule and mixed case
+/// @param lines one line for each wine
+/// @param next the nearest discount that more bottles would reach; absent if there is none
+record PriceQuote(
+        long subtotal,
+        long saving,
+        List<NamedSaving> savings,
+        List<QuotedLine> lines,
+        @Nullable NextDiscount next) {
+
+    static PriceQuote of(List<PricedLine> lines, PriceTerms terms) {
+        Map<LocalizedText, Long> byName = new LinkedHashMap<>();
+        terms.savingsOn(lines).forEach(it -> byName.merge(it.name(), it.amount(), Long::sum));
+        var byWine = terms.savingsByWine(lines);
+        return new PriceQuote(
+                lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum(),
+                byName.values().stream().mapToLong(Long::longValue).sum(),
+                byName.entrySet().stream()
+                        .map(it -> new NamedSaving(it.getKey(), it.getValue()))
+                        .toList(),
+                lines.stream()
+                        .map(it -> quoted(it, byWine.getOrDefault(it.productId(), 0L), terms))
+                        .toList(),
+                nextDiscount(lines, terms).orElse(null));
+    }
+
+    private static QuotedLine quoted(PricedLine line, long saving, PriceTerms terms) {
+        boolean isReduced =
+                terms.wineOf(line.productId()).filter(PriceTerms.Wine::reduced).isPresent();
+        return new QuotedLine(
+                line.productId(),
+                line.unitPrice() * line.quantity() - saving,
+                saving == 0 && !isReduced);
+    }
+
+    private static Optional<NextDiscount> nextDiscount(List<PricedLine> lines, PriceTerms terms) {
+        var singles =
+                terms.itemsOf(lines).stream()
+                        .filter(it -> terms.wineOf(it.productId()).isPresent())
+                        .toList();
+        var reached =
+                terms.rules().stream()
+                        .filter(it -> terms.bottlesFor(it, singles) >= it.minimumBottles())
+                        .toList();
+        return terms.rules().stream()
+                .filter(rule ->
+                        singles.stream()
+                                .anyMatch(line ->
+                                        terms.benefits(line, rule)
+                                                && rule.percent()
+                                                        > bestPercent(line, reached, terms)))
+                .map(rule ->
+                        new NextDiscount(
+                                rule.name(),
+                                rule.percent(),
+                                rule.minimumBottles() - terms.bottlesFor(rule, singles)))
+                .min(
+                        Comparator.comparingInt(NextDiscount::bottles)
+                                .thenComparingInt(it -> -it.percent()));
+    }
+
+    private static int bestPercent(PricedLine line, List<Rule> rules, PriceTerms terms) {
+        return rules.stream()
+                .filter(it -> terms.benefits(line, it))
+                .mapToInt(Rule::percent)
+                .max()
+                .orElse(0);
+    }
+
+    /// What a basket saves through one discount rule or mixed case.
+    ///
+    /// @param name the name of the rule or the case
+    /// @param amount the saving, in minor units of the shop's currency
+    record NamedSaving(LocalizedText name, long amount) {}
+
+    /// One wine of a price quote.
+    ///
+    /// @param productId the product ID
+    /// @param amount the price of all its units after savings, in minor units of the shop's
+    ///   currency
+    /// @param fullPrice whether the wine is not reduced and saves nothing
+    record QuotedLine(ProductId productId, long amount, boolean fullPrice) {}
+
+    /// A discount that a basket has not reached yet.
+    ///
+    /// @param name the name of the rule
+    /// @param percent the discount, in percent
+    /// @param bottles the number of further bottles needed
+    record NextDiscount(LocalizedText name, int percent, int bottles) {}
+}

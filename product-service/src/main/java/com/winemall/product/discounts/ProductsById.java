@@ -1,0 +1,47 @@
+package com.winemall.product.discounts;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.product.catalogue.Product;
+import com.winemall.product.catalogue.ProductQueryRepository;
+import com.winemall.product.catalogue.WineStatus;
+import com.winemall.starter.web.InvalidField;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The products that a request or some mixed cases name, as far as they exist.
+record ProductsById(Map<ProductId, Product> found) {
+
+    static ProductsById load(ProductQueryRepository products, Stream<ProductId> ids, Instant now) {
+        var distinct = ids.map(ProductId::value).distinct().toList();
+        return new ProductsById(
+                distinct.isEmpty()
+                        ? Map.of()
+                        : products.find(distinct, now).stream()
+                                .collect(Collectors.toMap(Product::id, it -> it)));
+    }
+
+    Optional<Product> find(ProductId id) {
+        return Optional.ofNullable(found.get(id));
+    }
+
+    ProductsById withoutDrafts() {
+        var visible = new HashMap<>(found);
+        visible.values().removeIf(it -> it.wine().status() == WineStatus.DRAFT);
+        return new ProductsById(visible);
+    }
+
+    /// Returns why a request field must not name this product.
+    Optional<InvalidField> violation(String field, ProductId id) {
+        var product = found.get(id);
+        if (product == null) {
+            return Optional.of(new InvalidField(field, "must be the ID of an existing wine"));
+        }
+        return product.wine().status() == WineStatus.ARCHIVED
+                ? Optional.of(new InvalidField(field, "must not be an archived wine"))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,53 @@
+package com.winemall.product.discounts;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PriceTerms;
+import com.winemall.contracts.PriceTerms.Rule;
+import com.winemall.contracts.PricedLine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// An automatic discount on one wine.
+///
+/// @param name the name of the rule
+/// @param percent the discount, in percent
+/// @param minimumBottles the bottles that an order needs
+/// @param price the price of `units` units with the discount, in minor units of the shop's currency
+/// @param units the units of this wine that reach the minimum
+record WineDiscount(LocalizedText name, int percent, int minimumBottles, long price, int units) {
+
+    /// Returns the discounts by rising quantity, without those that a better one always replaces.
+    ///
+    /// @param unit one unit of the wine
+    static List<WineDiscount> of(PricedLine unit, PriceTerms terms) {
+        var candidates =
+                terms.rules().stream()
+                        .filter(rule -> terms.benefits(unit, rule))
+                        .map(rule -> atMinimum(rule, unit, terms))
+                        .sorted(
+                                Comparator.comparingInt(WineDiscount::units)
+                                        .thenComparingInt(it -> -it.percent()))
+                        .toList();
+        List<WineDiscount> discounts = new ArrayList<>();
+        for (var candidate : candidates) {
+            if (discounts.isEmpty() || candidate.percent() > discounts.getLast().percent()) {
+                discounts.add(candidate);
+            }
+        }
+        return discounts;
+    }
+
+    private static WineDiscount atMinimum(Rule rule, PricedLine unit, PriceTerms terms) {
+        int units = Math.ceilDiv(rule.minimumBottles(), unit.bottles().count());
+        long saving =
+                terms.savingsByWine(List.of(unit.withQuantity(units)))
+                        .getOrDefault(unit.productId(), 0L);
+        return new WineDiscount(
+                rule.name(),
+                rule.percent(),
+                rule.minimumBottles(),
+                unit.unitPrice() * units - saving,
+                units);
+    }
+}

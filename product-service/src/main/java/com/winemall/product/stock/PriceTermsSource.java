@@ -1,0 +1,16 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.PriceTerms;
+import com.winemall.contracts.product.StockCommand.ReserveStock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// Supplies the automatic discounts and mixed cases of orders, of which the stock knows nothing.
+public interface PriceTermsSource {
+
+    /// Returns the terms of each command that has any, with the same few queries for any number of
+    /// commands.
+    Map<CommandId, PriceTerms> termsOf(List<ReserveStock> commands, Instant now);
+}

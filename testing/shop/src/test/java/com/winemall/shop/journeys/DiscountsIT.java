@@ -1,0 +1,122 @@
+package com.winemall.shop.journeys;
+
+import static com.winemall.shop.Shopper.atOnce;
+import static com.winemall.shop.Stock.available;
+import static com.winemall.shop.Wine.PRICE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.shop.Merchant;
+import com.winemall.shop.Order;
+import com.winemall.shop.Wine;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+@DisplayName("Case discounts and mixed cases")
+class DiscountsIT extends Journey {
+
+    private static final long CASE_PRICE = 100_000;
+
+    @Test
+    void an_order_gets_the_quoted_case_discount_and_keeps_it_when_the_rule_is_edited() {
+        var wine = merchant.addWine(24);
+        var rule =
+                Map.of(
+                        "name",
+                        Map.of("en", "Any twelve"),
+                        "percent",
+                        10,
+                        "minimumBottles",
+                        12,
+                        "wines",
+                        Map.of("types", List.of(), "productIds", List.of(wine.id())));
+        var path =
+                "/api/discount-rules/"
+                        + merchant.post("/api/discount-rules", rule).get("id").asString();
+        merchant.afterTest(() -> merchant.login().delete(path).expect(204));
+        long discounted = 12 * PRICE * 9 / 10;
+
+        assertThat(quote(wine, 10).at("/next/bottles").asInt()).isEqualTo(2);
+        assertThat(quote(wine, 12).at("/lines/0/amount").asLong()).isEqualTo(discounted);
+        var order = shop.newShopper().order(wine, 12).awaitStatus("NOTPAYED");
+        merchant.login().put(path, Merchant.with(rule, Map.of("percent", 50))).expect(200);
+        order.pay();
+
+        assertThat(quote(wine, 12).get("saving").asLong()).isEqualTo(6 * PRICE);
+        assertThat(order.total()).isEqualTo(discounted);
+        assertThat(order.read().at("/savings/0/name/en").asString()).isEqualTo("Any twelve");
+        assertThat(charged()).isEqualTo(discounted);
+    }
+
+    @Test
+    void of_200_buyers_of_cases_and_singles_none_gets_a_bottle_that_is_not_there() {
+        var red = merchant.addWine(120);
+        var white = merchant.addWine(60);
+        var parts = List.of(red.line(2), white.line(1));
+        var caseId =
+                merchant.post(
+                                "/api/mixed-cases",
+                                Map.of(
+                                        "name",
+                                        Map.of("en", "Trio"),
+                                        "price",
+                                        CASE_PRICE,
+                                        "parts",
+                                        parts))
+                        .get("id")
+                        .asString();
+        var oneCase =
+                Map.of("lines", parts, "cases", List.of(Map.of("caseId", caseId, "quantity", 1)));
+        var buyers = shop.newShoppers(200);
+        // At least one case is sold, however the race ends.
+        var first = shop.newShopper().order(red, 2, oneCase);
+
+        var orders =
+                atOnce(
+                        IntStream.range(0, buyers.size()).boxed().toList(),
+                        i ->
+                                switch (i % 4) {
+                                    case 0 ->
+                                            new Purchase(buyers.get(i).order(red, 1), 1, 0, PRICE);
+                                    case 1 ->
+                                            new Purchase(
+                                                    buyers.get(i).order(white, 1), 0, 1, PRICE);
+                                    default ->
+                                            new Purchase(
+                                                    buyers.get(i).order(red, 2, oneCase),
+                                                    2,
+                                                    1,
+                                                    CASE_PRICE);
+                                });
+        var byStatus =
+                Stream.concat(Stream.of(new Purchase(first, 2, 1, CASE_PRICE)), orders.stream())
+                        .collect(Collectors.groupingBy(it -> it.order().status()));
+        assertThat(byStatus).containsOnlyKeys("NOTPAYED", "STOCK_OUT");
+        var sold = byStatus.get("NOTPAYED");
+        atOnce(sold, it -> it.order().pay());
+
+        int redsLeft = 120 - sold.stream().mapToInt(Purchase::reds).sum();
+        int whitesLeft = 60 - sold.stream().mapToInt(Purchase::whites).sum();
+        assertThat(List.of(redsLeft, whitesLeft)).allMatch(left -> left >= 0);
+        assertThat(byStatus.get("STOCK_OUT"))
+                .allMatch(it -> it.reds() > redsLeft || it.whites() > whitesLeft);
+        merchant.awaitStock(red, available(redsLeft));
+        merchant.awaitStock(white, available(whitesLeft));
+        assertThat(merchant.read("/api/mixed-cases/" + caseId).get("available").asInt()).isZero();
+        assertThat(charged()).isEqualTo(sold.stream().mapToLong(Purchase::price).sum());
+    }
+
+    private JsonNode quote(Wine wine, int bottles) {
+        return shop.gateway()
+                .post("/api/price-quotes", null, Map.of("lines", List.of(wine.line(bottles))))
+                .expect(200)
+                .body();
+    }
+
+    private record Purchase(Order order, int reds, int whites, long price) {}
+}
