@@ -361,6 +361,17 @@ channels:
       kafka:
         bindingVersion: "0.5.0"
         topic: user.links
+  order.involvements:
+    address: order.involvements
+    summary: Writes by staff and API keys that concern an order or a customer.
+    description: "Key: subjectId. From user-service, order-orchestrator, notification-service to order-service."
+    messages:
+      StaffInvolved:
+        $ref: "#/components/messages/StaffInvolved"
+    bindings:
+      kafka:
+        bindingVersion: "0.5.0"
+        topic: order.involvements
   dead-letters:
     address: "{topic}.{consumer}.dlt"
     summary: "Records that a consumer could not handle, until an operator redrives or discards them."
@@ -751,6 +762,34 @@ operations:
     summary: Sends the emails.
     tags:
       - name: notification-service
+  user-service.send.order.involvements:
+    action: send
+    channel:
+      $ref: "#/channels/order.involvements"
+    summary: Reports writes to accounts.
+    tags:
+      - name: user-service
+  order-orchestrator.send.order.involvements:
+    action: send
+    channel:
+      $ref: "#/channels/order.involvements"
+    summary: Reports operator actions on sagas.
+    tags:
+      - name: order-orchestrator
+  notification-service.send.order.involvements:
+    action: send
+    channel:
+      $ref: "#/channels/order.involvements"
+    summary: Reports resent emails.
+    tags:
+      - name: notification-service
+  order-service.receive.order.involvements:
+    action: receive
+    channel:
+      $ref: "#/channels/order.involvements"
+    summary: Marks the outcomes of ballots.
+    tags:
+      - name: order-service
 components:
   messages:
     OrderPlaced:
@@ -6224,7 +6263,6 @@ components:
                 amount: 700000
                 fullPrice: false
               - productId: "00000000-0000-0000-0000-00000000000c"
-                type: null
                 amount: 100000
                 fullPrice: true
     ReturnCoupon:
@@ -7144,9 +7182,6 @@ components:
             format: date-time
           accountState:
             $ref: "#/components/schemas/AccountState"
-          byStaff:
-            type: boolean
-            description: true if a staff member or an API key made the change; otherwise absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7193,19 +7228,6 @@ components:
               unclaimed: false
               unconfirmed: false
               blockedMailbox: kX3vQ9tLm2Zr
-        - name: byStaff
-          payload:
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            version: 2
-            email: sommelier@example.com
-            name: Kim Sommelier
-            locale: en
-            at: "2026-01-02T03:04:05.006007Z"
-            accountState:
-              groups: []
-              unclaimed: false
-              unconfirmed: false
-            byStaff: true
         - name: guest
           payload:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
@@ -7779,6 +7801,42 @@ components:
               - sommelier@example.com
             roles: []
             formerAdministrator: "0199a0b0-0000-7000-8000-000000000099"
+            at: "2026-01-02T03:04:05.006007Z"
+    StaffInvolved:
+      name: StaffInvolved
+      description: A staff member or an API key changed something about an order or a customer.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: StaffInvolved
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: StaffInvolved
+        type: object
+        required:
+          - subjectId
+          - at
+        properties:
+          subjectId:
+            type: string
+            format: uuid
+            description: the ID of the order or the customer
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The subjectId.
+      examples:
+        - name: full
+          payload:
+            subjectId: "0199a0b0-0000-7000-8000-000000000001"
             at: "2026-01-02T03:04:05.006007Z"
     DeadLetter:
       name: DeadLetter

@@ -1378,7 +1378,7 @@ paths:
       description: |-
         Matches a statement's credits to orders. The body is a camt.052, camt.053 or camt.054 document, a ZIP archive of them, or a spreadsheet, with up to 5,000 credits. A spreadsheet requires the fields `date`, `amount` and `remittance`, and can include `time`, `debit`, `direction`, `status`, `type`, `currency`, `payer`, `moreRemittance` and `account`. It is rejected with the `fileError` `UNCONFIRMED_ROW` if a possible credit has an open question; see `POST /api/bank-statements/questions`.
 
-        The import records no payments. It stores new credits and reversals for review at `GET /api/bank-transfers`, and returns row counts. A reversal of a recorded payment puts its order on hold. Previously imported transfers count as `duplicates`, even across file formats. Debits, pending credits, credits older than 90 days, and credits to another account that reference no order are skipped.
+        The import records no payments. It stores new credits, reversals and debits that reference an order for review at `GET /api/bank-transfers`, and returns row counts. A debit puts its order on hold if it has the amount of a recorded payment, or the valid reference of an unshipped order. Each recorded refund explains one debit instead. Previously imported transfers count as `duplicates`, even across file formats. Pending transfers, those older than 90 days, and debits or credits to another account that reference no order are skipped.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
@@ -5942,7 +5942,7 @@ paths:
   /api/orders/{id}/clearance:
     post:
       description: |-
-        Releases a `REVIEW` or `BLOCKED_MAILBOX` hold; other holds remain. The request is idempotent. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
+        Releases a `REVIEW`, `BLOCKED_MAILBOX` or `WITHDRAWAL` hold; other holds remain. The request is idempotent. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
@@ -6110,7 +6110,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Moves the order from `SHIPPING` to `DELIVERED` and starts its return period.
+        Moves the order from `SHIPPING` to `DELIVERED`. Its return period counts from `deliveredOn`.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
@@ -6124,6 +6124,15 @@ paths:
         schema:
           type: string
           format: uuid
+      - description: The day of delivery in the shop's time zone; defaults to today.
+        in: query
+        name: deliveredOn
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date
       responses:
         "200":
           content:
@@ -7450,7 +7459,9 @@ paths:
       - ADMIN
     post:
       description: |-
-        Lets the order's customer return shipped or collected wine. `reason` defaults to `CHANGED_MIND`; `DAMAGED`, `FAULTY` and `WRONG_WINE` count as the shop's fault. No deadline applies until delivery is recorded. A confirmation email states the date and time of the withdrawal.
+        Records the customer's withdrawal from a paid order, and confirms its date and time by email. `reason` defaults to `CHANGED_MIND`; `DAMAGED`, `FAULTY` and `WRONG_WINE` count as the shop's fault. An order that has not left the shop gets the hold `WITHDRAWAL`, and the reason is always `CHANGED_MIND`.
+
+        No deadline applies until delivery is recorded. For 14 days after the deadline, a request is recorded as `late`, and staff decide.
 
         **Roles:** `CUSTOMER`.
 
@@ -14857,7 +14868,7 @@ paths:
   /api/shipments/imports:
     post:
       description: |-
-        Marks the orders in a carrier's file as shipped, with one parcel per tracking number. The file has up to 2,000 rows with the fields `order`, `trackingNumber` and optionally `carrier`. Each row's `result` is `SHIPPED`, `UNCHANGED`, or the reason it was skipped, such as `OWN_ORDER` for the caller's own order.
+        Marks the orders in a carrier's file as shipped, with one parcel per tracking number. The file has up to 2,000 rows with the fields `order`, `trackingNumber` and optionally `carrier` and `deliveredOn`. Each row's `result` is `SHIPPED`, `UNCHANGED`, or the reason it was skipped, such as `OWN_ORDER` for the caller's own order. If the file has a day of delivery for each of an order's parcels, the order is marked as delivered on the last of them.
 
         Imports are idempotent. A later file adds parcels if the carrier matches, but never replaces a parcel or restores a cancelled shipment. Numbers that staff corrected or that belong to another parcel are skipped.
 
@@ -18619,8 +18630,7 @@ components:
         amount:
           type: integer
           format: int64
-          description: "The amount, in minor units of `currency`; negative if the\
-            \ bank reversed a credit."
+          description: "The amount, in minor units of `currency`; negative for a debit."
         bookedOn:
           type: string
           format: date
@@ -18680,11 +18690,15 @@ components:
             \ units of the shop's currency."
         notCountedReason:
           type: string
-          description: Why the transfer cannot be recorded. `BATCH` is a batch booking
-            whose individual amounts are missing or do not add up.
+          description: "Why the transfer cannot be recorded. `BATCH` is a batch booking\
+            \ whose individual amounts are missing or do not add up. `DEBIT` references\
+            \ an order and may have reversed its payment. `REFUND` is a debit that\
+            \ a recorded refund explains, and is dismissed on import."
           enum:
           - OTHER_ACCOUNT
           - REVERSAL
+          - DEBIT
+          - REFUND
           - OTHER_CURRENCY
           - BATCH
         orderId:
@@ -20310,6 +20324,7 @@ components:
           description: The error or warning code.
           enum:
           - NO_ADDRESS
+          - INACTIVE
           - REPEATED
           - FORMER_ADDRESS
           - NOT_CONFIRMED
@@ -22575,6 +22590,15 @@ components:
       type: object
       description: The result for one row of a tracking number import.
       properties:
+        delivery:
+          type: string
+          description: "The outcome for the order's day of delivery; absent if the\
+            \ file has none, or the row was skipped."
+          enum:
+          - DELIVERED
+          - INVALID_DAY
+          - PARCELS_MISSING
+          - OTHER_DAY
         order:
           type: string
           description: The order reference as it appears in the file.
@@ -26120,7 +26144,8 @@ components:
             \ order. `BLOCKED_MAILBOX` (staff only): placed with the unconfirmed address\
             \ of a blocked customer. `IN_DOUBT`: flagged by reconciliation or the\
             \ audit. `SHORT`: its stock was sold at the point of sale. `UNPAID`: its\
-            \ payment entry was voided."
+            \ payment entry was voided. `WITHDRAWAL`: its customer withdrew before\
+            \ it left the shop."
           enum:
           - TEST_PAYMENT
           - DISPUTE
@@ -26129,6 +26154,7 @@ components:
           - BLOCKED_MAILBOX
           - IN_DOUBT
           - SHORT
+          - WITHDRAWAL
           - UNPAID
         id:
           type: string
@@ -32739,7 +32765,7 @@ components:
         debits:
           type: integer
           format: int32
-          description: The number of debits skipped.
+          description: The number of debits skipped because they reference no order.
         duplicates:
           type: integer
           format: int32
@@ -32748,7 +32774,7 @@ components:
         heldOrders:
           type: integer
           format: int32
-          description: The number of orders put on hold because of a reversal.
+          description: The number of orders put on hold because of a debit.
         matched:
           type: integer
           format: int32
@@ -32776,7 +32802,11 @@ components:
         pending:
           type: integer
           format: int32
-          description: The number of pending credits skipped.
+          description: The number of pending transfers skipped.
+        refunds:
+          type: integer
+          format: int32
+          description: The number of new debits that the shop's own refunds explain.
         secondTexts:
           type: integer
           format: int32
@@ -32785,7 +32815,7 @@ components:
         tooOld:
           type: integer
           format: int32
-          description: The number of credits skipped because they were booked more
+          description: The number of transfers skipped because they were booked more
             than 90 days ago.
         unmatched:
           type: integer
@@ -32801,6 +32831,7 @@ components:
       - otherAccounts
       - otherRows
       - pending
+      - refunds
       - secondTexts
       - tooOld
       - unmatched
@@ -33338,6 +33369,10 @@ components:
           type: string
           format: uuid
           description: The return ID.
+        late:
+          type: boolean
+          description: "Whether it was requested after the withdrawal period, so that\
+            \ staff may decline it."
         name:
           type: string
           description: The wine's name.
@@ -33383,6 +33418,7 @@ components:
       required:
       - deduction
       - id
+      - late
       - name
       - orderId
       - productId
@@ -33443,6 +33479,10 @@ components:
       type: object
       description: An order's returns and return deadline.
       properties:
+        graceUntil:
+          type: string
+          format: date-time
+          description: Until when late requests are recorded; absent if `until` is.
         until:
           type: string
           format: date-time

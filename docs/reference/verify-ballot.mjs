@@ -97,8 +97,8 @@ function sayWhatIsProved({ doubt, excluded }, beacon) {
   }
 }
 
-const describe = ({ event, units, by, reason }) =>
-  [words(event), units, by && `by ${words(by)}`, reason && `(${words(reason)})`]
+const describe = ({ event, units, by, reason, isLate }) =>
+  [words(event), units, isLate && "late", by && `by ${words(by)}`, reason && `(${words(reason)})`]
     .filter(Boolean)
     .join(" ");
 

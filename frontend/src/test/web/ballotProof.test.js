@@ -237,6 +237,13 @@ test("a line of the outcomes cannot be left out", async () => {
 
 test.each([
   ["CANCELLED", [...ordered, ["CANCELLED", "red", 1, 2, { by: "STAFF" }]]],
+  ["PAID", [...ordered, ["PAID", "red", 1, 2, { reason: "STAFF_INVOLVED" }]]],
+  ["PAID", [...ordered, ["PAID", "red", 1, 2, { at: END }]]],
+  ["PAID", [...ordered, ["PAID", "red", 1, 2, { at: END, dueAt: "2024-01-03T00:00:00Z" }]]],
+  [
+    "CANCELLED",
+    [...ordered, ["CANCELLED", "red", 1, 2, { by: "CUSTOMER", reason: "STAFF_INVOLVED" }]],
+  ],
   ["REFUNDED", [...ordered, ["PAID", "red", 1, 2], ["REFUNDED", "red", 1, 1]]],
   ["PASSED_OVER", [["PASSED_OVER", "red", 1, 2, { reason: "ACCOUNT_DELETED" }]]],
   [
@@ -262,6 +269,12 @@ test.each([
   const verdict = await inPage(publish({ round: {}, outcomes }));
 
   expect(verdict.outcomes.interventions).toMatchObject([{ event }]);
+});
+
+test("a payment within the order's own deadline is no intervention", async () => {
+  const outcomes = [...ordered, ["PAID", "red", 1, 2, { at: END, dueAt: END }]];
+
+  expect((await inPage(publish({ round: {}, outcomes }))).outcomes.interventions).toEqual([]);
 });
 
 test("an expiry in which staff had a part is not reported as going by the rules", async () => {

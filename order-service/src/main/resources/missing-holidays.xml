@@ -1,9 +1,16 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Public holidays that Jollyday 2.19.0 lacks, in its own format. Except for Korea, they are the differences from the
+<!-- Public holidays that Jollyday 2.19.0 lacks, in its own format. Unless a comment names another source, they are the differences from the
      npm package date-holidays 3.39.2 for 2026 to 2029, in the countries of country-rules.txt with a statutory
      withdrawal period. Jollyday's wrong days stay, because an extra holiday is in the customer's favour. -->
 <Configuration hierarchy="missing" description="Missing holidays" xmlns="https://focus_shift.de/jollyday/schema/holiday">
   <Holidays/>
+  <!-- The substitute for 1 May follows Easter Monday. -->
+  <SubConfigurations hierarchy="bg" description="Bulgaria">
+    <Holidays>
+      <Fixed month="MAY" day="4" validFrom="2027" validTo="2027"/>
+      <Fixed month="MAY" day="4" validFrom="2032" validTo="2032"/>
+    </Holidays>
+  </SubConfigurations>
   <!-- Jollyday uses the Western Easter: findings/jollyday-gives-cyprus-the-western-easter.sh -->
   <SubConfigurations hierarchy="cy" description="Cyprus">
     <Holidays>
@@ -12,6 +19,31 @@
       <ChristianHoliday type="EASTER_MONDAY" chronology="JULIAN"/>
       <ChristianHoliday type="EASTER_TUESDAY" chronology="JULIAN"/>
       <ChristianHoliday type="WHIT_MONDAY" chronology="JULIAN"/>
+    </Holidays>
+  </SubConfigurations>
+  <!-- Days that move the deadline: Consumer Contracts Act, section 19(6). -->
+  <SubConfigurations hierarchy="dk" description="Denmark">
+    <Holidays>
+      <Fixed month="JUNE" day="5"/>
+      <Fixed month="DECEMBER" day="24"/>
+      <Fixed month="DECEMBER" day="31"/>
+    </Holidays>
+  </SubConfigurations>
+  <!-- Regional days of Valencia and Murcia, and of Galicia. -->
+  <SubConfigurations hierarchy="es" description="Spain">
+    <Holidays>
+      <Fixed month="MARCH" day="19"/>
+      <Fixed month="JULY" day="25"/>
+    </Holidays>
+  </SubConfigurations>
+  <!-- Abolition days of the overseas departments: Labour Code, article L3422-2. -->
+  <SubConfigurations hierarchy="fr" description="France">
+    <Holidays>
+      <Fixed month="APRIL" day="27"/>
+      <Fixed month="MAY" day="22"/>
+      <Fixed month="MAY" day="27"/>
+      <Fixed month="JUNE" day="10"/>
+      <Fixed month="DECEMBER" day="20"/>
     </Holidays>
   </SubConfigurations>
   <SubConfigurations hierarchy="is" description="Iceland">
@@ -58,6 +90,14 @@
         <MovingCondition substitute="SATURDAY" with="NEXT" weekday="MONDAY"/>
         <MovingCondition substitute="SUNDAY" with="NEXT" weekday="MONDAY"/>
       </Fixed>
+    </Holidays>
+  </SubConfigurations>
+  <!-- Days that a decree equates with holidays, three years at a time: Algemene termijnenwet, article 3(3). -->
+  <SubConfigurations hierarchy="nl" description="Netherlands">
+    <Holidays>
+      <Fixed month="MAY" day="7" validFrom="2027" validTo="2027"/>
+      <Fixed month="APRIL" day="28" validFrom="2028" validTo="2028"/>
+      <Fixed month="MAY" day="26" validFrom="2028" validTo="2028"/>
     </Holidays>
   </SubConfigurations>
 </Configuration>

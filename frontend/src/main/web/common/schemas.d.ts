@@ -1399,7 +1399,7 @@ export interface components {
             id: string;
             matchedBy?: "REFERENCE" | "ORDER_NUMBER" | "NAME_AND_AMOUNT" | "STAFF";
             missing?: number;
-            notCountedReason?: "OTHER_ACCOUNT" | "REVERSAL" | "OTHER_CURRENCY" | "BATCH";
+            notCountedReason?: "OTHER_ACCOUNT" | "REVERSAL" | "DEBIT" | "REFUND" | "OTHER_CURRENCY" | "BATCH";
             orderId?: string;
             ownOrder: boolean;
             payer: string;
@@ -1765,7 +1765,7 @@ export interface components {
         };
         CustomerRemark: {
             count: number;
-            remark: "NO_ADDRESS" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_SKIPPED" | "NOTE_SKIPPED";
+            remark: "NO_ADDRESS" | "INACTIVE" | "REPEATED" | "FORMER_ADDRESS" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_SKIPPED" | "NOTE_SKIPPED";
             rows: components["schemas"]["NamedRow"][];
             skipped: boolean;
         };
@@ -2299,6 +2299,7 @@ export interface components {
             updated: number;
         };
         ImportedParcel: {
+            delivery?: "DELIVERED" | "INVALID_DAY" | "PARCELS_MISSING" | "OTHER_DAY";
             order: string;
             orderId?: string;
             orderStatus?: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
@@ -3070,7 +3071,7 @@ export interface components {
             fulfilment?: components["schemas"]["Fulfilment"];
             giftMessage?: string;
             graceEndsAt?: string;
-            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "BLOCKED_MAILBOX" | "IN_DOUBT" | "SHORT" | "UNPAID";
+            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "BLOCKED_MAILBOX" | "IN_DOUBT" | "SHORT" | "WITHDRAWAL" | "UNPAID";
             id: string;
             keptForBox?: number;
             lines: components["schemas"]["LineView"][];
@@ -4544,6 +4545,7 @@ export interface components {
             otherAccounts: string[];
             otherRows: number;
             pending: number;
+            refunds: number;
             secondTexts: number;
             tooOld: number;
             unmatched: number;
@@ -4667,6 +4669,7 @@ export interface components {
         Withdrawal: {
             deduction: number;
             id: string;
+            late: boolean;
             name: string;
             orderId: string;
             productId: string;
@@ -4688,6 +4691,7 @@ export interface components {
             message: string;
         };
         Withdrawals: {
+            graceUntil?: string;
             until?: string;
             withdrawals: components["schemas"]["Withdrawal"][];
         };
@@ -7153,6 +7157,9 @@ export interface operations {
     };
     fulfilmentDeliver: {
         parameters: {
+            query?: {
+                deliveredOn?: string | null;
+            };
             path: {
                 id: string;
             };

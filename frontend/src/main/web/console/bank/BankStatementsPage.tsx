@@ -82,6 +82,7 @@ function Upload({ hasMatches, reload }: { hasMatches: boolean; reload: () => Pro
 
 const COUNTS = [
   "heldOrders",
+  "refunds",
   "duplicates",
   "secondTexts",
   "pending",

@@ -237,12 +237,14 @@ export const DecidedTransfers = ({ reload }: Reload) => (
       { title: text.order, cell: (transfer) => transfer.orderId && <Match of={transfer} /> },
       {
         title: text.state,
-        cell: ({ state, decidedBy = "", decidedAt = "", uploadedBy }) => (
+        cell: ({ state, notCountedReason, decidedBy = "", decidedAt = "", uploadedBy }) => (
           <div class="bank-text">
-            {(state === "RECORDED" ? words.recordedBy : words.dismissedBy)({
-              name: decidedBy,
-              at: dayAndTime(decidedAt, day),
-            })}
+            {notCountedReason === "REFUND"
+              ? words.obstacles.REFUND
+              : (state === "RECORDED" ? words.recordedBy : words.dismissedBy)({
+                  name: decidedBy,
+                  at: dayAndTime(decidedAt, day),
+                })}
             <br />
             <span class="soft">{words.uploadedBy({ name: uploadedBy })}</span>
           </div>

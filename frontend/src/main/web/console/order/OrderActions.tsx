@@ -14,7 +14,7 @@ import { benchOf } from "../packing/orders";
 import { has, mayCall } from "../staff";
 import { text } from "../text";
 import { TextArea } from "../../common/TextArea";
-import { instantOf, minuteOf } from "../timeInput";
+import { instantOf, minuteOf, thisMinute } from "../timeInput";
 import { CarrierField } from "./CarrierField";
 import { PhoneOrderPaymentMethod } from "./PhoneOrderPaymentMethod";
 import { RecordRefund, RecordMoney, Reinstate } from "./RecordMoney";
@@ -25,7 +25,7 @@ import { takeStep, type Step } from "./takeStep";
 import paths from "../paths.json";
 
 export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
-const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
+export const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
 
 type Props = {
   order: Order;
@@ -55,6 +55,8 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
     await call("DELETE", apiPath(`/api/orders/{id}/${step}`, { id: order.id }));
     await reload();
   };
+  const releaseHold = () =>
+    call("POST", apiPath("/api/orders/{id}/clearance", { id: order.id })).then(reload);
   const giveMoreTime = async ({ until }: Record<string, string>) => {
     await call("PUT", apiPath("/api/orders/{id}/deadline", { id: order.id }), {
       body: { until: instantOf(until!) },
@@ -73,6 +75,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
   const isSent = order.fulfilment?.type === "DELIVERY";
   const isCollected = order.fulfilment?.type === "PICKUP";
   const next = mayFulfil ? nextStepOf(order) : undefined;
+  const today = thisMinute().slice(0, 10);
   const lacksMoney = !!order.offlinePayment?.missing;
   // An order of a release has no fulfilment yet, and a shop without stores can only ship it.
   const main =
@@ -138,9 +141,22 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
           isMain={main === "deliver"}
           successMessage={text.saved}
           button={text.deliverNow}
-          action={() => post("delivery", {})}
+          action={({ deliveredOn }: Fields<"deliveredOn">) =>
+            call("POST", apiPath("/api/orders/{id}/delivery", { id: order.id, deliveredOn })).then(
+              reload,
+            )
+          }
         >
           <p>{text.deliverDetail}</p>
+          <Field
+            name="deliveredOn"
+            type="date"
+            label={text.deliveredOn}
+            min={minuteOf(order.placedAt).slice(0, 10)}
+            max={today}
+            defaultValue={today}
+            required
+          />
         </Action>
       ),
     recordMoney: order.offlinePayment && (
@@ -158,9 +174,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
             isMain
             successMessage={text.saved}
             button={text.releaseHold}
-            action={() =>
-              call("POST", apiPath("/api/orders/{id}/clearance", { id: order.id })).then(reload)
-            }
+            action={releaseHold}
           >
             <p>{text.releaseHoldDetail}</p>
           </Action>
@@ -235,6 +249,16 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
             action={undo("readiness")}
           >
             <p>{text.undoReadinessDetail}</p>
+          </Action>
+        )}
+        {order.hold === "WITHDRAWAL" && mayCall("POST /api/orders/{id}/clearance") && (
+          <Action
+            title={text.releaseWithdrawn}
+            successMessage={text.saved}
+            button={text.releaseHold}
+            action={releaseHold}
+          >
+            <p>{text.releaseWithdrawnDetail}</p>
           </Action>
         )}
         {main !== "recordMoney" && steps.recordMoney}

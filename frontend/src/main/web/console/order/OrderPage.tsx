@@ -26,7 +26,7 @@ import { Destination } from "./Destination";
 import { Disputes } from "./Disputes";
 import { MoneyEntries } from "./MoneyEntries";
 import { Notes } from "./Notes";
-import { GONE_OUT, OrderActions } from "./OrderActions";
+import { GONE_OUT, PAID, OrderActions } from "./OrderActions";
 import { OrderLink, shortId } from "./OrdersPage";
 import { stateOf } from "./OrderState";
 import { Refunds } from "./Refunds";
@@ -53,7 +53,9 @@ export function OrderPage({ id }: { id: string }) {
   );
   const hasLeft = order.data && GONE_OUT.includes(order.data.status);
   const loadedWithdrawals = useLoaded(
-    hasLeft ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined,
+    order.data && PAID.includes(order.data.status)
+      ? apiPath("/api/orders/{id}/withdrawals", { id })
+      : undefined,
     () => SLOW_POLL_MILLIS,
   );
   const replacements = useLoaded(
@@ -119,7 +121,7 @@ export function OrderPage({ id }: { id: string }) {
       {it && needsStaff(it) && sagaActions}
       {may("payments") && <Disputes order={order.data} />}
       <MoneyEntries order={order.data} reload={reload} />
-      <Withdrawals withdrawals={withdrawals} reload={reload} />
+      <Withdrawals withdrawals={withdrawals} isInShop={!hasLeft} reload={reload} />
       <Refunds orderId={id} refunds={refunds.data ?? []} reload={reload} />
       {may("invoices") && <OrderInvoices order={order.data} />}
       <Replacements orders={replacements.data ?? []} />

@@ -22,9 +22,11 @@ import { RestockChoice } from "./RestockChoice";
 /** Lists the returns of an order, so that staff see them before they refund anything. */
 export function Withdrawals({
   withdrawals,
+  isInShop,
   reload,
 }: {
   withdrawals: Withdrawal[];
+  isInShop: boolean;
   reload: () => Promise<void>;
 }) {
   if (withdrawals.length === 0) return null;
@@ -39,7 +41,11 @@ export function Withdrawals({
               <td>
                 <WithdrawalState of={it} />
               </td>
-              <td>{may("withdrawals") && <WithdrawalActions of={it} onDone={reload} />}</td>
+              <td>
+                {may("withdrawals") && (
+                  <WithdrawalActions of={it} onDone={reload} isInShop={isInShop} />
+                )}
+              </td>
               <td>
                 <Since at={it.requestedAt} />
               </td>
@@ -59,16 +65,17 @@ export const WithdrawalState = ({ of: it }: { of: Withdrawal }) => (
       {it.refundedInAdvance ? text.refundedInAdvance : text.withdrawalStates[it.status]}
     </span>
     <div class="soft">{text.withdrawalReasons[it.reason]}</div>
+    {it.late && it.status === "REQUESTED" && <p class="notice warning">{text.lateWithdrawal}</p>}
     {it.deduction > 0 && <div class="soft">{text.deducted({ amount: money(it.deduction) })}</div>}
   </>
 );
 
 type Props = { of: Withdrawal; onDone: (received: Withdrawal) => unknown };
 
-export const WithdrawalActions = (props: Props) =>
+export const WithdrawalActions = ({ isInShop, ...props }: Props & { isInShop?: boolean }) =>
   isAwaited(props.of) ? (
     <div class="row">
-      <ReceiptButton {...props} />
+      {!isInShop && <ReceiptButton {...props} />}
       {props.of.refundedInAdvance ? <StopWaiting {...props} /> : <RejectWithdrawal {...props} />}
     </div>
   ) : null;

@@ -34,26 +34,34 @@ export function TrackingFile() {
 }
 
 function Result({ shipped, rows }: Api["ImportedShipments"]) {
-  const unchanged = rows.filter(({ result }) => result === "UNCHANGED").length;
-  const left = rows.filter(({ result }) => result !== "SHIPPED" && result !== "UNCHANGED");
+  const unchanged = rows.filter((it) => it.result === "UNCHANGED" && !it.delivery).length;
+  const delivered = new Set(
+    rows.filter((it) => it.delivery === "DELIVERED").map((it) => it.orderId),
+  ).size;
+  const left = rows.filter(({ result, delivery }) =>
+    delivery ? delivery !== "DELIVERED" : result !== "SHIPPED" && result !== "UNCHANGED",
+  );
   return (
     <>
       <p class={`notice ${left.length > 0 ? "warning" : "success"}`} role="alert">
         {text.shipped({ count: shipped })}. {unchanged > 0 && text.rowsKnown({ count: unchanged })}{" "}
+        {delivered > 0 && `${text.ordersDelivered({ count: delivered })} `}
         {left.length > 0 && text.rowsSkipped({ count: left.length })}
       </p>
       {left.length > 0 && (
         <Table label={text.rowsSkipped({ count: left.length })}>
           <Head titles={[text.fileRow, text.order, text.why]} />
           <tbody>
-            {left.map(({ row, order, orderId, orderStatus, result }) => (
+            {left.map(({ row, order, orderId, orderStatus, result, delivery }) => (
               <tr>
                 <td>{row}</td>
                 <td>{orderId ? <OrderLink id={orderId} /> : order}</td>
                 <td class="destination">
                   {orderStatus === "CANCELLED"
                     ? text.cancelledMeanwhile
-                    : text.parcelResults[result]}
+                    : delivery && delivery !== "DELIVERED"
+                      ? text.deliveryResults[delivery]
+                      : text.parcelResults[result]}
                 </td>
               </tr>
             ))}

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
+import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import type { Order, OrderLine, WithdrawalReason, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
@@ -10,24 +11,29 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { orderedTitleOf } from "../../common/wineTexts";
+import type { OrderProps } from "./OrderProps";
 import { ReduceLineButton } from "./ReduceLineButton";
 
-/** Loads the returns of an order. Nothing is loaded before the wine has left the shop. */
-export const useWithdrawals = ({ id, status }: Order) =>
+/** Loads the returns of an order, unless its customer can simply cancel it. */
+export const useWithdrawals = ({ id, status, packedAt, boxId, hold }: Order) =>
   useLoaded(
-    ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status)
+    ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status) ||
+      (status === "PREPARING" && (packedAt || boxId)) ||
+      hold === "WITHDRAWAL"
       ? apiPath("/api/orders/{id}/withdrawals", { id })
       : undefined,
   );
 
-type Props = { order: Order; line: OrderLine; of: Loaded<Withdrawals> };
+type Props = OrderProps & { line: OrderLine; of: Loaded<Withdrawals> };
 
 /** Offers to return bottles of a line, or shows the status of a return. */
-export function LineWithdrawal({ order, line, of }: Props) {
+export function LineWithdrawal({ order, reload, line, of }: Props) {
   const text = orderTexts.withdrawal;
   const [reason, setReason] = useState<WithdrawalReason>("CHANGED_MIND");
   const cancellation = useAction();
-  const explain = reason === "CHANGED_MIND" ? text.detail : text.merchantFault;
+  const isInShop = ["PREPARING", "READY"].includes(order.status);
+  const afterReturn = reason === "CHANGED_MIND" ? text.detail : text.merchantFault;
+  const explain = isInShop ? text.inShop.detail : afterReturn;
   const requested = of.data?.withdrawals.filter(
     ({ productId, status }) => productId === line.productId && status === "REQUESTED",
   );
@@ -36,14 +42,22 @@ export function LineWithdrawal({ order, line, of }: Props) {
   const left = line.quantity - requested.reduce((sum, { quantity }) => sum + quantity, 0);
   // There is no deadline until the delivery has been recorded.
   const until = of.data?.until;
-  const isInTime = !until || now() < Date.parse(until);
+  const isPast = (end?: string) => !!end && now() >= Date.parse(end);
   const cancelWithdrawal = (id: string) =>
-    call("DELETE", apiPath("/api/withdrawals/{id}", { id })).then(of.reload);
+    call("DELETE", apiPath("/api/withdrawals/{id}", { id })).then(async () => {
+      await Promise.all([of.reload(), reload()]);
+    });
   return (
     <>
-      {requested.map(({ id, quantity, reason: stated }) => (
+      {requested.map(({ id, quantity, reason: stated, late }) => (
         <div class="notice stack" key={id}>
-          <p>{text.requested({ count: quantity, pack: line.packSize ?? 1 })}</p>
+          <p>
+            {isInShop || late
+              ? text.recorded({
+                  units: messages.units({ count: quantity, pack: line.packSize ?? 1 }),
+                })
+              : text.requested({ count: quantity, pack: line.packSize ?? 1 })}
+          </p>
           <p class="soft">{text.reasons[stated]}</p>
           <button
             class="link"
@@ -57,35 +71,43 @@ export function LineWithdrawal({ order, line, of }: Props) {
       ))}
 
       <Failure of={cancellation.problem} />
-      {isInTime && !order.refunded && !order.replaces && left > 0 && (
+      {!isPast(of.data?.graceUntil) && !order.refunded && !order.replaces && left > 0 && (
         <ReduceLineButton
           order={order}
           line={line}
           max={left}
           initial={left}
-          label={text.button}
-          confirm={text.confirm}
-          title={text.title({ wine: orderedTitleOf(line) })}
+          label={isInShop ? text.inShop.button : text.button}
+          confirm={isInShop ? text.inShop.confirm : text.confirm}
+          title={(isInShop ? text.inShop.title : text.title)({ wine: orderedTitleOf(line) })}
           cancelLabel={text.keep}
           withdrawalReason={reason}
           fields={
-            <WithdrawalReasonField
-              label={text.why}
-              names={text.reasons}
-              value={reason}
-              onChange={setReason}
-            />
+            !isInShop && (
+              <WithdrawalReasonField
+                label={text.why}
+                names={text.reasons}
+                value={reason}
+                onChange={setReason}
+              />
+            )
           }
           action={async (units) => {
             const body = { ...units, reason };
             await call("POST", apiPath("/api/orders/{id}/withdrawals", { id: order.id }), { body });
-            await of.reload();
+            await Promise.all([of.reload(), reload()]);
           }}
         >
           {({ refund }) => (
             <>
               <p>{explain({ refund: money(refund) })}</p>
-              {until && <p>{text.until({ day: longDay(Date.parse(until) - 1) })}</p>}
+              {until && (
+                <p>
+                  {(isPast(until) ? text.late : text.until)({
+                    day: longDay(Date.parse(until) - 1),
+                  })}
+                </p>
+              )}
             </>
           )}
         </ReduceLineButton>

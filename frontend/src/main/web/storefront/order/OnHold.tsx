@@ -12,9 +12,11 @@ export function OnHold({ order, reload }: OrderProps) {
   return (
     <StatusPanel title={title}>
       <p>{detail}</p>
-      <div class="row">
-        <CancelButton order={order} reload={reload} label={messages.status.cancel} />
-      </div>
+      {!order.packedAt && (
+        <div class="row">
+          <CancelButton order={order} reload={reload} label={messages.status.cancel} />
+        </div>
+      )}
     </StatusPanel>
   );
 }

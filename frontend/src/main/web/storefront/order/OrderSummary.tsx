@@ -46,7 +46,9 @@ export function OrderSummary({
             {line.kept && canCancelLines && (
               <CancelLineButton order={order} reload={reload} line={line.kept} />
             )}
-            {line.kept && <LineWithdrawal order={order} line={line.kept} of={withdrawals} />}
+            {line.kept && (
+              <LineWithdrawal order={order} reload={reload} line={line.kept} of={withdrawals} />
+            )}
           </Line>
         ))}
       </ul>

@@ -101,7 +101,13 @@ function summed(lines: Outcome[]) {
   return [...sums.values()];
 }
 
-function describe({ event, units, by, reason }: Outcome) {
-  const isInvolved = reason === "STAFF_INVOLVED" || reason === "ACCOUNT_BLOCKED";
-  return text.outcome({ event, units, cause: isInvolved ? "INVOLVED" : (by ?? reason ?? "") });
+function describe(line: Outcome) {
+  return text.outcome({ event: line.event, units: line.units, cause: causeOf(line) });
+}
+
+function causeOf({ by, reason, isLate }: Outcome) {
+  if (reason === "STAFF_INVOLVED" || reason === "ACCOUNT_BLOCKED") {
+    return by === "CUSTOMER" ? "BOTH" : "INVOLVED";
+  }
+  return isLate ? "LATE" : (by ?? reason ?? "");
 }

@@ -13,6 +13,8 @@
  * @property {number} units
  * @property {string} [by]
  * @property {string} [reason]
+ * @property {string} [dueAt]
+ * @property {boolean} [isLate] of a payment; the verifier sets it
  *
  * @typedef {object} Ranking The draw of one wine.
  * @property {string} productId
@@ -137,7 +139,8 @@ class Wine {
    * @param {number} place
    * @param {Lot} lot
    */
-  applyToLot({ event, units, at, reason }, place, lot) {
+  applyToLot(line, place, lot) {
+    const { event, units, at, reason, dueAt } = line;
     const claim = this.claimAt(place);
     const { holds, orderedAt, isPaid } = claim;
     const { free } = this.account;
@@ -148,6 +151,10 @@ class Wine {
         return !isOrdered && units === holds;
       case "PAID":
         claim.isPaid = true;
+        // A time that cannot be parsed counts as late.
+        line.isLate = ![this.deadlineOf(claim), Date.parse(dueAt ?? "")].some(
+          (deadline) => Date.parse(at) <= deadline + SKEW,
+        );
         return isOrdered && !isPaid && units === holds;
       case "LAPSED":
         return (
@@ -195,8 +202,10 @@ class Wine {
    * although their winner may not have chosen that.
    * @param {Outcome} line
    */
-  isIntervention({ event, place = 0, by, reason }) {
+  isIntervention({ event, place = 0, by, reason, isLate }) {
     switch (event) {
+      case "PAID":
+        return !!isLate || reason !== undefined;
       case "LAPSED":
         return (
           !!this.closing &&
@@ -204,7 +213,7 @@ class Wine {
           this.hasTaker()
         );
       case "CANCELLED":
-        return by !== "CUSTOMER";
+        return by !== "CUSTOMER" || reason !== undefined;
       case "PASSED_OVER":
         return reason !== "WINS_MAX";
       case "CLOSED":

@@ -59,6 +59,7 @@ create table customer_order (
     is_customer_at_provider boolean not null default false, -- see GracePeriod
     grace_ends_at        timestamptz,
     notified_at          timestamptz, -- when the winner of a ballot was emailed
+    outcome_at           timestamptz, -- of a ballot order; see note_won_order_outcome
     offline_payment       jsonb,      -- if it is paid at pick-up or by transfer; see OfflinePayment
     money_balance        bigint      not null default 0, -- of that payment: a surplus, or missing if negative
     is_reopened          boolean     not null default false, -- its payment was withdrawn, and its stock stays committed
@@ -70,6 +71,7 @@ create table customer_order (
     hold                 text,       -- why it must not be sent
     is_short             boolean     not null default false, -- a row of shortage names it
     in_doubt             boolean     not null default false, -- possible beside any other hold
+    held_for_withdrawal  boolean     not null default false, -- likewise
     due_at               timestamptz, -- when its timer fires
     saga_version         bigint      not null default 0, -- of the last outcome that it has applied
     version              bigint      not null,
@@ -334,7 +336,7 @@ create table order_note (
     primary key (order_id, number)
 );
 
--- What staff and API keys did outside an order; see StaffInvolvementRepository. There is no foreign
+-- The writes of staff and API keys in all services; see StaffInvolvementRepository. There is no foreign
 -- key: it would lock the order after the bank transfers, which reverses the lock order.
 create table staff_involvement (
     subject_id uuid        not null, -- an order, or a customer
@@ -438,6 +440,7 @@ create table withdrawal (
     refunded_in_advance boolean     not null default false, -- and the bottles are not received yet
     deduction           bigint      not null default 0,
     reason              text        not null default 'CHANGED_MIND', -- see WithdrawalReason
+    late                boolean     not null default false, -- requested in the grace period
     constraint withdrawal_quantity_is_positive check (quantity > 0),
     constraint withdrawal_status_is_known check (status in ('REQUESTED', 'REFUNDED', 'ENDED')),
     constraint withdrawal_settled_has_its_time
@@ -839,9 +842,8 @@ create table ballot_file (
 
 -- What the outcome file states about an order, with a row for each of its wines; see WonOrder.
 --
--- touched_at is when staff or an API key first touched an expired order, its money or its
--- customer's account (ADR 123). An account counts from the closing of the list, because no place
--- is known before. Money that is recorded after the expiry does not count.
+-- touched_at is when staff or an API key first touched the order, its money or its customer's
+-- account, between the closing of the list and the outcome (ADR 123). No place is known earlier.
 create view won_order as
 select id, coalesce((line ->> 'itemId')::uuid, sale_id) as sale_id, status, reason, placed_at, updated_at,
        (line ->> 'quantity')::integer as quantity,
@@ -852,17 +854,30 @@ select id, coalesce((line ->> 'itemId')::uuid, sale_id) as sale_id, status, reas
        coalesce((basis -> 'lines' -> (line_number::integer - 1) ->> 'removedByShop')::integer, 0) as removed_by_shop,
        coalesce((basis -> 'lines' -> (line_number::integer - 1) ->> 'refundedOnRequest')::integer, 0) as refunded_on_request,
        is_reopened,
-       case when reason = 'PAYMENT_TIMEOUT' then least(
-           (select min(at) from staff_action
-            where order_id = customer_order.id
-              and (subject = 'STATUS' or staff_action.status <> customer_order.status)),
-           (select min(at) from staff_involvement
-            where subject_id in (customer_order.id, customer_id)
-              and at >= (select list_closed_at from ballot where offer_id = customer_order.sale_id)))
-       end as touched_at
+       outcome_at,
+       greatest(payment_due_at, grace_ends_at,
+                (select authorize_until from payment where order_id = customer_order.id)) as payable_until,
+       (select min(at) from staff_involvement
+        where subject_id in (customer_order.id, customer_id)
+          and (subject_id = customer_order.id
+               or at >= (select list_closed_at from ballot where offer_id = customer_order.sale_id))
+          and at < coalesce(outcome_at, 'infinity')) as touched_at
 from customer_order
 cross join jsonb_array_elements(lines) with ordinality as ordered (line, line_number)
 where origin = 'BALLOT';
+
+-- The outcome of a ballot order dates from the start of its last payment, or from its end if unpaid.
+create function note_won_order_outcome() returns trigger language plpgsql as $$
+begin
+    new.outcome_at = new.updated_at;
+    return new;
+end $$;
+
+create trigger won_order_decided before update on customer_order for each row
+    when (new.origin = 'BALLOT'
+          and (old.status in ('PENDING', 'NOTPAYED') and new.status not in ('PENDING', 'NOTPAYED')
+               or old.status = 'PAYING' and new.status in ('TIMEOUT', 'CANCELLED')))
+    execute function note_won_order_outcome();
 
 -- A row makes its ballot due, also after the ballot's end. The transaction of an order must not lock
 -- the ballot, because other transactions lock ballots before orders, so it only inserts a row here.
@@ -973,7 +988,7 @@ create table bank_transfer (
     id                 uuid        primary key,
     booked_on          date        not null,
     booked_at          time,
-    amount             bigint      not null, -- negative if the bank has reversed a credit
+    amount             bigint      not null, -- negative for a debit
     currency           text        not null,
     payer              text        not null,
     remittance         text        not null,

@@ -11,6 +11,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
+import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
@@ -58,6 +59,8 @@ class BadRecordsIT {
                         new AllotmentReturned(new CommandId(sale + "/return"), sale, 1),
                         Topics.USER_EVENTS.name(),
                         new CustomerDeleted(new CustomerId(UUID.randomUUID()), 2, TestClock.now()),
+                        Topics.ORDER_INVOLVEMENTS.name(),
+                        new StaffInvolved(UUID.randomUUID(), TestClock.now()),
                         Topics.PRODUCT_EVENTS.name(),
                         new PackSizeChanged(new ProductId(UUID.randomUUID()), 1, 6),
                         Topics.COUPON_EVENTS.name(),

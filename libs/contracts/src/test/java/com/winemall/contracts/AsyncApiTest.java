@@ -3,6 +3,7 @@ package com.winemall.contracts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.contracts.topic.Topics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +69,9 @@ class AsyncApiTest {
     @ParameterizedTest
     @MethodSource("traffic")
     void every_message_has_one_sender_and_every_topic_a_consumer(Traffic traffic) {
+        // Each service reports the writes of staff that it has handled.
         assertThat(Vocabulary.messages(traffic.topic()))
+                .filteredOn(type -> type != StaffInvolved.class)
                 .allSatisfy(type ->
                         assertThat(traffic.parties(Traffic.Action.SEND))
                                 .filteredOn(party -> party.isConcernedWith(type))

@@ -42,6 +42,7 @@ import com.winemall.contracts.order.SaleNotice.BallotWinReduced;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.order.WaitlistJoined;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
@@ -1394,18 +1395,6 @@ final class Samples {
                         new AccountState(List.of(), false, false, null, null, MAILBOX, null)));
         add(
                 Topics.USER_EVENTS,
-                "byStaff",
-                new CustomerChanged(
-                        CUSTOMER,
-                        2,
-                        "sommelier@example.com",
-                        "Kim Sommelier",
-                        "en",
-                        AT,
-                        new AccountState(List.of(), false, false, null),
-                        true));
-        add(
-                Topics.USER_EVENTS,
                 "guest",
                 new CustomerChanged(
                         CUSTOMER,
@@ -1436,6 +1425,7 @@ final class Samples {
                         new Contact("sommelier@example.com", "Kim Sommelier", "en"),
                         true));
         links(Topics.USER_LINKS);
+        add(Topics.ORDER_INVOLVEMENTS, new StaffInvolved(ORDER.value(), AT));
     }
 
     private void links(Topic<LinkRequest> topic) {

@@ -12,6 +12,7 @@ import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentUndone;
 import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -259,7 +260,26 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             receives(
                                     "notification-service",
                                     "Sends the emails.",
-                                    LinkRequest.class)));
+                                    LinkRequest.class)),
+                    on(
+                            Topics.ORDER_INVOLVEMENTS,
+                            "Writes by staff and API keys that concern an order or a customer.",
+                            sends(
+                                    "user-service",
+                                    "Reports writes to accounts.",
+                                    StaffInvolved.class),
+                            sends(
+                                    "order-orchestrator",
+                                    "Reports operator actions on sagas.",
+                                    StaffInvolved.class),
+                            sends(
+                                    "notification-service",
+                                    "Reports resent emails.",
+                                    StaffInvolved.class),
+                            receives(
+                                    "order-service",
+                                    "Marks the outcomes of ballots.",
+                                    StaffInvolved.class)));
 
     List<Party> parties(Action action) {
         return parties.stream().filter(party -> party.action() == action).toList();

@@ -3,6 +3,7 @@ package com.winemall.spreadsheets;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// Detects the character encoding of a text file. Applications save CSV in the system locale's
@@ -16,6 +17,11 @@ final class EncodingDetector {
     private static final Charset EUC_KR = Charset.forName("EUC-KR");
 
     private static final Charset WESTERN = Charset.forName("windows-1252");
+
+    private static final Charset LATIN_9 = Charset.forName("ISO-8859-15");
+
+    /// Windows-1252 reads these as `¤`, or as a fraction at the start or in the middle of a word.
+    private static final Pattern LATIN_9_TEXT = Pattern.compile("€|[Œœ](?i:u|il|no)");
 
     /// This many bytes, from the first one that is not ASCII, decide the encoding.
     private static final int SAMPLE_BYTES = 256 * 1024;
@@ -41,7 +47,17 @@ final class EncodingDetector {
         if (isUtf8(sample)) {
             return StandardCharsets.UTF_8;
         }
-        return isKorean(new String(sample, CP949)) ? CP949 : WESTERN;
+        if (isKorean(new String(sample, CP949))) {
+            return CP949;
+        }
+        return isLatin9(new String(sample, LATIN_9)) ? LATIN_9 : WESTERN;
+    }
+
+    /// Windows-1252 has letters and punctuation where ISO 8859-15 has control characters, so one of
+    /// these rules it out.
+    private static boolean isLatin9(String text) {
+        return text.chars().noneMatch(it -> it >= 0x80 && it <= 0x9f)
+                && LATIN_9_TEXT.matcher(text).find();
     }
 
     private static boolean startsWith(byte[] file, int first, int second) {

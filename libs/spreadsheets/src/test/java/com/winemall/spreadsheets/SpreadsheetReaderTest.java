@@ -35,7 +35,11 @@ class SpreadsheetReaderTest {
         "windows-1252, Penfold’s",
         "windows-1252, COLEÇÃO",
         "windows-1252, Ànima",
-        "windows-1252, Größe"
+        "windows-1252, Größe",
+        "windows-1252, € 1 Cœur",
+        "windows-1252, ½ bouteille d´Or",
+        "ISO-8859-15, € 1",
+        "ISO-8859-15, Cœur de Cuvée"
     })
     void the_encoding_is_found(String encoding, String name) {
         var file = ("name,price\r\n" + name + ",12\r\n").getBytes(Charset.forName(encoding));

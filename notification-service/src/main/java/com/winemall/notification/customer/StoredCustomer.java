@@ -43,8 +43,7 @@ record StoredCustomer(
                             var name,
                             var locale,
                             _,
-                            var accountState,
-                            _) ->
+                            var accountState) ->
                     Stream.of(new StoredCustomer(id, version, email, name, locale, accountState));
             case UserEvent.CustomerDeleted(var id, var version, _, _, _) ->
                     Stream.of(tombstone(id, version));

@@ -125,6 +125,14 @@ public class EmailQueryRepository {
                 .single();
     }
 
+    /// Returns the ID of the email's customer, or nothing if it has none.
+    public List<UUID> customerIdsOf(EmailId id) {
+        return jdbc.sql("select customer_id from email where id = :id and customer_id is not null")
+                .param("id", id.value())
+                .query((row, _) -> row.getObject("customer_id", UUID.class))
+                .list();
+    }
+
     public boolean isSuppressed(EmailId id) {
         return jdbc.sql(
                         """

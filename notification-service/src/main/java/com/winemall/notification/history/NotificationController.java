@@ -11,6 +11,7 @@ import com.winemall.notification.email.EmailStatus;
 import com.winemall.notification.template.EmailPreviewRenderer;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
+import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -45,18 +46,21 @@ class NotificationController {
     private final EmailPreviewRenderer emailPreviewRenderer;
     private final EmailSettings settings;
     private final CurrentSettings currentSettings;
+    private final StaffInvolvement involvement;
 
     NotificationController(
             EmailResendRepository resends,
             EmailQueryRepository queries,
             EmailPreviewRenderer emailPreviewRenderer,
             EmailSettings settings,
-            CurrentSettings currentSettings) {
+            CurrentSettings currentSettings,
+            StaffInvolvement involvement) {
         this.resends = resends;
         this.queries = queries;
         this.emailPreviewRenderer = emailPreviewRenderer;
         this.settings = settings;
         this.currentSettings = currentSettings;
+        this.involvement = involvement;
     }
 
     /// The newest first.
@@ -158,6 +162,7 @@ class NotificationController {
         boolean due = resends.resend(emailId, caller.name());
         var email = queries.find(emailId).orElseThrow(() -> notFound(id));
         if (due) {
+            involvement.report(queries.customerIdsOf(emailId));
             log.atInfo().addKeyValue("emailId", id).log("email resend requested");
             return email;
         }

@@ -11,29 +11,40 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Collects what a reader finds in one file. Only credits and reversals are kept, and the other
-/// rows are merely counted.
+/// Collects what a reader finds in one file. Only the upload knows which debits name an order, so
+/// all are kept until then.
 final class BankStatement {
 
     static final int ITEMS_MAX = 5_000;
 
     private final List<Item> items = new ArrayList<>();
-    private int debits;
+    private final List<UnreadableRow> unreadableRows = new ArrayList<>();
+    private int creditsAndReversals;
+    private int rowsWithoutAmount;
     private int pending;
     private int otherRows;
 
     void add(Item item) {
-        if (items.size() == ITEMS_MAX) {
+        if (item.kind() != Kind.DEBIT) {
+            creditsAndReversals++;
+        }
+        if (creditsAndReversals > ITEMS_MAX) {
             throw StatementError.TOO_MANY_TRANSFERS.problem();
         }
         items.add(item);
     }
 
+    /// A spreadsheet's debit whose amount is unknown, for example because its column is not mapped.
     void skipDebit() {
-        debits++;
+        rowsWithoutAmount++;
     }
 
-    /// A pending credit may still be rejected. It comes again once the bank has booked it.
+    /// Notes a skipped row that must reject the file if it names an order.
+    void addUnreadable(UnreadableRow row) {
+        unreadableRows.add(row);
+    }
+
+    /// A pending transfer may still be rejected. It comes again once the bank has booked it.
     void skipPending() {
         pending++;
     }
@@ -45,7 +56,7 @@ final class BankStatement {
 
     void addAll(BankStatement other) {
         other.items.forEach(this::add);
-        addCounts(other);
+        pending += other.pending;
     }
 
     /// Adds a report that may repeat transfers. Each transfer that is already present stands for
@@ -58,20 +69,24 @@ final class BankStatement {
                 add(item);
             }
         }
-        addCounts(report);
+        pending += report.pending;
     }
 
-    private void addCounts(BankStatement other) {
-        debits += other.debits;
-        pending += other.pending;
-    }
-
-    List<Item> items() {
+    List<Item> allItems() {
         return items;
     }
 
+    /// Returns the items that are stored whether or not they name an order.
+    List<Item> items() {
+        return items.stream().filter(it -> it.kind() != Kind.DEBIT).toList();
+    }
+
+    List<UnreadableRow> unreadableRows() {
+        return unreadableRows;
+    }
+
     int debits() {
-        return debits;
+        return rowsWithoutAmount + items.size() - creditsAndReversals;
     }
 
     int pending() {
@@ -101,11 +116,15 @@ final class BankStatement {
                 : OptionalLong.of(units.longValueExact());
     }
 
-    /// @param account the merchant's account that the money went to; empty if the file has none
+    /// @param account the merchant's account; empty if the file has none
     record Item(StatementLine line, Kind kind, String account) {}
+
+    record UnreadableRow(int number, String text, StatementError error) {}
 
     enum Kind {
         CREDIT,
+        /// Money that has left the account, and that the file does not call a reversal.
+        DEBIT,
         /// The bank has reversed a credit, or a payment of the merchant has come back.
         REVERSAL,
         /// Several transfers whose single amounts are missing, or do not add up to their entry.

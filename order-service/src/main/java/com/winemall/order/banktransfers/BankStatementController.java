@@ -119,11 +119,13 @@ class BankStatementController {
                     `UNCONFIRMED_ROW` if a possible credit has an open question; see `POST
                     /api/bank-statements/questions`.
 
-                    The import records no payments. It stores new credits and reversals for review
-                    at `GET /api/bank-transfers`, and returns row counts. A reversal of a recorded
-                    payment puts its order on hold. Previously imported transfers count as `duplicates`,
-                    even across file formats. Debits, pending credits, credits older than 90 days,
-                    and credits to another account that reference no order are skipped.
+                    The import records no payments. It stores new credits, reversals and debits that
+                    reference an order for review at `GET /api/bank-transfers`, and returns row
+                    counts. A debit puts its order on hold if it has the amount of a recorded
+                    payment, or the valid reference of an unshipped order. Each recorded refund
+                    explains one debit instead. Previously imported transfers count as `duplicates`,
+                    even across file formats. Pending transfers, those older than 90 days, and debits
+                    or credits to another account that reference no order are skipped.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes("409 NO_BANK_ACCOUNT")

@@ -4,8 +4,9 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A line of a bank statement that the shop keeps, and what has become of it.
@@ -93,15 +94,45 @@ record BankTransfer(
         return match == null ? State.UNMATCHED : State.MATCHED;
     }
 
-    /// Returns whether this is a reversal that may apply to the credit.
+    List<String> numbers() {
+        return orderNumbers.isEmpty() ? List.of() : List.of(orderNumbers.split(" ", -1));
+    }
+
+    /// Returns whether money has left the account, and no refund of the shop explains it.
+    boolean isUnexplainedDebit() {
+        return line.amount() < 0 && notCountedReason != NotCountedReason.REFUND;
+    }
+
+    /// Returns whether this debit may have taken the credit back. If both lead to the same order,
+    /// the amounts may differ, because a bank can return a part or add a fee.
     boolean mayReverse(BankTransfer credit) {
-        boolean bothNameOrders = !orderNumbers.isEmpty() && !credit.orderNumbers.isEmpty();
-        return notCountedReason == NotCountedReason.REVERSAL
-                && line.offsets(credit.wholeAmount(), credit.line.bookedOn())
-                && (bothNameOrders
-                        ? Stream.of(orderNumbers.split(" ", -1))
-                                .anyMatch(credit.orderNumbers::contains)
-                        : Name.of(credit.line.payer()).occursIn(Name.of(line.allText())));
+        if (!isUnexplainedDebit() || line.bookedOn().isBefore(credit.line.bookedOn())) {
+            return false;
+        }
+        if (!orderNumbers.isEmpty() && !credit.orderNumbers.isEmpty()) {
+            return !Collections.disjoint(numbers(), credit.numbers());
+        }
+        return (match != null
+                        && credit.match != null
+                        && match.orderId().equals(credit.match.orderId()))
+                || (line.amount() == -credit.wholeAmount()
+                        && Name.of(credit.line.payer()).occursIn(Name.of(line.allText())));
+    }
+
+    /// Returns this debit as the payout of a refund, which needs no decision by staff.
+    BankTransfer asRefund() {
+        return new BankTransfer(
+                id,
+                line,
+                textHash,
+                orderNumbers,
+                NotCountedReason.REFUND,
+                match,
+                customerId,
+                upload,
+                new Decision(upload.by(), upload.at(), null),
+                secondText,
+                part);
     }
 
     BankTransfer recorded(Order order, MatchedBy matchedBy, Decision by) {
@@ -238,6 +269,8 @@ record BankTransfer(
     enum NotCountedReason {
         OTHER_ACCOUNT,
         REVERSAL,
+        DEBIT,
+        REFUND,
         OTHER_CURRENCY,
         BATCH
     }

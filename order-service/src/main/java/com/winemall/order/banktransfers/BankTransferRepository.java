@@ -136,11 +136,19 @@ class BankTransferRepository implements RetentionPolicyProvider {
         return where("state = 'MATCHED' and order_id = any(:values::uuid[])", orders);
     }
 
-    /// Returns the reversals of credits with these amounts, also those that staff have dismissed.
+    /// Returns the debits that name an order or have the amount of one of these credits, also those
+    /// that staff have dismissed.
     List<BankTransfer> reversalsOf(Collection<BankTransfer> credits) {
         return where(
-                "amount < 0 and -amount = any(:values::bigint[])",
+                "amount < 0 and (order_numbers <> '' or -amount = any(:values::bigint[]))",
                 credits.stream().map(BankTransfer::wholeAmount).toList());
+    }
+
+    /// Returns the stored debits with the amounts of these, except reversals.
+    List<BankTransfer> debitsWithAmountsOf(Collection<BankTransfer> debits) {
+        return where(
+                "not_counted_reason in ('DEBIT', 'REFUND') and amount = any(:values::bigint[])",
+                debits.stream().map(BankTransfer::wholeAmount).toList());
     }
 
     /// Returns the recorded credits that have the amounts of these reversals.

@@ -119,8 +119,7 @@ class BankTransferViewAssembler {
     /// @param id the transfer ID
     /// @param state the reconciliation status
     /// @param bookedOn the bank's booking date
-    /// @param amount the amount, in minor units of `currency`; negative if the bank reversed a
-    ///   credit
+    /// @param amount the amount, in minor units of `currency`; negative for a debit
     /// @param currency the ISO 4217 currency code
     /// @param decimalAmount the amount in major units, for clients that do not know the currency
     /// @param payer the payer's name
@@ -131,7 +130,9 @@ class BankTransferViewAssembler {
     /// @param wholeAmount the booked amount, in minor units of `currency`, if `amount` is only this
     ///   order's part of it
     /// @param notCountedReason why the transfer cannot be recorded. `BATCH` is a batch booking
-    ///   whose individual amounts are missing or do not add up
+    ///   whose individual amounts are missing or do not add up. `DEBIT` references an order and may
+    ///   have reversed its payment. `REFUND` is a debit that a recorded refund explains, and is
+    ///   dismissed on import
     /// @param orderId the matched order's ID
     /// @param customerId the matched order's customer ID
     /// @param matchedBy how the transfer was matched to the order

@@ -1,5 +1,6 @@
 package com.winemall.order.banktransfers;
 
+import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankStatement.Item;
 import com.winemall.order.banktransfers.BankStatement.Kind;
 import java.math.BigDecimal;
@@ -33,11 +34,7 @@ record CamtEntry(XmlElement entry, String account) {
             throw StatementError.DAMAGED_STATEMENT.problem();
         }
         var details = entry.all("NtryDtls/TxDtls").toList();
-        if (!isCredit(entry)
-                && !isReversal(entry)
-                && details.stream().noneMatch(CamtEntry::isReversal)) {
-            statement.skipDebit();
-        } else if (!status.equals("BOOK")) {
+        if (!status.equals("BOOK")) {
             statement.skipPending();
         } else if (details.size() > 1 || isAnnouncedAsBatch()) {
             addBatch(details, statement);
@@ -45,7 +42,7 @@ record CamtEntry(XmlElement entry, String account) {
             // The entry has what was booked. Its details may have the amount before a fee.
             var only = details.isEmpty() ? NO_DETAILS : details.getFirst();
             var texts = Stream.concat(textsOf(only), entry.texts("AddtlNtryInf"));
-            statement.add(item(only, total(), kindOf(only), texts));
+            statement.add(item(only, total(), kindOf(only, total()), texts));
         }
     }
 
@@ -58,19 +55,31 @@ record CamtEntry(XmlElement entry, String account) {
         var amounts = details.stream().flatMap(it -> amountOf(it, total).stream()).toList();
         if (amounts.size() != details.size()
                 || amounts.stream().mapToLong(Amount::units).sum() != total.units()) {
-            var kind = isCredit(entry) && !isReversal(entry) ? Kind.BATCH : Kind.REVERSAL;
-            statement.add(item(NO_DETAILS, total, kind, entry.texts("AddtlNtryInf")));
+            statement.add(wholeBatch(details, total));
             return;
         }
         for (int i = 0; i < details.size(); i++) {
             var transfer = details.get(i);
-            var kind = kindOf(transfer);
-            if (kind == Kind.CREDIT && amounts.get(i).units() < 0) {
-                statement.skipDebit();
-            } else {
-                statement.add(item(transfer, amounts.get(i), kind, textsOf(transfer)));
-            }
+            var amount = amounts.get(i);
+            statement.add(item(transfer, amount, kindOf(transfer, amount), textsOf(transfer)));
         }
+    }
+
+    private Item wholeBatch(List<XmlElement> details, Amount total) {
+        var texts = entry.texts("AddtlNtryInf");
+        if (isCredit(entry)) {
+            return item(NO_DETAILS, total, isReversal(entry) ? Kind.REVERSAL : Kind.BATCH, texts);
+        }
+        boolean isReversal = isReversal(entry) || details.stream().anyMatch(CamtEntry::isReversal);
+        var withNumbers =
+                details.stream()
+                        .map(it -> textsOf(it).collect(Collectors.joining(" ")))
+                        .filter(it -> !OrderId.numbersIn(it).isEmpty());
+        return item(
+                NO_DETAILS,
+                total,
+                isReversal ? Kind.REVERSAL : Kind.DEBIT,
+                Stream.concat(texts, withNumbers));
     }
 
     private Amount total() {
@@ -98,8 +107,11 @@ record CamtEntry(XmlElement entry, String account) {
         return direction.equals("CRDT");
     }
 
-    private Kind kindOf(XmlElement transfer) {
-        return isReversal(entry) || isReversal(transfer) ? Kind.REVERSAL : Kind.CREDIT;
+    private Kind kindOf(XmlElement transfer, Amount amount) {
+        if (isReversal(entry) || isReversal(transfer)) {
+            return Kind.REVERSAL;
+        }
+        return amount.units() < 0 ? Kind.DEBIT : Kind.CREDIT;
     }
 
     /// Many banks do not set the indicator for a transfer that has come back.
@@ -121,25 +133,28 @@ record CamtEntry(XmlElement entry, String account) {
     }
 
     private Item item(XmlElement transfer, Amount amount, Kind kind, Stream<String> texts) {
+        var party = kind == Kind.DEBIT ? "Cdtr" : "Dbtr";
         var payer =
                 transfer.first(
-                        "RltdPties/Dbtr/Pty/Nm",
-                        "RltdPties/Dbtr/Nm",
-                        "RltdPties/UltmtDbtr/Pty/Nm",
-                        "RltdPties/UltmtDbtr/Nm");
+                        "RltdPties/" + party + "/Pty/Nm",
+                        "RltdPties/" + party + "/Nm",
+                        "RltdPties/Ultmt" + party + "/Pty/Nm",
+                        "RltdPties/Ultmt" + party + "/Nm");
+        var text = texts.distinct().collect(Collectors.joining(" "));
         var bankReference =
                 Stream.concat(transfer.texts("Refs/AcctSvcrRef"), entry.texts("AcctSvcrRef"))
                         .filter(it -> !NO_REFERENCE.contains(it))
                         .findFirst();
         return new Item(
                 new StatementLine(
-                        bookedOn(),
-                        null,
-                        amount.units(),
-                        amount.currency(),
-                        payer,
-                        texts.distinct().collect(Collectors.joining(" ")),
-                        bankReference.orElse(null)),
+                                bookedOn(),
+                                null,
+                                amount.units(),
+                                amount.currency(),
+                                payer,
+                                text,
+                                bankReference.orElse(null))
+                        .withReferencesIn(text),
                 kind,
                 account);
     }

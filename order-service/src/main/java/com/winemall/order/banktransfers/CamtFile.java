@@ -159,7 +159,8 @@ final class CamtFile {
             return;
         }
         // An archive may have a statement twice, whose transfers would then seem to be two each.
-        if (statements.add(new Content(id, statement.items())) || statement.items().isEmpty()) {
+        if (statements.add(new Content(id, statement.allItems()))
+                || statement.allItems().isEmpty()) {
             found.addAll(statement);
         }
     }

@@ -17,7 +17,7 @@ enum Effect {
     TOO_LATE,
     /// The order has a transfer of this amount, which staff may have typed in.
     POSSIBLE_DUPLICATE,
-    /// A later reversal has the same amount, and the same order or payer.
+    /// A later debit names the same order, or has the same amount and payer.
     REVERSED,
     /// Two files have different texts for the transfer, and staff must check which is right.
     TEXTS_DIFFER,

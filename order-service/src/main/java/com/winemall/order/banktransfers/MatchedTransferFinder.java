@@ -8,9 +8,7 @@ import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /// A transfer that is matched to an expired order also counts for the order that reinstates it. One
@@ -27,7 +25,7 @@ class MatchedTransferFinder implements MatchedTransferLookup {
     }
 
     @Override
-    public Set<OrderId> withUndecidedTransfer(Collection<Order> candidates) {
+    public Map<OrderId, Long> withUndecidedTransfer(Collection<Order> candidates) {
         Map<OrderId, Order> byId = new HashMap<>();
         Map<OrderId, OrderId> successors = new HashMap<>();
         for (var order : candidates) {
@@ -37,16 +35,17 @@ class MatchedTransferFinder implements MatchedTransferLookup {
                 successors.put(predecessor, order.id());
             }
         }
-        Set<OrderId> found = new HashSet<>();
+        Map<OrderId, Long> found = new HashMap<>();
         for (var transfer : transfers.matchedTo(byId.keySet())) {
             var order = requireNonNull(byId.get(requireNonNull(transfer.match()).orderId()));
             if (!order.customerId().equals(transfer.upload().onlyBy())) {
-                found.add(order.id());
+                found.merge(order.id(), transfer.line().amount(), Long::sum);
             }
         }
         if (!successors.isEmpty()) {
             withUndecidedTransfer(orders.findAll(successors.keySet()))
-                    .forEach(it -> found.add(requireNonNull(successors.get(it))));
+                    .forEach((id, amount) ->
+                            found.merge(requireNonNull(successors.get(id)), amount, Long::sum));
         }
         return found;
     }

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -36,11 +38,11 @@ class OrderMatcher {
         this.users = users;
     }
 
-    /// Returns what each line names, in the order of the lines.
-    List<Named> byNumber(List<StatementLine> lines) {
+    /// Returns what each text names, in the order of the texts.
+    List<Named> byNumber(List<String> texts) {
         var numbers =
-                lines.stream()
-                        .flatMap(it -> OrderId.numbersIn(it.allText()).stream())
+                texts.stream()
+                        .flatMap(it -> OrderId.numbersIn(it).stream())
                         .collect(Collectors.toSet());
         Map<String, List<Order>> byNumber = new HashMap<>();
         var named = list.findIdsByIdOrNumber(numbers);
@@ -52,7 +54,26 @@ class OrderMatcher {
                                 .map(found::get)
                                 .filter(it -> it != null && it.offlinePayment() != null)
                                 .toList()));
-        return lines.stream().map(it -> named(it.allText(), byNumber)).toList();
+        return texts.stream().map(it -> named(it, byNumber)).toList();
+    }
+
+    /// Returns, by transfer ID, the orders that now have the money of those that it names.
+    Map<UUID, List<Order>> namedBy(List<BankTransfer> transfers) {
+        var numbers =
+                transfers.stream().flatMap(it -> it.numbers().stream()).collect(Collectors.toSet());
+        var ids = list.findIdsByIdOrNumber(numbers);
+        var orders = current(ids.values().stream().flatMap(List::stream).toList());
+        Map<UUID, List<Order>> named = new HashMap<>();
+        for (var transfer : transfers) {
+            named.put(
+                    transfer.id(),
+                    transfer.numbers().stream()
+                            .flatMap(it -> ids.getOrDefault(it, List.of()).stream())
+                            .flatMap(it -> Stream.ofNullable(orders.get(it)))
+                            .filter(it -> it.offlinePayment() != null)
+                            .toList());
+        }
+        return named;
     }
 
     /// Any eight digits may be an order's number by chance, so they count only without a reference.

@@ -1,6 +1,7 @@
 package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.TransferReference;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
 import java.time.LocalDate;
@@ -9,11 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Finds the recorded payments that reversals may apply to. Where several fit, it returns them all,
-/// because staff can release a hold but cannot recall a parcel.
+/// Finds the recorded payments that debits may have taken back. Where several fit, it returns them
+/// all, because staff can release a hold but cannot recall a parcel.
 @Component
 class ReversedEntryFinder {
 
@@ -25,33 +25,46 @@ class ReversedEntryFinder {
         this.matcher = matcher;
     }
 
-    List<ReversedEntry> of(List<BankTransfer> reversals) {
-        var credits = transfers.recordedWithAmountsOf(reversals);
-        var all = Stream.concat(credits.stream(), reversals.stream()).toList();
-        var orders = matcher.current(DecideTransfersHandler.matchedOrders(all));
+    List<ReversedEntry> of(List<BankTransfer> debits) {
+        var credits = transfers.recordedWithAmountsOf(debits);
+        var orders = matcher.current(DecideTransfersHandler.matchedOrders(credits));
+        var named = matcher.namedBy(debits);
         List<ReversedEntry> found = new ArrayList<>();
-        for (var reversal : reversals) {
-            var day = reversal.line().bookedOn();
-            for (var credit : credits.stream().filter(reversal::mayReverse).toList()) {
-                var entryId =
-                        Objects.requireNonNull(Objects.requireNonNull(credit.decision()).entryId());
-                found.add(new ReversedEntry(orderOf(credit, orders).id(), entryId, day));
+        for (var debit : debits) {
+            var day = debit.line().bookedOn();
+            for (var credit : credits) {
+                if (debit.wholeAmount() == -credit.wholeAmount() && debit.mayReverse(credit)) {
+                    var entryId =
+                            Objects.requireNonNull(
+                                    Objects.requireNonNull(credit.decision()).entryId());
+                    found.add(new ReversedEntry(orderOf(credit, orders).id(), entryId, day));
+                }
             }
-            // Staff may have typed the payment in, so that no stored credit leads to it.
-            if (reversal.match() != null) {
-                var order = orderOf(reversal, orders);
-                Objects.requireNonNull(order.offlinePayment()).entries().stream()
-                        .filter(ReversedEntryFinder::isReceivedTransfer)
-                        .filter(it -> reversal.line().offsets(it.amount(), it.bookedOn()))
+            for (var order : named.getOrDefault(debit.id(), List.of())) {
+                entriesOf(order, debit.line())
                         .forEach(it -> found.add(new ReversedEntry(order.id(), it.id(), day)));
             }
         }
         return found;
     }
 
-    private static boolean isReceivedTransfer(MoneyEntry entry) {
-        return entry.kind() == MoneyEntry.Kind.RECEIVED
-                && entry.means() == MoneyEntry.Means.TRANSFER;
+    /// Returns the transfers with the debit's amount. If there is none, a valid reference puts all
+    /// the money of an unshipped order in doubt. A bare order number may be a coincidence.
+    private static List<MoneyEntry> entriesOf(Order order, StatementLine debit) {
+        var received =
+                Objects.requireNonNull(order.offlinePayment()).entries().stream()
+                        .filter(it ->
+                                it.kind() == MoneyEntry.Kind.RECEIVED && it.withdrawnAt() == null)
+                        .toList();
+        var offset =
+                received.stream()
+                        .filter(it -> it.means() == MoneyEntry.Means.TRANSFER)
+                        .filter(it -> debit.offsets(it.amount(), it.bookedOn()))
+                        .toList();
+        boolean hasReference = !TransferReference.in(debit.allText()).isEmpty();
+        return offset.isEmpty() && hasReference && !order.status().isDispatched()
+                ? received
+                : offset;
     }
 
     private static Order orderOf(BankTransfer transfer, Map<OrderId, Order> orders) {
@@ -59,6 +72,6 @@ class ReversedEntryFinder {
                 orders.get(Objects.requireNonNull(transfer.match()).orderId()));
     }
 
-    /// @param day the reversal's booking date
+    /// @param day the debit's booking date
     record ReversedEntry(OrderId orderId, UUID entryId, LocalDate day) {}
 }

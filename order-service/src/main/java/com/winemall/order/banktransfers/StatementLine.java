@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A credit or a reversal, as a bank statement of any format has it. The payer's account and
-/// address are never read.
+/// A credit or a debit, as a bank statement of any format has it. The payer's account and address
+/// are never read.
 ///
 /// @param bookedAt the booking time to the minute, if the spreadsheet includes it
-/// @param amount the amount in minor units of its currency; negative for a reversed credit
-/// @param payer the payer's name; empty if the statement has none
+/// @param amount the amount in minor units of its currency; negative for a debit
+/// @param payer the payer's name, or a debit's recipient; empty if the statement has none
 /// @param remittance the reference and all other texts of the transfer
 /// @param bankReference what the bank calls this booking, if the statement has it
 record StatementLine(

@@ -3,6 +3,7 @@ package com.winemall.order.banktransfers;
 import com.winemall.contracts.Alphanumerics;
 import com.winemall.order.banktransfers.BankStatement.Item;
 import com.winemall.order.banktransfers.BankStatement.Kind;
+import com.winemall.order.banktransfers.BankStatement.UnreadableRow;
 import com.winemall.order.banktransfers.StatementQuestion.Meaning;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -124,6 +126,10 @@ final class StatementSheet {
 
     private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d{2}( ?[A-Z0-9]){11,30}");
 
+    private static final Pattern DOMESTIC_ACCOUNT = Pattern.compile("\\d(?:[ .-]?\\d){5,33}");
+    private static final Pattern INCOMPLETE_NUMBER =
+            Pattern.compile("[*•…]|[xX]{3}|\\.{3}|\\dE\\+");
+
     /// A number whose digits are partly hidden by asterisks does not match.
     private static final Pattern KOREAN_ACCOUNT =
             Pattern.compile("계좌 ?번호[ :\\[]*(\\d[\\d-]{8,30}+)(?!\\*)");
@@ -175,9 +181,7 @@ final class StatementSheet {
         var ibans =
                 heading.stream()
                         .flatMap(it -> it.cells().stream())
-                        .flatMap(it -> IBAN.matcher(it).results())
-                        .map(it -> Alphanumerics.of(it.group()))
-                        .filter(IBANValidator.getInstance()::isValid);
+                        .flatMap(StatementSheet::ibansIn);
         var korean =
                 heading.stream()
                         .flatMap(it ->
@@ -209,6 +213,9 @@ final class StatementSheet {
                 add(row, questions, statement);
             } else {
                 statement.skipOtherRow();
+                if (amountOf(row).orElse(0) != 0) {
+                    statement.addUnreadable(unreadable(row, StatementError.UNREADABLE_DATE));
+                }
             }
         }
         return statement;
@@ -234,10 +241,16 @@ final class StatementSheet {
         boolean isReversal =
                 meanings.contains(Meaning.REVERSAL)
                         || RowClassifier.namesReversal(remittanceOf(row));
-        if (written == 0 || (isDebit && !isReversal)) {
-            statement.skipDebit();
-        } else if (meanings.contains(Meaning.PENDING)) {
+        if (meanings.contains(Meaning.PENDING)) {
             statement.skipPending();
+        } else if (written == 0) {
+            statement.skipDebit();
+            if (!file.has(DEBIT_AMOUNT)
+                    || values.amount(row.get(DEBIT_AMOUNT), usualCurrency).isEmpty()) {
+                statement.addUnreadable(unreadable(row, StatementError.UNREADABLE_AMOUNT));
+            }
+        } else if (isDebit && !isReversal) {
+            addDebit(row, -Math.abs(written), statement);
         } else if (!isDebit && meanings.size() < questions.size()) {
             throw StatementError.UNCONFIRMED_ROW.problemInRow(row.number());
         } else if (isReversal) {
@@ -250,6 +263,25 @@ final class StatementSheet {
         } else {
             statement.add(item(row, written, Kind.CREDIT));
         }
+    }
+
+    private void addDebit(MappedFile.Row row, long amount, BankStatement statement) {
+        boolean hasDay = values.date(row.get(DATE)).isPresent();
+        if (hasDay && currencyOf(row).isPresent()) {
+            statement.add(item(row, amount, Kind.DEBIT));
+        } else {
+            statement.skipDebit();
+            statement.addUnreadable(
+                    unreadable(
+                            row,
+                            hasDay
+                                    ? StatementError.UNREADABLE_AMOUNT
+                                    : StatementError.UNREADABLE_DATE));
+        }
+    }
+
+    private static UnreadableRow unreadable(MappedFile.Row row, StatementError error) {
+        return new UnreadableRow(row.number(), RowClassifier.textOf(row), error);
     }
 
     private Item item(MappedFile.Row row, long amount, Kind kind) {
@@ -270,7 +302,24 @@ final class StatementSheet {
         return new Item(
                 line.withReferencesIn(RowClassifier.textOf(row)),
                 kind,
-                row.get(ACCOUNT).isEmpty() ? usualAccount : row.get(ACCOUNT));
+                accountNumberIn(row.get(ACCOUNT)).orElse(usualAccount));
+    }
+
+    /// Returns empty for an account's name, and for a number that is masked or rounded, because
+    /// neither can be compared with the shop's account number.
+    private static Optional<String> accountNumberIn(String cell) {
+        if (INCOMPLETE_NUMBER.matcher(cell).find()) {
+            return Optional.empty();
+        }
+        var domestic = DOMESTIC_ACCOUNT.matcher(cell).results().map(MatchResult::group);
+        return Stream.concat(ibansIn(cell), domestic).findFirst();
+    }
+
+    private static Stream<String> ibansIn(String cell) {
+        return IBAN.matcher(cell)
+                .results()
+                .map(it -> Alphanumerics.of(it.group()))
+                .filter(IBANValidator.getInstance()::isValid);
     }
 
     private static String remittanceOf(MappedFile.Row row) {
@@ -280,8 +329,8 @@ final class StatementSheet {
                 .collect(Collectors.joining(" "));
     }
 
-    /// Returns the minor units, which are negative in the column of debits. Of that column only a
-    /// reversal has to be readable, so that no other debit can reject the file.
+    /// Returns the minor units, which are negative in the column of debits. An unreadable debit
+    /// counts as 0 unless it is a reversal, so that it rejects the file only if it names an order.
     private OptionalLong amountOf(MappedFile.Row row) {
         var currency = currencyOf(row).orElse(usualCurrency);
         var debit = values.amount(row.get(DEBIT_AMOUNT), currency);

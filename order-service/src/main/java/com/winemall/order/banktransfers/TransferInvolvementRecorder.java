@@ -1,43 +1,84 @@
 package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.orders.OrderListRepository;
-import com.winemall.order.orders.changes.StaffInvolvementRepository;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.starter.involvement.StaffInvolvement;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Only staff and API keys change transfers, so each stored change is their involvement in the
-/// orders that the transfer is matched to or names (ADR 123). The upload already counts, so a match
-/// that is later dropped or replaced has been recorded.
+/// Reports the orders that a stored transfer is matched to or names (ADR 123). A full payment
+/// counts only from the order's deadline, so it marks no order that is paid in time.
 @Component
 class TransferInvolvementRecorder {
 
     private final OrderListRepository list;
-    private final StaffInvolvementRepository involvement;
+    private final OrderRepository orders;
+    private final StaffInvolvement involvement;
+    private final Clock clock;
 
-    TransferInvolvementRecorder(OrderListRepository list, StaffInvolvementRepository involvement) {
+    TransferInvolvementRecorder(
+            OrderListRepository list,
+            OrderRepository orders,
+            StaffInvolvement involvement,
+            Clock clock) {
         this.list = list;
+        this.orders = orders;
         this.involvement = involvement;
+        this.clock = clock;
     }
 
     void stored(Collection<BankTransfer> transfers) {
-        Set<OrderId> orders = new HashSet<>();
+        var now = clock.instant();
+        var matched = matchedOrders(transfers);
+        Map<UUID, Instant> times = new HashMap<>();
         Set<String> numbers = new HashSet<>();
         for (var transfer : transfers) {
             var match = transfer.match();
-            if (match != null) {
-                orders.add(match.orderId());
+            var order = match == null ? null : matched.get(match.orderId());
+            boolean pays = order != null && paysInFull(transfer, order);
+            if (order != null) {
+                var deadline = order.paymentDueAt();
+                var from = pays && deadline != null && deadline.isAfter(now) ? deadline : now;
+                times.merge(order.id().value(), from, (a, b) -> a.isBefore(b) ? a : b);
             }
-            if (!transfer.orderNumbers().isEmpty()) {
+            if (!pays && !transfer.orderNumbers().isEmpty()) {
                 numbers.addAll(List.of(transfer.orderNumbers().split(" ")));
             }
         }
         if (!numbers.isEmpty()) {
-            list.findIdsByIdOrNumber(numbers).values().forEach(orders::addAll);
+            list.findIdsByIdOrNumber(numbers)
+                    .values()
+                    .forEach(ids -> ids.forEach(it -> times.put(it.value(), now)));
         }
-        involvement.addOrders(orders);
+        involvement.report(times);
+    }
+
+    private Map<OrderId, Order> matchedOrders(Collection<BankTransfer> transfers) {
+        var ids =
+                transfers.stream()
+                        .flatMap(it -> Stream.ofNullable(it.match()))
+                        .map(it -> it.orderId())
+                        .collect(Collectors.toSet());
+        return ids.isEmpty()
+                ? Map.of()
+                : orders.findAll(ids).stream().collect(Collectors.toMap(Order::id, it -> it));
+    }
+
+    private static boolean paysInFull(BankTransfer transfer, Order order) {
+        return (transfer.state() == State.MATCHED || transfer.state() == State.RECORDED)
+                && transfer.line().amount() >= order.total();
     }
 }

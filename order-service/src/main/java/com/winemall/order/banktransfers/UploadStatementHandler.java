@@ -29,11 +29,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Stores the new transfers of a statement with their matches. It records no money, but puts the
-/// orders of reversed payments on hold.
+/// orders on hold whose payments a debit may have taken back.
 @Component
 class UploadStatementHandler {
 
@@ -50,6 +51,7 @@ class UploadStatementHandler {
     private final CurrentSettings settings;
     private final IdGenerator ids;
     private final Clock clock;
+    private final RefundDebitFinder refundDebits;
 
     UploadStatementHandler(
             BankTransferRepository transfers,
@@ -58,7 +60,8 @@ class UploadStatementHandler {
             OrderChangeService orderChanges,
             CurrentSettings settings,
             IdGenerator ids,
-            Clock clock) {
+            Clock clock,
+            RefundDebitFinder refundDebits) {
         this.transfers = transfers;
         this.matcher = matcher;
         this.reversedEntries = reversedEntries;
@@ -66,25 +69,34 @@ class UploadStatementHandler {
         this.settings = settings;
         this.ids = ids;
         this.clock = clock;
+        this.refundDebits = refundDebits;
     }
 
     UploadedStatement handle(BankStatement statement, BankAccount account, Caller caller) {
         var today = LocalDate.ofInstant(clock.instant(), settings.get().zone());
-        var all = statement.items().stream().filter(it -> it.line().amount() != 0).toList();
+        rejectUnreadableRowsOfOrders(statement);
+        var debits = debitsOfOrders(statement);
+        var all =
+                Stream.concat(statement.items().stream(), debits.stream())
+                        .filter(it -> it.line().amount() != 0)
+                        .toList();
+        if (all.size() > BankStatement.ITEMS_MAX) {
+            throw StatementError.TOO_MANY_TRANSFERS.problem();
+        }
         if (all.stream()
                 .anyMatch(it -> it.line().bookedOn().isAfter(today.plusDays(DAYS_AHEAD_MAX)))) {
             throw StatementError.UNREADABLE_DATE.problem();
         }
         var oldest = today.minusDays(BankTransferRepository.DEDUPLICATION_DAYS);
         var recent = all.stream().filter(it -> !it.line().bookedOn().isBefore(oldest)).toList();
-        var named = matcher.byNumber(recent.stream().map(Item::line).toList());
+        var named = namedBy(recent);
         var lines =
                 IntStream.range(0, recent.size())
                         .mapToObj(i ->
                                 new Line(
                                         recent.get(i),
                                         named.get(i),
-                                        notCountedReasonOf(recent.get(i), account)))
+                                        notCountedReasonOf(recent.get(i), named.get(i), account)))
                         .toList();
 
         var upload =
@@ -104,7 +116,8 @@ class UploadStatementHandler {
                 uploaded.size() - added.size(),
                 stored.secondTexts(),
                 stored.heldOrders(),
-                statement.debits(),
+                count(added, State.DISMISSED),
+                statement.debits() - debits.size(),
                 statement.pending(),
                 statement.otherRows(),
                 all.size() - recent.size(),
@@ -117,13 +130,46 @@ class UploadStatementHandler {
                         .toList());
     }
 
-    private @Nullable NotCountedReason notCountedReasonOf(Item item, BankAccount account) {
-        if (!item.account().isEmpty() && !isSameAccount(item.account(), account.number())) {
+    private void rejectUnreadableRowsOfOrders(BankStatement statement) {
+        var rows = statement.unreadableRows();
+        var named = matcher.byNumber(rows.stream().map(BankStatement.UnreadableRow::text).toList());
+        for (int i = 0; i < rows.size(); i++) {
+            if (!named.get(i).numbers().isEmpty()) {
+                throw rows.get(i).error().problemInRow(rows.get(i).number());
+            }
+        }
+    }
+
+    /// The order needs no recorded money yet, because its credit may still await confirmation.
+    private List<Item> debitsOfOrders(BankStatement statement) {
+        var debits =
+                statement.allItems().stream()
+                        .filter(it -> it.kind() == BankStatement.Kind.DEBIT)
+                        .toList();
+        var named = namedBy(debits);
+        return IntStream.range(0, debits.size())
+                .filter(i -> !named.get(i).numbers().isEmpty())
+                .mapToObj(debits::get)
+                .toList();
+    }
+
+    private List<Named> namedBy(List<Item> items) {
+        return matcher.byNumber(items.stream().map(it -> it.line().allText()).toList());
+    }
+
+    private @Nullable NotCountedReason notCountedReasonOf(
+            Item item, Named named, BankAccount account) {
+        // The order may have been paid into the shop's previous account.
+        boolean isDebitOfOrder = item.line().amount() < 0 && !named.numbers().isEmpty();
+        if (!isDebitOfOrder
+                && !item.account().isEmpty()
+                && !isSameAccount(item.account(), account.number())) {
             return NotCountedReason.OTHER_ACCOUNT;
         }
         boolean isForeign = !item.line().currency().equals(settings.get().region().currency());
         return switch (item.kind()) {
             case REVERSAL -> NotCountedReason.REVERSAL;
+            case DEBIT -> NotCountedReason.DEBIT;
             case BATCH -> NotCountedReason.BATCH;
             case CREDIT -> isForeign ? NotCountedReason.OTHER_CURRENCY : null;
         };
@@ -211,13 +257,19 @@ class UploadStatementHandler {
         var ofDays = transfers.bookedOn(days);
         var duplicates = DuplicateTransferFinder.among(uploaded, ofDays);
         var parts = ofDays.stream().collect(Collectors.groupingBy(BankTransfer::wholeId));
+        var refunds =
+                refundDebits.among(
+                        uploaded.stream().filter(it -> !duplicates.containsKey(it.id())).toList());
         var changes = new TransferChanges();
         for (int i = 0; i < uploaded.size(); i++) {
             var transfer = uploaded.get(i);
             var line = lines.get(i);
             var first = duplicates.get(transfer.id());
             if (first == null) {
-                changes.add(split(transfer, line));
+                changes.add(
+                        refunds.contains(transfer.id())
+                                ? List.of(transfer.asRefund())
+                                : split(transfer, line));
             } else {
                 parts.getOrDefault(first.id(), List.of())
                         .forEach(it ->
@@ -226,7 +278,10 @@ class UploadStatementHandler {
             }
         }
 
-        var reversed = reversedEntries.of(changes.reversals);
+        // A duplicate holds nothing, so a hold that staff have released stays released.
+        var reversed =
+                reversedEntries.of(
+                        changes.added.stream().filter(BankTransfer::isUnexplainedDebit).toList());
         if (toLock.addAll(reversed.stream().map(ReversedEntry::orderId).toList())) {
             return Optional.empty();
         }
@@ -262,16 +317,11 @@ class UploadStatementHandler {
         final List<BankTransfer> rows = new ArrayList<>();
         final List<BankTransfer> added = new ArrayList<>();
 
-        /// A duplicate reversal is left out, so that a hold which staff have released stays
-        /// released.
-        final List<BankTransfer> reversals = new ArrayList<>();
-
         int secondTexts;
 
         void add(List<BankTransfer> parts) {
             rows.addAll(parts);
             added.add(parts.getFirst());
-            addIfReversal(parts.getFirst());
         }
 
         void update(BankTransfer before, BankTransfer after) {
@@ -280,15 +330,6 @@ class UploadStatementHandler {
             }
             if (!Objects.equals(after.secondText(), before.secondText())) {
                 secondTexts++;
-            }
-            if (after.notCountedReason() != before.notCountedReason()) {
-                addIfReversal(after);
-            }
-        }
-
-        private void addIfReversal(BankTransfer transfer) {
-            if (transfer.notCountedReason() == NotCountedReason.REVERSAL) {
-                reversals.add(transfer);
             }
         }
     }

@@ -37,6 +37,8 @@ final class FulfilmentResponseMapper {
                                         "It resembles another order of its release. Clear or cancel it first";
                                 case BLOCKED_MAILBOX ->
                                         "Its email address is that of a blocked customer. Clear or cancel it first";
+                                case WITHDRAWAL ->
+                                        "Its customer has withdrawn. Refund the bottles, decline the return, or release the hold";
                                 case UNPAID ->
                                         "Money is missing. Record it first, or cancel the order";
                                 case SHORT ->
@@ -45,6 +47,9 @@ final class FulfilmentResponseMapper {
                                         "The audit has found an inconsistency in its records. An administrator has to repair or acknowledge the finding first";
                             },
                             Map.of("hold", hold));
+            case Outcome.ImpossibleDay _ ->
+                    throw ProblemException.invalid(
+                            "deliveredOn", "must be between the day of the order and today");
             case Outcome.ShippingStopped _ ->
                     throw new ProblemException(
                             OrderProblem.SHIPPING_STOPPED,

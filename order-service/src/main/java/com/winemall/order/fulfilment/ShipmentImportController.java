@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
@@ -19,7 +20,9 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +50,7 @@ class ShipmentImportController {
     private final Carriers carriers;
     private final ColumnChoiceService choices;
     private final Clock clock;
+    private final CurrentSettings settings;
 
     ShipmentImportController(
             OrderListRepository list,
@@ -54,13 +58,15 @@ class ShipmentImportController {
             SeparationOfDuties duties,
             Carriers carriers,
             ColumnChoiceService choices,
-            Clock clock) {
+            Clock clock,
+            CurrentSettings settings) {
         this.list = list;
         this.orderChanges = orderChanges;
         this.duties = duties;
         this.carriers = carriers;
         this.choices = choices;
         this.clock = clock;
+        this.settings = settings;
     }
 
     @Operation(
@@ -81,8 +87,10 @@ class ShipmentImportController {
                     """
                     Marks the orders in a carrier's file as shipped, with one parcel per tracking
                     number. The file has up to 2,000 rows with the fields `order`, `trackingNumber`
-                    and optionally `carrier`. Each row's `result` is `SHIPPED`, `UNCHANGED`, or the
-                    reason it was skipped, such as `OWN_ORDER` for the caller's own order.
+                    and optionally `carrier` and `deliveredOn`. Each row's `result` is `SHIPPED`,
+                    `UNCHANGED`, or the reason it was skipped, such as `OWN_ORDER` for the caller's
+                    own order. If the file has a day of delivery for each of an order's parcels, the
+                    order is marked as delivered on the last of them.
 
                     Imports are idempotent. A later file adds parcels if the carrier matches, but
                     never replaces a parcel or restores a cancelled shipment. Numbers that staff
@@ -117,7 +125,7 @@ class ShipmentImportController {
                                 _ -> new ArrayList<>())
                         .add(row);
             } else {
-                results.add(ImportedParcel.of(row, error, id, null));
+                results.add(ImportedParcel.of(row, error, null, id, null));
             }
         }
         orderChanges.changeAll(
@@ -169,11 +177,47 @@ class ShipmentImportController {
             var locked = batch.get(it.orderId());
             var result =
                     ship(locked, it.carrier(), numbersIn(rows), duplicateTrackingNumberDetector);
+            var delivery =
+                    result == Result.SHIPPED || result == Result.UNCHANGED
+                            ? deliver(locked, rows)
+                            : null;
             rows.forEach(row ->
                     results.add(
-                            ImportedParcel.of(row, result, it.orderId(), locked.order().status())));
+                            ImportedParcel.of(
+                                    row, result, delivery, it.orderId(), locked.order().status())));
         });
         return results;
+    }
+
+    /// The withdrawal period starts with the last parcel (Directive 2011/83/EU, article 9(2)(b)).
+    ///
+    /// @return null if no row has a day of delivery
+    private @Nullable DeliveryResult deliver(LockedOrder locked, List<TrackingFile.Row> rows) {
+        var dated = rows.stream().filter(it -> !it.deliveredOn().isEmpty()).toList();
+        var handover = locked.order().handover();
+        var shipment = handover.shipment();
+        if (dated.isEmpty() || shipment == null) {
+            return null;
+        }
+        var zone = settings.get().law().zone();
+        var today = LocalDate.ofInstant(clock.instant(), zone);
+        var days = dated.stream().flatMap(it -> it.deliveryDay(today).stream()).toList();
+        if (days.size() < dated.size()) {
+            return DeliveryResult.INVALID_DAY;
+        }
+        if (!shipment.trackingNumbers().stream().allMatch(it -> isAmong(numbersIn(dated), it))) {
+            return DeliveryResult.PARCELS_MISSING;
+        }
+        var day = Collections.max(days);
+        var recorded = handover.receivedAt();
+        if (recorded != null) {
+            return day.equals(LocalDate.ofInstant(recorded, zone))
+                    ? DeliveryResult.DELIVERED
+                    : DeliveryResult.OTHER_DAY;
+        }
+        return locked.box().deliverOn(day) instanceof Outcome.Done
+                ? DeliveryResult.DELIVERED
+                : DeliveryResult.INVALID_DAY;
     }
 
     private static List<String> numbersIn(List<TrackingFile.Row> rows) {
@@ -232,6 +276,7 @@ class ShipmentImportController {
             case Outcome.ContentsNotChecked _ -> Result.CONTENTS_CHANGED;
             case Outcome.BelowMinimumCharge _,
                     Outcome.BoxClosed _,
+                    Outcome.ImpossibleDay _,
                     Outcome.BoxIsShared _,
                     Outcome.ZoneIsFixed _,
                     Outcome.DeliveryNotOffered _,
@@ -268,6 +313,8 @@ class ShipmentImportController {
     /// @param order the order reference as it appears in the file
     /// @param trackingNumber the row's tracking number
     /// @param result the outcome: `SHIPPED`, `UNCHANGED`, or the reason the row was skipped
+    /// @param delivery the outcome for the order's day of delivery; absent if the file has none, or
+    ///   the row was skipped
     /// @param orderId the matched order's ID
     /// @param orderStatus the current order status
     record ImportedParcel(
@@ -275,17 +322,29 @@ class ShipmentImportController {
             String order,
             String trackingNumber,
             Result result,
+            @Nullable DeliveryResult delivery,
             @Nullable OrderId orderId,
             @Nullable OrderStatus orderStatus) {
 
         static ImportedParcel of(
                 TrackingFile.Row row,
                 Result result,
+                @Nullable DeliveryResult delivery,
                 @Nullable OrderId id,
                 @Nullable OrderStatus status) {
             return new ImportedParcel(
-                    row.number(), row.order(), row.trackingNumber(), result, id, status);
+                    row.number(), row.order(), row.trackingNumber(), result, delivery, id, status);
         }
+    }
+
+    enum DeliveryResult {
+        DELIVERED,
+        /// The day is unreadable, in the future, or before the order was placed.
+        INVALID_DAY,
+        /// The file has no day of delivery for another parcel of the order.
+        PARCELS_MISSING,
+        /// The order was marked as delivered on another day, which a file never replaces.
+        OTHER_DAY
     }
 
     enum Result {

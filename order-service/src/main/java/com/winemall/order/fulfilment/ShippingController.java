@@ -22,6 +22,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -34,6 +35,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Lets staff pack an order, and record its shipment and delivery.
@@ -195,18 +197,24 @@ class ShippingController {
     }
 
     /// @param id the order ID
+    /// @param deliveredOn the day of delivery in the shop's time zone; defaults to today
     @Operation(
             summary = "Mark an order as delivered",
             description =
                     """
-                    Moves the order from `SHIPPING` to `DELIVERED` and starts its return period.
+                    Moves the order from `SHIPPING` to `DELIVERED`. Its return period counts from
+                    `deliveredOn`.
                     """)
     @RolesAllowed("CELLAR")
     @NoStaffDecision
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/api/orders/{id}/delivery")
-    OrderView deliver(@PathVariable UUID id) {
-        return changeAsStaff(id, it -> it.box().deliver());
+    OrderView deliver(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable LocalDate deliveredOn) {
+        return changeAsStaff(
+                id,
+                it -> deliveredOn == null ? it.box().deliver() : it.box().deliverOn(deliveredOn));
     }
 
     /// @param id the order ID

@@ -5,13 +5,18 @@ import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.starter.web.ProblemException;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Reads order, tracking number and carrier from a carrier's file or from our packing list. Each
-/// tracking number is a parcel, and a cell may have several.
+/// Reads order, tracking number, carrier and day of delivery from a carrier's file or from our
+/// packing list. Each tracking number is a parcel, and a cell may have several.
 final class TrackingFile {
 
     static final int ROWS_MAX = 2_000;
@@ -19,6 +24,7 @@ final class TrackingFile {
     private static final String ORDER = "order";
     private static final String TRACKING_NUMBER = "trackingNumber";
     private static final String CARRIER = "carrier";
+    private static final String DELIVERED_ON = "deliveredOn";
 
     /// Carriers have order numbers of their own, so the titles for the shop's number come first.
     /// The German titles are those of DHL's business portal, and the French ones those of
@@ -51,7 +57,19 @@ final class TrackingFile {
                                     "TRACKING_NUMBER")),
                     ImportField.optional(
                             CARRIER,
-                            titles("택배사, 택배사명, Transporteur, Versanddienstleister", "CARRIER")));
+                            titles("택배사, 택배사명, Transporteur, Versanddienstleister", "CARRIER")),
+                    ImportField.optional(
+                            DELIVERED_ON,
+                            titles(
+                                    """
+                                    Delivered on, Date delivered, Actual delivery date, 배송완료일, 배송완료일시, 배달완료일,
+                                    Zustelldatum, Zugestellt am, Livré le, Date de livraison effective\
+                                    """)));
+
+    private static final Pattern YEAR_FIRST =
+            Pattern.compile("(\\d{4})[-./]? ?(\\d\\d?)[-./]? ?(\\d\\d?)(?!\\d)");
+    private static final Pattern YEAR_LAST =
+            Pattern.compile("(\\d\\d?)([-./])(\\d\\d?)\\2(\\d{4})(?!\\d)");
 
     /// A valid tracking number. It does not match `6.81235E+11`, which is what Excel turns a long
     /// number into.
@@ -85,7 +103,8 @@ final class TrackingFile {
                                                         withoutSeparators(number),
                                                         row.get(CARRIER).isEmpty()
                                                                 ? carrier
-                                                                : row.get(CARRIER))))
+                                                                : row.get(CARRIER),
+                                                        row.get(DELIVERED_ON))))
                         // Rows with neither an order nor a number, such as a row of totals, are
                         // skipped.
                         .filter(row -> !row.order().isEmpty() || !row.trackingNumber().isEmpty())
@@ -104,7 +123,38 @@ final class TrackingFile {
 
     /// @param number the row's number, as a spreadsheet shows it
     /// @param order the order ID or number, as it appears in the file
-    record Row(int number, String order, String trackingNumber, String carrier) {
+    /// @param deliveredOn the day of delivery, as it appears in the file; may be empty
+    record Row(
+            int number, String order, String trackingNumber, String carrier, String deliveredOn) {
+
+        /// Returns the day of delivery, or empty if the cell has no day up to today. Of the two
+        /// readings of `03/04/2027`, the later one counts, which is in the customer's favour.
+        Optional<LocalDate> deliveryDay(LocalDate today) {
+            Stream<LocalDate> readings = Stream.empty();
+            var first = YEAR_FIRST.matcher(deliveredOn);
+            var last = YEAR_LAST.matcher(deliveredOn);
+            if (first.lookingAt()) {
+                readings = day(first, 1, 2, 3);
+            } else if (last.lookingAt()) {
+                readings =
+                        Stream.concat(
+                                day(last, 4, 3, 1),
+                                last.group(2).equals("/") ? day(last, 4, 1, 3) : Stream.empty());
+            }
+            return readings.filter(it -> !it.isAfter(today)).max(Comparator.naturalOrder());
+        }
+
+        private static Stream<LocalDate> day(Matcher groups, int year, int month, int day) {
+            try {
+                return Stream.of(
+                        LocalDate.of(
+                                Integer.parseInt(groups.group(year)),
+                                Integer.parseInt(groups.group(month)),
+                                Integer.parseInt(groups.group(day))));
+            } catch (DateTimeException _) {
+                return Stream.empty();
+            }
+        }
 
         /// The id, or its last eight characters.
         String orderKey() {

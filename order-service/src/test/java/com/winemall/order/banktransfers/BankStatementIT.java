@@ -33,6 +33,7 @@ import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
+import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -136,7 +137,7 @@ class BankStatementIT {
     void a_layout_is_confirmed_once_and_a_new_value_is_asked_about_again() {
         var order = awaiting();
         var credit = "Kim;Bij;%d;%s".formatted(TOTAL, reference(order));
-        var debit = "Lee;Af;%d;%s".formatted(TOTAL, reference(awaiting()));
+        var debit = "Lee;Af;%d;huur".formatted(TOTAL);
         var file = dutchSheet(credit, debit);
         assertThat(fields(upload(clerk, file).expect(400).body(), "fileError", "fileRow"))
                 .isEqualTo("UNCONFIRMED_ROW 2");
@@ -239,6 +240,102 @@ class BankStatementIT {
 
         assertThat(counts(upload(colleague, file))).isEqualTo("duplicates 1");
         assertThat(holdOf(order)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {TOTAL, 1_000, TOTAL + 500})
+    void any_debit_with_a_reference_holds_its_order_and_stays_dismissed(long amount) {
+        var order = paid();
+        var file = signedSheet("REV VIR X %s;-%d".formatted(reference(order), amount), "Rent;-5");
+
+        assertThat(counts(upload(clerk, file))).isEqualTo("notCounted 1, heldOrders 1, debits 1");
+        assertThat(holdOf(order)).isEqualTo("DISPUTE");
+        var shown = listed("OPEN");
+        assertThat(shown)
+                .extracting(it -> fields(it, "notCountedReason", "orderId", "amount"))
+                .containsExactly("DEBIT " + order + " " + -amount);
+
+        clerk.delete("/api/orders/" + order + "/reversal-hold").expect(200);
+        assertThat(dismiss(clerk, shown)).containsExactly("DONE");
+        assertThat(counts(upload(clerk, file))).isEqualTo("duplicates 1, debits 1");
+        assertThat(listed("OPEN")).isEmpty();
+        assertThat(holdOf(order)).isEmpty();
+    }
+
+    @Test
+    void a_debit_with_a_bare_order_number_and_another_amount_is_only_listed() {
+        var order = paid();
+
+        assertThat(counts(upload(clerk, sheet("Invoice no " + order.number() + ";;1000"))))
+                .isEqualTo("notCounted 1");
+        assertThat(holdOf(order)).isEmpty();
+    }
+
+    @Test
+    void a_debit_on_any_account_flags_the_credit_that_is_not_yet_recorded() {
+        var order = awaiting();
+        var file =
+                statement()
+                        .credit(paying(order))
+                        .account(OTHER_IBAN)
+                        .add(Kind.DEBIT, "KRW", withText("Kim", 1_000, reference(order)));
+
+        assertThat(counts(upload(clerk, file.inVersion("08"))))
+                .isEqualTo("matched 1, notCounted 1");
+        assertThat(fields(listed("MATCHED").getFirst(), "effect", "exactMatch"))
+                .isEqualTo("REVERSED false");
+    }
+
+    @Test
+    void each_refund_explains_one_debit() {
+        var order = paid();
+        var entry =
+                "{\"id\":\"%s\",\"kind\":\"%s\",\"means\":\"TRANSFER\",\"amount\":500,\"acceptDifference\":true}";
+        for (var kind : List.of("RECEIVED", "REPAID")) {
+            clerk.post(order, "money-entries", entry.formatted(UUID.randomUUID(), kind))
+                    .expect(200);
+        }
+        var row = "VIR X " + reference(order) + ";;500";
+
+        assertThat(counts(upload(clerk, sheet(row)))).isEqualTo("refunds 1");
+        assertThat(listed("DECIDED"))
+                .extracting(it -> fields(it, "notCountedReason"))
+                .containsOnlyOnce("REFUND");
+        assertThat(holdOf(order)).isEmpty();
+
+        assertThat(counts(upload(clerk, sheet(row, row))))
+                .isEqualTo("notCounted 1, duplicates 1, heldOrders 1");
+    }
+
+    @Test
+    void a_row_that_names_an_order_is_never_skipped_as_unreadable() {
+        var text = "REV " + reference(awaiting());
+        var withoutDate =
+                "Date;Libellé;Crédit;Débit\n%s;Kim;5;\ntoday;%s;;69".formatted(today, text);
+
+        assertThat(
+                        List.of(
+                                sheet(text + ";;much"),
+                                signedSheet("Rent;-5", text + ";"),
+                                withoutDate.getBytes(UTF_8)))
+                .extracting(it -> upload(clerk, it).expect(400).text("fileError"))
+                .containsExactly("UNREADABLE_AMOUNT", "UNREADABLE_AMOUNT", "UNREADABLE_DATE");
+    }
+
+    @Test
+    void an_account_name_and_a_euro_sign_in_latin_9_lose_no_row() {
+        var file =
+                "Datum;Description;Amount;Account\n%1$s;x;6900;Main\n%1$s;y;€ 1,00;Main\n%1$s;z;-5;Main";
+
+        assertThat(
+                        counts(
+                                upload(
+                                        clerk,
+                                        file.formatted(today)
+                                                .getBytes(Charset.forName("ISO-8859-15")))))
+                .isEqualTo("unmatched 1, notCounted 1, debits 1");
+        assertThat(fields(listed("NOT_COUNTED").getFirst(), "decimalAmount", "currency"))
+                .isEqualTo("1.00 EUR");
     }
 
     @Test
@@ -451,14 +548,14 @@ class BankStatementIT {
                 statement().credit(paying(matched)).credit(paying(predecessor)).credit(paying(own));
         upload(clerk, file.inVersion("08")).expect(200);
         var batch = Set.of(matched, successor, own);
-        assertThat(lookup.withUndecidedTransfer(orders.findAll(batch))).containsOnly(matched);
+        assertThat(lookup.withUndecidedTransfer(orders.findAll(batch))).containsOnlyKeys(matched);
 
         var reinstate = "update customer_order set reinstates = ?::uuid where id = ?";
         jdbc.sql(reinstate).params(predecessor.value(), successor.value()).update();
         var found = lookup.withUndecidedTransfer(orders.findAll(batch));
         jdbc.sql(reinstate).param(null).param(successor.value()).update();
 
-        assertThat(found).containsOnly(matched, successor);
+        assertThat(found).containsOnlyKeys(matched, successor);
     }
 
     @Test
@@ -574,6 +671,22 @@ class BankStatementIT {
         replies.send(new HoldExtended(command.commandId(), order, command.until()));
         response.join().expect(200);
         return order;
+    }
+
+    private OrderId paid() {
+        var order = awaiting();
+        upload(clerk, sheet("VIR X " + reference(order) + ";" + TOTAL));
+        confirm(clerk, listed("MATCHED"), false);
+        awaitPaid(order);
+        return order;
+    }
+
+    /// @param rows each with a text and a signed amount
+    private byte[] signedSheet(String... rows) {
+        return Stream.of(rows)
+                .map(it -> today + ";" + it)
+                .collect(Collectors.joining("\n", "Date;Libellé;Montant\n", ""))
+                .getBytes(UTF_8);
     }
 
     private ProwideStatement statement() {

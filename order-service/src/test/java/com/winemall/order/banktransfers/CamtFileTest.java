@@ -71,6 +71,18 @@ class CamtFileTest {
     }
 
     @Test
+    void a_debit_keeps_its_order_numbers_also_in_a_batch_that_does_not_add_up() {
+        var transfer = "<TxDtls><RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls>";
+        var batch = transfer.formatted("7f50d1a6") + transfer.formatted("Rent");
+        var file = statement(entry("9", DEBIT, batch)).getBytes(UTF_8);
+
+        assertThat(CamtFile.read(file).orElseThrow().allItems())
+                .extracting(
+                        it -> it.kind() + " " + it.line().amount() + " " + it.line().remittance())
+                .containsExactly("DEBIT -900 7f50d1a6");
+    }
+
+    @Test
     void an_archive_is_read_whole_and_a_statement_that_it_has_twice_counts_once()
             throws IOException {
         var monday = statement(entry("1", CREDIT, part("1", "Kim")).repeat(2));

@@ -266,6 +266,22 @@ class StatementSheetTest {
         assertThat(statement.items()).extracting(BankStatement.Item::kind).containsExactly(kind);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Main, ''",
+        "Shop 2027, ''",
+        "123456-**-***456, ''",
+        "1.23457E+13, ''",
+        "Giro 532013000, 532013000",
+        "110-123-456789, 110-123-456789",
+        "Main (DE89 3704 0044 0532 0130 00), DE89370400440532013000"
+    })
+    void only_an_account_number_is_taken_from_the_account_column(String cell, String account) {
+        var file = "Datum;Description;Amount;Account\n2027-01-05;x;6900;" + cell;
+
+        assertThat(read("DE", file, "=CREDIT").items().getFirst().account()).isEqualTo(account);
+    }
+
     @Test
     void a_currency_is_taken_from_its_column_its_cell_or_the_title() {
         var files =

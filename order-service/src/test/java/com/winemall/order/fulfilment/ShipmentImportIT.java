@@ -7,10 +7,13 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.test.TestClock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +69,22 @@ class ShipmentImportIT {
         assertThat(shop.get(rounded).text("status")).isEqualTo("PREPARING");
         assertThat(again.number("shipped")).isZero();
         assertThat(again.text("/rows/0/result")).isEqualTo("UNCHANGED");
+    }
+
+    @Test
+    void an_order_is_delivered_once_the_file_has_a_day_for_each_parcel() {
+        var order = shop.paid();
+        var today = LocalDate.ofInstant(TestClock.now(), ZoneId.of("Asia/Seoul"));
+        var file = "고객주문번호,운송장번호,배송완료일\n%1$s,79001,%2$s\n%1$s,79002,%3$s";
+
+        var partly = upload(file.formatted(order, today, "").getBytes(KOREAN), "CJ");
+        var invalid = upload(file.formatted(order, today, "soon").getBytes(KOREAN), "CJ");
+        var fully = upload(file.formatted(order, today, today).getBytes(KOREAN), "CJ");
+
+        assertThat(partly.text("/rows/0/delivery")).isEqualTo("PARCELS_MISSING");
+        assertThat(invalid.text("/rows/0/delivery")).isEqualTo("INVALID_DAY");
+        assertThat(fully.text("/rows/0/delivery")).isEqualTo("DELIVERED");
+        assertThat(shop.get(order).text("status")).isEqualTo("DELIVERED");
     }
 
     @Test

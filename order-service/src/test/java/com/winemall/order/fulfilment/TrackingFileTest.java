@@ -40,8 +40,8 @@ class TrackingFileTest {
 
         assertThat(read(text.getBytes(Charset.forName(encoding)), "CJ"))
                 .containsExactly(
-                        new Row(4, "7F50 D1A6", "681234567890", "CJ"),
-                        new Row(5, "7f50d1a7", "012345678901", "CJ"));
+                        new Row(4, "7F50 D1A6", "681234567890", "CJ", ""),
+                        new Row(5, "7f50d1a7", "012345678901", "CJ", ""));
     }
 
     @ParameterizedTest
@@ -69,8 +69,8 @@ class TrackingFileTest {
 
         assertThat(rows)
                 .containsExactly(
-                        new Row(3, "7F50 D1A6", "681234567890", "한진택배"),
-                        new Row(4, "12345678", "9.400100E+21", "CJ"));
+                        new Row(3, "7F50 D1A6", "681234567890", "한진택배", ""),
+                        new Row(4, "12345678", "9.400100E+21", "CJ", ""));
         assertThat(rows).map(Row::hasDamagedNumber).containsExactly(false, true);
     }
 
@@ -95,14 +95,14 @@ class TrackingFileTest {
                         .getBytes(Charset.forName("windows-1252"));
 
         assertThat(read(file, "DHL"))
-                .containsExactly(new Row(2, "7F50 D1A6", "6A12345678901", "DHL"));
+                .containsExactly(new Row(2, "7F50 D1A6", "6A12345678901", "DHL", ""));
     }
 
     @Test
     void the_titles_of_smart_store_are_known() {
         var file = "상품주문번호,배송방법,택배사,송장번호\n7F50 D1A6,택배,한진택배,1".getBytes(UTF_8);
 
-        assertThat(read(file, "")).containsExactly(new Row(2, "7F50 D1A6", "1", "한진택배"));
+        assertThat(read(file, "")).containsExactly(new Row(2, "7F50 D1A6", "1", "한진택배", ""));
     }
 
     @Test

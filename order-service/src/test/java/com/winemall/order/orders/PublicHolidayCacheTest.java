@@ -46,6 +46,17 @@ class PublicHolidayCacheTest {
                     KR, KR, 2027-01-30, 2027-02-10, Seollal and its substitute
                     KR, KR, 2028-09-23, 2028-10-06, Chuseok on National Foundation Day
                     KR, KR, 2028-04-05, 2028-04-13, election day
+                    DK, DK, 2027-12-10, 2027-12-27, Christmas Eve in Denmark
+                    DK, DK, 2027-12-17, 2028-01-03, the last day of the year in Denmark
+                    DK, DK, 2029-05-22, 2029-06-06, Constitution Day in Denmark
+                    NL, NL, 2027-04-23, 2027-05-10, the day after Ascension by Dutch decree
+                    NL, NL, 2028-04-14, 2028-05-01, 28 April by Dutch decree
+                    NL, NL, 2028-05-12, 2028-05-29, 26 May by Dutch decree
+                    ES, ES, 2027-03-05, 2027-03-22, Saint Joseph in Valencia and Murcia
+                    ES, ES, 2028-07-11, 2028-07-26, the day of Galicia
+                    FR, FR, 2027-05-13, 2027-05-28, abolition day in Guadeloupe
+                    FR, FR, 2027-12-06, 2027-12-21, abolition day in Réunion
+                    BG, BG, 2027-04-20, 2027-05-05, the substitute for 1 May after Easter Monday
                     """)
     void a_withdrawal_period_ends_on_a_working_day(
             String shop, String destination, LocalDate received, LocalDate lastDay, String reason) {

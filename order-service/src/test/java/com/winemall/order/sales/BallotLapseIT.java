@@ -14,13 +14,12 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.TransferReference;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.AccountState;
-import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -34,17 +33,17 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Staff who try to make a winner's order expire. The ballot has one bottle and two entrants, and
-/// its winner has chosen to pay by transfer.
+/// Staff who try to steer a winner's order. The ballot has one bottle and two entrants, and its
+/// winner has chosen to pay by transfer.
 @OrderServiceTest
 class BallotLapseIT {
 
@@ -119,7 +118,6 @@ class BallotLapseIT {
 
     @Test
     void an_order_lapses_cleanly_if_staff_touch_it_only_afterwards() {
-        changeAccount(null);
         expire();
         recordOneWon(clerk);
         upload();
@@ -177,31 +175,79 @@ class BallotLapseIT {
     }
 
     @Test
-    void a_change_of_the_account_by_staff_is_published() {
-        changeAccount(true);
+    void a_write_in_another_service_is_published() {
+        try (var reports = TestTopic.open(Topics.ORDER_INVOLVEMENTS)) {
+            reports.send(new StaffInvolved(winner.id().value(), TestClock.now()));
+        }
+        awaitInvolvement(winner.id().value());
         expire();
 
         assertThat(publishedEnd()).isEqualTo(INVOLVED);
     }
 
-    private void changeAccount(@Nullable Boolean byStaff) {
-        var accountState = new AccountState(List.of(), false, false, null);
-        try (var users = TestTopic.open(Topics.USER_EVENTS)) {
-            users.send(
-                    new CustomerChanged(
-                            winner.id(),
-                            2,
-                            "kim@example.com",
-                            "Kim",
-                            "en",
-                            TestClock.now(),
-                            accountState,
-                            byStaff));
-        }
-        var copy =
-                jdbc.sql("select count(*) from account_block where customer_id = ?")
-                        .param(winner.id().value());
-        await().until(() -> copy.query(Long.class).single() == 1);
+    @Test
+    void a_write_that_changes_no_order_row_is_published_by_default() {
+        clerk.post(order, "notes", "{\"text\":\"Called\"}").expect(201);
+        awaitInvolvement(order.value());
+        confirm(upload());
+
+        assertThat(publishedPayment()).isEqualTo("PAID STAFF_INVOLVED");
+    }
+
+    @Test
+    void a_payment_after_staff_extended_the_deadline_is_marked(
+            @Autowired InMemoryUserClient users) {
+        users.add(winner.id(), "Winner", true);
+        var first = deadline();
+        var later = "{\"until\":\"%s\"}".formatted(first.plus(Duration.ofDays(2)));
+        var extended = inBackground(() -> clerk.put("/api/orders/" + order + "/deadline", later));
+        extendHoldBeyond(first.plus(Duration.ofDays(1)));
+        extended.join().expect(200);
+        TestClock.RUNNING.advanceTo(first.plus(Duration.ofHours(1)));
+        confirm(upload());
+
+        assertThat(publishedPayment()).isEqualTo("PAID STAFF_INVOLVED");
+        assertThat(auditFindings()).isEmpty();
+    }
+
+    @Test
+    void a_full_transfer_that_is_recorded_in_time_is_not_marked() {
+        confirm(upload());
+
+        assertThat(publishedPayment()).isEqualTo("PAID");
+        assertThat(auditFindings()).isEmpty();
+    }
+
+    @Test
+    void a_transfer_that_is_recorded_after_the_deadline_is_marked() {
+        var transfer = upload();
+        outlastDeadline();
+        confirm(transfer);
+
+        assertThat(publishedPayment()).isEqualTo("PAID STAFF_INVOLVED");
+    }
+
+    @Test
+    void a_statement_row_of_one_won_extends_the_deadline_once_and_is_published() {
+        upload(1);
+        outlastDeadline();
+        expire();
+
+        assertThat(publishedEnd()).isEqualTo(INVOLVED);
+    }
+
+    private void awaitInvolvement(UUID subject) {
+        var rows =
+                jdbc.sql("select count(*) from staff_involvement where subject_id = ?")
+                        .param(subject);
+        await().until(() -> rows.query(Long.class).single() > 0);
+    }
+
+    private void confirm(String transfer) {
+        var choice =
+                "{\"transfers\":[{\"id\":\"%s\",\"orderId\":\"%s\"}]}".formatted(transfer, order);
+        assertThat(clerk.post("/api/bank-transfers/confirmations", choice).values("result"))
+                .containsExactly("DONE");
     }
 
     private void recordOneWon(Client by) {
@@ -215,6 +261,10 @@ class BallotLapseIT {
 
     /// Uploads a statement with the winner's transfer, and returns the transfer's ID.
     private String upload() {
+        return upload(PRICE);
+    }
+
+    private String upload(long amount) {
         var statement =
                 """
                 <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.02"><BkToCstmrStmt><Stmt>
@@ -226,7 +276,7 @@ class BallotLapseIT {
                 """
                         .formatted(
                                 IBAN,
-                                PRICE,
+                                amount,
                                 LocalDate.ofInstant(TestClock.now(), ZoneOffset.UTC),
                                 TransferReference.of(order).formatted());
         clerk.with("Content-Type", "application/octet-stream")
@@ -264,6 +314,15 @@ class BallotLapseIT {
     /// Lets the saga release the bottle, and returns the line that follows the winner's order.
     private String publishedEnd() {
         shop.saga.cancel(order, CancelReason.PAYMENT_TIMEOUT);
+        return secondLineOnceThereIs("PASSED_ON");
+    }
+
+    private String publishedPayment() {
+        shop.saga.commitStock(order);
+        return secondLineOnceThereIs("PAID");
+    }
+
+    private String secondLineOnceThereIs(String event) {
         var outcomes =
                 awaitAsTimePasses()
                         .until(
@@ -271,7 +330,7 @@ class BallotLapseIT {
                                         shop.visitor
                                                 .get("/api/sales/" + ballot + "/outcomes")
                                                 .content(),
-                                it -> it.contains("PASSED_ON"));
+                                it -> it.contains(event));
         var line = JsonMapper.shared().readTree(outcomes.lines().toList().get(1));
         return (line.path("event").asString() + " " + line.path("reason").asString("")).strip();
     }

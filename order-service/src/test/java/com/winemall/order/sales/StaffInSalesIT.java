@@ -22,6 +22,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TestResponse;
 import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.util.List;
@@ -161,6 +162,14 @@ class StaffInSalesIT {
         enter(ballot, user).assertProblem(403, CONFLICT);
 
         user.get(path(ballot) + "/entries/me").expect(404);
+    }
+
+    @Test
+    void staff_cannot_enter_a_ballot_with_the_token_of_a_customer() {
+        var ballot = merchant.opened(plan().ballot(false));
+        var user = Client.newPerson(shop.admin.port(), TestTokens::staffWithoutRole);
+
+        enter(ballot, user).assertProblem(403, CONFLICT);
     }
 
     @Test

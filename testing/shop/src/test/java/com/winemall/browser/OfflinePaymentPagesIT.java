@@ -60,9 +60,15 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         assertThat(page.locator(".status-panel dd").first()).isVisible();
         var order = customer.orderOf(customer.entryIn(release));
+        // The deadline moves once product-service has extended the hold.
+        var dueAt =
+                eventually()
+                        .until(
+                                order::paymentDueAt,
+                                it -> it.isAfter(shop.now().plusSeconds(3_600)));
         var deadline =
                 DateTimeFormatter.ofPattern("EEEE d MMMM, HH:mm", Locale.UK)
-                        .format(order.paymentDueAt().atZone(ZoneId.of("Asia/Seoul")));
+                        .format(dueAt.atZone(ZoneId.of("Asia/Seoul")));
         assertThat(page.getByText(order.read().get("pickupCode").asString())).isVisible();
         assertThat(page.locator(".status-panel dd"))
                 .containsText(new String[] {deadline, "110 Sejong-daero"});

@@ -65,7 +65,8 @@ final class BallotVerifier {
         for (var next : linked(outcomes, sha256(result.getLast()))) {
             line = next;
             apply();
-            events.add((text("event") + " " + text(line.has("by") ? "by" : "reason")).trim());
+            var cause = text("event").equals("PAID") ? "" : text(line.has("by") ? "by" : "reason");
+            events.add((text("event") + " " + cause).trim());
         }
     }
 
@@ -135,6 +136,7 @@ final class BallotVerifier {
             case "PAID" -> {
                 require(lot.isUnpaid() && lot.held == units, "the lot has no such order");
                 lot.isPaid = true;
+                intervenesIf(line.has("reason") || isLate(lot));
             }
             case "LAPSED" -> {
                 require(lot.isUnpaid() && lot.held == units, "the lot has no such order");
@@ -150,7 +152,7 @@ final class BallotVerifier {
             case "CANCELLED", "REFUNDED" -> {
                 require(lot.orderedAt != null && lot.held >= units, "the lot has no such order");
                 lot.gain(-units);
-                intervenesIf(!text("by").equals("CUSTOMER"));
+                intervenesIf(!text("by").equals("CUSTOMER") || line.has("reason"));
             }
             case "PASSED_ON" -> {
                 require(!wine.isClosed, "the wine is closed");
@@ -172,6 +174,12 @@ final class BallotVerifier {
             }
             default -> require(false, "the event is unknown");
         }
+    }
+
+    private boolean isLate(Lot lot) {
+        var paidAt = at().minus(CLOCKS_DIFFER);
+        return paidAt.isAfter(lot.orderedAt.plusSeconds(terms.get("paymentSeconds").asLong()))
+                && (!line.has("dueAt") || paidAt.isAfter(Instant.parse(text("dueAt"))));
     }
 
     private void passOver(Lot lot, int units) {

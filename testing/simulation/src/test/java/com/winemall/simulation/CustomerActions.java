@@ -9,6 +9,7 @@ import static com.winemall.order.orders.core.order.OrderStatus.SHIPPING;
 import static com.winemall.simulation.Action.in;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
@@ -58,9 +59,16 @@ final class CustomerActions {
                             in(SHIPPING, DELIVERED, COLLECTED),
                             CustomerActions::requestWithdrawal),
                     withAccount(
+                            "withdraw during packing",
+                            3,
+                            order ->
+                                    order.status() == PREPARING
+                                            && order.handover().packedAt() != null,
+                            CustomerActions::requestWithdrawal),
+                    withAccount(
                             "keep announced bottles",
                             1,
-                            in(SHIPPING, DELIVERED, COLLECTED),
+                            in(PREPARING, READY, SHIPPING, DELIVERED, COLLECTED),
                             CustomerActions::keepBottles),
                     withAccount(
                             "claim a guest's order",
@@ -334,7 +342,16 @@ final class CustomerActions {
         var bottles = context.someOfOneWine(atHome);
         var line = bottles.lines().getFirst();
         var wine = bottles.wines().getFirst();
-        var reason = notes.announced.count(wine) > 0 ? notes.reasons.get(wine) : context.aReason();
+        boolean isInShop = context.order().status().isInShop();
+        var stated = notes.announced.count(wine) > 0 ? notes.reasons.get(wine) : null;
+        var reason =
+                isInShop
+                        ? WithdrawalReason.CHANGED_MIND
+                        : stated != null ? stated : context.aReason();
+        // The notes have one reason for each wine.
+        if (stated != null && stated != reason) {
+            return;
+        }
         var outcome =
                 context.change(
                         it -> it.withdrawals().request(line.productId(), line.quantity(), reason));
@@ -344,7 +361,13 @@ final class CustomerActions {
                     notes.customer, bottles, notes, reason);
             notes.reasons.put(wine, reason);
             notes.announced = notes.announced.plus(bottles);
-        } else if (context.order().status().isDispatched() && context.order().replaces() == null) {
+        }
+        if (isInShop && context.order().replaces() == null) {
+            context.invariants()
+                    .withdrewInShop(notes, outcome instanceof WithdrawalRules.Outcome.Done);
+        } else if (!(outcome instanceof WithdrawalRules.Outcome.Done)
+                && context.order().status().isDispatched()
+                && context.order().replaces() == null) {
             context.log(
                     "%s wants to return %s of %s, and is rejected.",
                     notes.customer, bottles, notes);

@@ -411,6 +411,15 @@ final class MerchantInvariantChecker {
                 notes);
     }
 
+    void withdrewInShop(OrderNotes notes, boolean isRecorded) {
+        require(isRecorded, DEADLINES, "The withdrawal from %s is not recorded.", notes);
+        require(
+                order(notes).hold() != null,
+                SHIPPED,
+                "%s can leave despite its withdrawal.",
+                notes);
+    }
+
     private static void requireTime(Duration had, Duration promised, String loss, Object what) {
         require(
                 had.plus(SLACK).compareTo(promised) >= 0,

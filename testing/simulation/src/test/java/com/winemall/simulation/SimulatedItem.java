@@ -225,7 +225,9 @@ final class SimulatedItem implements SaleRecordRepository {
                 basis == null ? 0 : basis.removedByShop(),
                 basis == null ? 0 : basis.refundedOnRequest(),
                 state(order) == AllocationOrder.State.ENDED ? 0 : unitsOf(order),
-                orders.isTouched(id) || ballot.changedByStaff.contains(order.customerId()));
+                orders.isTouched(id) || ballot.changedByStaff.contains(order.customerId()),
+                null,
+                order.paymentDueAt());
     }
 
     /// Returns the units that the sale counts for an order.

@@ -57,6 +57,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ReflectionUtils;
@@ -92,7 +93,7 @@ final class SimulatedOrders implements SimulatedService {
     /// As `MatchedTransferLookup`: the orders with a transfer that awaits a decision.
     final Set<OrderId> withMatchedTransfer = new HashSet<>();
 
-    /// As the tables `staff_action` and `staff_involvement`, for orders that had not ended.
+    /// As the table `staff_involvement`, for orders that had not ended.
     private final Set<OrderId> touched = new HashSet<>();
 
     private OrderSettings settings;
@@ -438,7 +439,10 @@ final class SimulatedOrders implements SimulatedService {
                         this::closedDays,
                         (_, _) -> false,
                         () -> isShippingStopped,
-                        _ -> withMatchedTransfer);
+                        _ ->
+                                withMatchedTransfer.stream()
+                                        .collect(
+                                                Collectors.toMap(it -> it, it -> get(it).total())));
         var batch =
                 new OrderBatch(
                         now(),

@@ -90,7 +90,8 @@ record SteeringStaff(
     }
 
     private static Caller callerWith(Role... roles) {
-        return new Caller(null, NAME, Set.of(roles), true, true, null, null, null, null, Set.of());
+        return new Caller(
+                null, NAME, Set.of(roles), true, true, null, null, null, null, Set.of(), false);
     }
 
     private Following extendTheDeadline(Order order) {

@@ -84,6 +84,11 @@ public final class TestTokens {
         return signed(KEY, claims(id, List.of("CUSTOMER", role), TestClock.now().plus(LIFETIME)));
     }
 
+    /// Of a staff member who has no second factor.
+    public static String staffWithoutRole(CustomerId id) {
+        return customerWith(id, "staff", true);
+    }
+
     /// Of an integration with an API key, which is not a customer.
     public static String apiKey(CustomerId id, String... roles) {
         var claims = claims(id, List.of(roles), TestClock.now().plus(LIFETIME));

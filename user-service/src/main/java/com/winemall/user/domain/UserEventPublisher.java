@@ -8,11 +8,11 @@ import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.contracts.user.UserEvent.GuestEmailCorrected;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import com.winemall.starter.secret.LinkTokenCipher;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.web.Caller;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,6 +28,7 @@ public class UserEventPublisher {
     private final IdGenerator ids;
     private final Clock clock;
     private final MailboxHasher mailboxes;
+    private final StaffInvolvement involvement;
 
     UserEventPublisher(
             Outbox outbox,
@@ -35,19 +36,26 @@ public class UserEventPublisher {
             ServiceKeys keys,
             IdGenerator ids,
             Clock clock,
-            MailboxHasher mailboxes) {
+            MailboxHasher mailboxes,
+            StaffInvolvement involvement) {
         this.outbox = outbox;
         this.userChangeRepository = userChangeRepository;
         this.links = new LinkTokenCipher(keys);
         this.ids = ids;
         this.clock = clock;
         this.mailboxes = mailboxes;
+        this.involvement = involvement;
     }
 
     /// @param changes each made a new version of its user
     public void publish(UserEvent... changes) {
         userChangeRepository.record(Stream.of(changes).map(UserEvent::customerId).toList());
         outbox.add(Stream.of(changes).map(change -> outgoing(change)).toList());
+        involvement.report(
+                Stream.of(changes)
+                        .filter(it -> !(it instanceof CustomerRegistered))
+                        .map(it -> it.customerId().value())
+                        .toList());
     }
 
     void publishRegistrations(List<User> users) {
@@ -83,13 +91,10 @@ public class UserEventPublisher {
         publishChanges(List.of(user));
     }
 
-    /// Marks the changes that staff make to other users, so that a new staff endpoint needs no code
-    /// for it (ADR 123).
-    ///
     /// @param users the users, flushed, so that they have their new versions
     public void publishChanges(List<User> users) {
         var now = clock.instant();
-        var staff = Caller.currentStaff().map(Caller::id).orElse(null);
+
         publish(
                 users.stream()
                         .map(user ->
@@ -100,10 +105,7 @@ public class UserEventPublisher {
                                         user.name(),
                                         user.locale().code(),
                                         now,
-                                        user.accountState(mailboxes),
-                                        (staff == null || staff.equals(user.id()))
-                                                ? null
-                                                : Boolean.TRUE))
+                                        user.accountState(mailboxes)))
                         .toArray(UserEvent[]::new));
     }
 
@@ -114,6 +116,7 @@ public class UserEventPublisher {
 
     /// @param request the link request, which does not change the user
     public void publishRequest(LinkRequest request) {
+        involvement.report(List.of(request.customerId().value()));
         outbox.add(
                 Outgoing.to(Topics.USER_LINKS, request.customerId() + "/" + ids.next(), request));
     }

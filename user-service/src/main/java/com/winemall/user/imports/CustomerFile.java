@@ -5,6 +5,7 @@ import com.winemall.settings.Languages;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.UnmappedColumns;
 import com.winemall.user.domain.ConsentStatement;
 import com.winemall.user.domain.EmailAddress;
 import com.winemall.user.domain.PersonName;
@@ -105,6 +106,15 @@ final class CustomerFile {
     /// example.
     private static final Pattern PLACEHOLDER = Pattern.compile("(?i)[-0:. \\[\\]]+|null|n/a");
 
+    private static final Pattern OPT_OUT_TITLE =
+            Pattern.compile(
+                    "unsub|opt(?:ed)?out|donot(?:e?mail|contact|market)|blocklist|bounced|complained"
+                            + "|desabonn|desinscri|abgemeldet|수신거부");
+
+    /// Such a column is about another channel, or has a link that every subscriber gets.
+    private static final Pattern UNRELATED_TITLE =
+            Pattern.compile("sms|phone|whatsapp|push|문자|전화|link|url|token");
+
     private static final Pattern HANGUL = Pattern.compile("\\p{IsHangul}+");
     private static final Pattern BETWEEN_GROUPS = Pattern.compile("[,;\"\\n]");
 
@@ -127,12 +137,13 @@ final class CustomerFile {
     /// Returns one row for each valid address.
     List<CustomerRow> read(MappedFile file) {
         Map<String, CustomerRow> byAddress = new LinkedHashMap<>();
+        var unmapped = new UnmappedColumns(file, "consent");
         for (var cells : file.rows()) {
             if (!EmailAddress.isValid(cells.get("email"))) {
                 remark(Remark.NO_ADDRESS, cells);
                 continue;
             }
-            var row = row(cells, file.has("consent"));
+            var row = row(cells, file.has("consent"), unmapped.cells(cells));
             if (byAddress.containsKey(row.email().key())) {
                 remark(Remark.REPEATED, cells);
             }
@@ -141,17 +152,22 @@ final class CustomerFile {
         return List.copyOf(byAddress.values());
     }
 
-    private CustomerRow row(MappedFile.Row cells, boolean hasConsentColumn) {
+    private CustomerRow row(
+            MappedFile.Row cells, boolean hasConsentColumn, List<UnmappedColumns.Cell> others) {
         var answers = answers(cells, hasConsentColumn);
-        boolean hasUnknownAnswer = answers.contains(ConsentAnswer.UNKNOWN);
+        var optedOutAt = optedOutAt(cells, answers);
+        boolean hasUnknownAnswer =
+                answers.contains(ConsentAnswer.UNKNOWN)
+                        || (optedOutAt == null
+                                && others.stream().anyMatch(CustomerFile::mayOptOut));
         if (hasUnknownAnswer) {
             remark(Remark.UNKNOWN_ANSWER, cells);
         }
-        var optedOutAt = optedOutAt(cells, answers);
         boolean isUnanswered = hasConsentColumn && cells.get("consent").isEmpty();
         boolean hasDate = !cells.get("consentAt").isEmpty();
         boolean agrees =
                 optedOutAt == null
+                        && !hasUnknownAnswer
                         && !isUnanswered
                         && (answers.isEmpty()
                                 ? hasDate
@@ -166,7 +182,24 @@ final class CustomerFile {
                 agrees ? consentAt(cells) : null,
                 agrees && !hasDate ? statement : null,
                 optedOutAt,
-                hasUnknownAnswer);
+                hasUnknownAnswer,
+                others.stream().anyMatch(it -> isInactive(it, cells)));
+    }
+
+    /// An opt-out under a title that we do not know counts as an unknown answer, which the preview
+    /// lists.
+    private static boolean mayOptOut(UnmappedColumns.Cell cell) {
+        return !UNRELATED_TITLE.matcher(cell.titleKey()).find()
+                && (ConsentAnswer.of(cell.text()) == ConsentAnswer.UNSUBSCRIBED
+                        || (OPT_OUT_TITLE.matcher(cell.titleKey()).find() && cell.isSet()));
+    }
+
+    /// In a column about marketing, `inactive` and `archived` describe only the subscription.
+    private static boolean isInactive(UnmappedColumns.Cell cell, MappedFile.Row cells) {
+        return cell.marksInactive()
+                && !UNRELATED_TITLE.matcher(cell.titleKey()).find()
+                && !(ConsentAnswer.of(cell.text()) == ConsentAnswer.UNDECIDED
+                        && cells.all("consent").contains(cell.text()));
     }
 
     /// A file may have several columns about marketing, and all of them count. A merchant who

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param statement the merchant's statement, if it supplies the consent date
 /// @param optedOutAt when the customer opted out of marketing; null if the file does not show that
 /// @param hasUnknownAnswer whether a column about marketing has a value that is not understood
+/// @param isInactive whether the file marks the customer as deleted, blocked or inactive
 record CustomerRow(
         int number,
         EmailAddress email,
@@ -30,14 +31,15 @@ record CustomerRow(
         @Nullable Instant consentAt,
         @Nullable ConsentStatement statement,
         @Nullable Instant optedOutAt,
-        boolean hasUnknownAnswer) {
+        boolean hasUnknownAnswer,
+        boolean isInactive) {
 
     boolean optsOut() {
         return optedOutAt != null;
     }
 
-    /// Merges a later row with the same address. An opt-out or an unknown answer in either row
-    /// counts.
+    /// Merges a later row with the same address. An opt-out, an unknown answer or an inactive mark
+    /// in either row counts.
     CustomerRow and(CustomerRow later) {
         var optOut =
                 Stream.of(optedOutAt, later.optedOutAt)
@@ -57,6 +59,7 @@ record CustomerRow(
                 mayAgree ? consenting.consentAt : null,
                 mayAgree ? consenting.statement : null,
                 optOut,
-                isUnknown);
+                isUnknown,
+                isInactive || later.isInactive);
     }
 }

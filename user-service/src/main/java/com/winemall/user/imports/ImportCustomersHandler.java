@@ -168,6 +168,9 @@ class ImportCustomersHandler {
         }
 
         private @Nullable Remark skipReason(CustomerRow row, @Nullable User existingUser) {
+            if (row.isInactive()) {
+                return Remark.INACTIVE;
+            }
             if (existingUser != null) {
                 return existingUser.emailConfirmed() || existingUser.isUnclaimed()
                         ? null

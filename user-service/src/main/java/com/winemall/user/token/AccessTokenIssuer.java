@@ -77,6 +77,9 @@ public class AccessTokenIssuer {
                         .claim("mailbox", mailboxes.hash(user))
                         .claim(Revocation.VERSION_CLAIM, user.version())
                         .claim("roles", roles(role));
+        if (role == Role.CUSTOMER && user.role() != Role.CUSTOMER) {
+            claims.claim(Caller.STAFF_CLAIM, true);
+        }
         var confirmedAt = user.confirmedAt();
         if (confirmedAt == null) {
             claims.claim("email_verified", false);

@@ -264,6 +264,46 @@ class CustomerFileTest {
         assertThat(ConsentDates.read(text, SEOUL, NOW)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Deleted, yes, true",
+        "is_blocked, 1, true",
+        "deleted_at, 2025-01-01, true",
+        "Active, FALSE, true",
+        "Account state, Banned, true",
+        "Status, deleted, true",
+        "탈퇴여부, T, true",
+        "Supprimé, ✓, true",
+        "Deleted, no, false",
+        "deleted_at, 0000-00-00, false",
+        "Last Active, 0, false",
+        "Status, inactive, false"
+    })
+    void any_column_can_mark_a_customer_as_inactive(String title, String cell, boolean isInactive) {
+        var file = "Email,Name,%s\nmina@example.com,Mina,%s".formatted(title, cell);
+
+        assertThat(read(file, UTF_8))
+                .extracting(CustomerRow::isInactive)
+                .containsExactly(isInactive);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Do not email, 1, neither",
+        "HasOptedOutOfEmail, true, neither",
+        "Mailing, unsubscribed, neither",
+        "Do not email, 0, agrees",
+        "SMS opt-out, yes, agrees",
+        "Unsubscribe link, https://example.com/u, agrees"
+    })
+    void an_opt_out_under_an_unknown_title_gives_no_consent(
+            String title, String cell, String decision) {
+        var file = "Email,Newsletter,%s\nmina@example.com,yes,%s".formatted(title, cell);
+
+        assertThat(decisions(file)).containsExactly(decision);
+        assertThat(remarks().contains(Remark.UNKNOWN_ANSWER)).isEqualTo(decision.equals("neither"));
+    }
+
     private List<CustomerRow> read(String file, Charset encoding) {
         var mapped =
                 ColumnMapping.read(

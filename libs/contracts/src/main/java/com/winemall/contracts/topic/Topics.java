@@ -6,6 +6,7 @@ import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.Notice;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductEvent;
@@ -16,8 +17,8 @@ import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import java.util.List;
 
-/// All topics of WineMall. The first part of a name is the owner: the receiver of commands and
-/// replies, the sender of events and outcomes.
+/// All topics of WineMall. The first part of a name is the owner: the receiver of commands, replies
+/// and involvements, the sender of events and outcomes.
 public final class Topics {
 
     public static final Topic<OrderEvent> ORDER_EVENTS = Topic.of("order.events", OrderEvent.class);
@@ -31,6 +32,8 @@ public final class Topics {
             Topic.of("order.outcomes", OrderOutcome.class);
     public static final Topic<OrderReply> ORDER_REPLIES =
             Topic.of("order.replies", OrderReply.class);
+    public static final Topic<StaffInvolved> ORDER_INVOLVEMENTS =
+            Topic.of("order.involvements", StaffInvolved.class);
 
     public static final Topic<ProductCommand> PRODUCT_COMMANDS =
             Topic.of("product.commands", ProductCommand.class);
@@ -66,7 +69,8 @@ public final class Topics {
                     COUPON_EVENTS,
                     ORCHESTRATOR_REPLIES,
                     USER_EVENTS,
-                    USER_LINKS);
+                    USER_LINKS,
+                    ORDER_INVOLVEMENTS);
 
     private Topics() {}
 }

@@ -33,8 +33,6 @@ public sealed interface UserEvent extends Message {
             implements UserEvent {}
 
     /// A user's address, name, language or account state has changed.
-    ///
-    /// @param byStaff true if a staff member or an API key made the change; otherwise absent
     record CustomerChanged(
             CustomerId customerId,
             long version,
@@ -42,22 +40,8 @@ public sealed interface UserEvent extends Message {
             String name,
             String locale,
             Instant at,
-            AccountState accountState,
-            @Nullable Boolean byStaff)
-            implements UserEvent {
-
-        /// Creates the event of a change that staff did not make.
-        public CustomerChanged(
-                CustomerId customerId,
-                long version,
-                String email,
-                String name,
-                String locale,
-                Instant at,
-                AccountState accountState) {
-            this(customerId, version, email, name, locale, at, accountState, null);
-        }
-    }
+            AccountState accountState)
+            implements UserEvent {}
 
     /// A guest or staff corrected the guest's email address. The `CustomerChanged` with the same
     /// version has the new address.

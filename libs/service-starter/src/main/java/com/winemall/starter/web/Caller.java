@@ -29,6 +29,8 @@ import org.springframework.security.oauth2.server.resource.authentication.JwtAut
 /// @param confirmedAt when the email address was first confirmed; null if the token lacks the claim
 /// @param mailbox the keyed hash of the caller's mailbox, confirmed or not; null for an API key
 /// @param groups the merchant's groups that the caller was in when the token was issued
+/// @param staffAccount whether the caller belongs to the staff, even if the token has no staff
+///   role; it grants nothing
 public record Caller(
         CustomerId id,
         String name,
@@ -39,7 +41,11 @@ public record Caller(
         AccountPeriod period,
         @Nullable Instant confirmedAt,
         @Nullable String mailbox,
-        Set<CustomerGroupId> groups) {
+        Set<CustomerGroupId> groups,
+        boolean staffAccount) {
+
+    /// The claim of a staff member whose token lacks their role. It is absent otherwise.
+    public static final String STAFF_CLAIM = "staff";
 
     /// The claim with the IDs of the user's groups. It is absent if there are none.
     public static final String GROUPS_CLAIM = "groups";
@@ -47,6 +53,7 @@ public record Caller(
     public Caller {
         roles = Set.copyOf(roles);
         groups = Set.copyOf(groups);
+        staffAccount = staffAccount || isStaff(roles);
     }
 
     public boolean has(Role role) {
@@ -138,7 +145,8 @@ public record Caller(
                         token.getClaimAsInstant(AccountPeriod.UNTIL)),
                 token.getClaimAsInstant("confirmed_at"),
                 token.getClaimAsString("mailbox"),
-                groupsOf(token));
+                groupsOf(token),
+                Boolean.TRUE.equals(token.getClaims().get(STAFF_CLAIM)));
     }
 
     private static Set<CustomerGroupId> groupsOf(Jwt token) {

@@ -27,8 +27,10 @@ class WorkloadRepository {
                                    as ready,
                                count(*) filter (where is_held) as on_hold
                         from (select id as order_id, status,
-                                     hold is not null or in_doubt or is_short or money_balance < 0 as is_held,
-                                     hold is null and not in_doubt and not is_short and status = 'PREPARING'
+                                     hold is not null or in_doubt or is_short or held_for_withdrawal
+                                         or money_balance < 0 as is_held,
+                                     hold is null and not in_doubt and not is_short and not held_for_withdrawal
+                                         and status = 'PREPARING'
                                          and money_balance >= 0 and packed_at is null as is_to_pack
                               from customer_order
                               where status in ('PREPARING', 'READY')) as in_shop

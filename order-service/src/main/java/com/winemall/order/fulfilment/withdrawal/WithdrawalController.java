@@ -99,7 +99,8 @@ class WithdrawalController {
                         settings.get().law(),
                         calendar.closedDays(),
                         calendar.publicHolidays());
-        return new Withdrawals(period.end(), List.copyOf(withdrawals.of(Set.of(order.id()))));
+        return new Withdrawals(
+                period.end(), period.graceEnd(), List.copyOf(withdrawals.of(Set.of(order.id()))));
     }
 
     /// @param id the order ID
@@ -107,10 +108,13 @@ class WithdrawalController {
             summary = "Request a return",
             description =
                     """
-                    Lets the order's customer return shipped or collected wine. `reason` defaults to
-                    `CHANGED_MIND`; `DAMAGED`, `FAULTY` and `WRONG_WINE` count as the shop's fault.
-                    No deadline applies until delivery is recorded. A confirmation email states the
-                    date and time of the withdrawal.
+                    Records the customer's withdrawal from a paid order, and confirms its date and
+                    time by email. `reason` defaults to `CHANGED_MIND`; `DAMAGED`, `FAULTY` and
+                    `WRONG_WINE` count as the shop's fault. An order that has not left the shop gets
+                    the hold `WITHDRAWAL`, and the reason is always `CHANGED_MIND`.
+
+                    No deadline applies until delivery is recorded. For 14 days after the deadline,
+                    a request is recorded as `late`, and staff decide.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -233,8 +237,10 @@ class WithdrawalController {
     /// An order's returns and return deadline.
     ///
     /// @param until the end of the withdrawal period; absent until delivery or pick-up is recorded
+    /// @param graceUntil until when late requests are recorded; absent if `until` is
     /// @param withdrawals the order's returns
-    record Withdrawals(@Nullable Instant until, List<Withdrawal> withdrawals) {}
+    record Withdrawals(
+            @Nullable Instant until, @Nullable Instant graceUntil, List<Withdrawal> withdrawals) {}
 
     /// A request to return units of one wine.
     ///

@@ -6,13 +6,12 @@ import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerDeleted;
 import com.winemall.contracts.user.UserEvent.GuestEmailCorrected;
-import com.winemall.order.orders.changes.StaffInvolvementRepository;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Consumes the events of accounts that were blocked, changed by staff or deleted, and of guests
-/// whose address was corrected.
+/// Consumes the events of accounts that were blocked or deleted, and of guests whose address was
+/// corrected.
 @Component
 class UserEventListener extends BatchListener<UserEvent> {
 
@@ -20,18 +19,15 @@ class UserEventListener extends BatchListener<UserEvent> {
     private static final String NAME = "accounts";
 
     private final AccountBlockRepository blocks;
-    private final StaffInvolvementRepository involvement;
     private final FormerCustomerCleanupJob formerCustomers;
     private final GuestOrderService guestOrders;
 
     UserEventListener(
             AccountBlockRepository blocks,
-            StaffInvolvementRepository involvement,
             FormerCustomerCleanupJob formerCustomers,
             GuestOrderService guestOrders) {
         super(Topics.USER_EVENTS, NAME);
         this.blocks = blocks;
-        this.involvement = involvement;
         this.formerCustomers = formerCustomers;
         this.guestOrders = guestOrders;
     }
@@ -45,9 +41,7 @@ class UserEventListener extends BatchListener<UserEvent> {
 
     @Override
     protected void handle(List<UserEvent> events) {
-        var changes = only(CustomerChanged.class, events);
-        blocks.record(changes);
-        involvement.addAccounts(changes);
+        blocks.record(only(CustomerChanged.class, events));
         only(GuestEmailCorrected.class, events).forEach(guestOrders::emailCorrected);
         var deletedAccounts = only(CustomerDeleted.class, events);
         if (!deletedAccounts.isEmpty()) {

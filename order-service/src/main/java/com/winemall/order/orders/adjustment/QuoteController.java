@@ -7,6 +7,7 @@ import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.starter.involvement.NoStaffInvolvement;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -47,6 +48,7 @@ class QuoteController {
                     """)
     @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
     @NoStaffDecision
+    @NoStaffInvolvement
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @PostMapping("/api/orders/{id}/quotes")
     QuoteView quote(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewQuote body) {

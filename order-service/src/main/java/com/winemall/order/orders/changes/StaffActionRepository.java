@@ -8,11 +8,14 @@ import com.winemall.order.orders.changes.StaffAction.Subject;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlArrays;
+import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.web.Caller;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -25,10 +28,12 @@ class StaffActionRepository implements OrderBatchListener {
 
     private final JdbcClient jdbc;
     private final Clock clock;
+    private final StaffInvolvement involvement;
 
-    StaffActionRepository(JdbcClient jdbc, Clock clock) {
+    StaffActionRepository(JdbcClient jdbc, Clock clock, StaffInvolvement involvement) {
         this.jdbc = jdbc;
         this.clock = clock;
+        this.involvement = involvement;
     }
 
     @Override
@@ -42,6 +47,7 @@ class StaffActionRepository implements OrderBatchListener {
             return;
         }
         var ids = subjects.keySet();
+        involvement.report(involvementTimes(batch));
         jdbc.sql(
                         """
                         insert into staff_action (order_id, at, staff_id, staff_name, subject, status)
@@ -55,6 +61,18 @@ class StaffActionRepository implements OrderBatchListener {
                 .param("ids", SqlArrays.texts(ids, OrderId::value))
                 .param("subjects", SqlArrays.texts(ids, subjects::get))
                 .update();
+    }
+
+    /// A write that starts the payment is thus no earlier than the outcome, and does not count. One
+    /// that ends the order has to count, so it is dated back.
+    private Map<UUID, Instant> involvementTimes(OrderBatch batch) {
+        var now = clock.instant();
+        Map<UUID, Instant> times = new HashMap<>();
+        batch.affectedOrders().forEach(it -> times.put(it.value(), now));
+        batch.changedOrders().stream()
+                .filter(it -> it.status() != it.statusBefore() && it.status().isEnded())
+                .forEach(it -> times.put(it.id().value(), it.placedAt()));
+        return times;
     }
 
     private static Map<OrderId, Subject> subjectsOf(OrderBatch batch) {

@@ -36,7 +36,8 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
                             column("settled_at", "timestamptz", Withdrawal::settledAt),
                             column("refunded_in_advance", "boolean", Withdrawal::refundedInAdvance),
                             column("deduction", "bigint", Withdrawal::deduction),
-                            column("reason", "text", Withdrawal::reason)));
+                            column("reason", "text", Withdrawal::reason),
+                            column("late", "boolean", Withdrawal::late)));
 
     private static final String SELECT = "select " + TABLE.names() + " from withdrawal ";
     private static final RowMapper<Withdrawal> ROW = RecordMapper.of(Withdrawal.class);

@@ -200,6 +200,7 @@ final class OrderRowMapper {
                             column("received_at", "timestamptz", it -> it.handover().receivedAt()),
                             column("hold", "text", Order::storedHold),
                             column("is_short", "boolean", Order::isShort),
+                            column("held_for_withdrawal", "boolean", Order::isHeldForWithdrawal),
                             column("in_doubt", "boolean", Order::isInDoubt),
                             column("gift_message", "text", it -> it.checkout().giftMessage()),
                             column("confirmed_age", "integer", it -> it.checkout().confirmedAge()),
@@ -281,6 +282,7 @@ final class OrderRowMapper {
                 .receivedAt(instantOrNull(row, "received_at"))
                 .hold(convert(row.getString("hold"), FulfilmentHold::valueOf))
                 .isShort(row.getBoolean("is_short"))
+                .heldForWithdrawal(row.getBoolean("held_for_withdrawal"))
                 .inDoubt(row.getBoolean("in_doubt"))
                 .addressChangedAt(instantOrNull(row, "address_changed_at"))
                 .boxId(convert(row.getObject("box_id", UUID.class), OrderId::new))

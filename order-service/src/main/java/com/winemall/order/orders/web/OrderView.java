@@ -71,7 +71,7 @@ import org.jspecify.annotations.Nullable;
 ///   its transfer. `REVIEW`: related to another customer's order. `BLOCKED_MAILBOX` (staff only):
 ///   placed with the unconfirmed address of a blocked customer. `IN_DOUBT`: flagged by
 ///   reconciliation or the audit. `SHORT`: its stock was sold at the point of sale. `UNPAID`: its
-///   payment entry was voided
+///   payment entry was voided. `WITHDRAWAL`: its customer withdrew before it left the shop
 /// @param addressChangedAt when the address or delivery instructions last changed after payment
 /// @param packedAt when the order was packed, which locks its address
 /// @param boxId the ID of the first order in the box, if orders ship together

@@ -53,8 +53,8 @@ class BallotInvariants {
     }
 
     /// It reads the published lines themselves, as a verifier does. An order whose units are being
-    /// released is not published yet, and other rules find it if they never arrive. A lapse must
-    /// not follow staff involvement (ADR 123).
+    /// released is not published yet, and other rules find it if they never arrive. A lapse or an
+    /// unmarked payment must not follow staff involvement (ADR 123).
     @Bean
     Invariant ballotOutcomesMatchOrders() {
         return new Invariant(
@@ -72,7 +72,9 @@ class BallotInvariants {
                                       else -1 end) as moved,
                            bool_or(line ->> 'event' = 'ORDERED') as is_ordered,
                            bool_or(line ->> 'event' = 'PAID') as is_paid,
-                           max((line ->> 'at')::timestamptz) filter (where line ->> 'event' = 'LAPSED') as lapsed_at
+                           max((line ->> 'at')::timestamptz) filter (
+                               where line ->> 'event' = 'LAPSED'
+                                  or line ->> 'event' = 'PAID' and line ->> 'reason' is null) as unmarked_at
                     from (select offer_id, lines::jsonb as line
                           from ballot_file join checked using (offer_id)
                           where file = 'OUTCOMES' offset 0) as parsed
@@ -80,7 +82,7 @@ class BallotInvariants {
                 select lot.offer_id,
                        ordered.id || ' is ' || ordered.status || ' with ' || held || ' of '
                            || lot.sale_id || ', but the outcomes of place ' || lot.place
-                           || case when touched_at <= lapsed_at then ' do not say that staff were involved'
+                           || case when touched_at < unmarked_at then ' do not say that staff were involved'
                                    else ' say otherwise' end
                 from checked join ballot_lot lot using (offer_id)
                 join sale on sale.id = lot.sale_id
@@ -89,7 +91,7 @@ class BallotInvariants {
                                      = (lot.offer_id, sale.product_id, lot.place)
                 where granted > 0 and ordered.updated_at < :now - :grace::interval
                   and %s = held + ordered.written_off
-                  and (is_ordered is not true or won + moved <> held or touched_at <= lapsed_at
+                  and (is_ordered is not true or won + moved <> held or touched_at < unmarked_at
                        or held > 0 and published.is_paid <> ordered.is_paid
                           and not (published.is_paid and is_reopened))
                 """

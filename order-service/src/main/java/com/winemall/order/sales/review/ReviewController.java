@@ -111,7 +111,8 @@ class ReviewController {
             summary = "Approve an order held for review",
             description =
                     """
-                    Releases a `REVIEW` or `BLOCKED_MAILBOX` hold; other holds remain. The request is
+                    Releases a `REVIEW`, `BLOCKED_MAILBOX` or `WITHDRAWAL` hold; other holds
+                    remain. The request is
                     idempotent. The order is checked again only if its address or phone number changes. Staff cannot
                     approve their own orders.
                     """)

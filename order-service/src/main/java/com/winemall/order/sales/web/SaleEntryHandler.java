@@ -124,11 +124,11 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
         holidays.requireOpen();
         dataLossGate.requireNoDataLoss();
         var offer = saleFinder.offer(saleId);
-        if (caller.isStaff() && offer.first().isBallot()) {
+        if (caller.staffAccount() && offer.first().isBallot()) {
             throw new ProblemException(
                     OrderProblem.CONFLICT_OF_INTEREST, "Staff cannot enter a ballot");
         }
-        if (caller.isStaff()
+        if (caller.staffAccount()
                 && offer.first().isRelease()
                 && decisions.hasDecided(offer.id(), caller.id())) {
             throw new ProblemException(

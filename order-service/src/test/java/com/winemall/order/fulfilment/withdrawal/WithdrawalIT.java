@@ -222,11 +222,11 @@ class WithdrawalIT {
 
     @Test
     void customers_can_return_what_they_have_for_seven_days() {
-        var unsent = shop.paid();
+        var unpaid = shop.placed();
         var order = shop.delivered();
         var late = shop.delivered();
 
-        assertThat(request(unsent, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
+        assertThat(request(unpaid, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
         assertThat(request(order, ALMAVIVA, 3).code()).isEqualTo("NOT_WITHDRAWABLE");
         request(order, ALMAVIVA, 2).expect(201);
         assertThat(request(order, ALMAVIVA, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
@@ -237,7 +237,27 @@ class WithdrawalIT {
         // Weekends, public holidays and the shop's holidays in other tests extend the period.
         var until = shop.get(late, "/withdrawals").time("until");
         TestClock.RUNNING.advanceTo(until);
-        assertThat(request(late, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
+        assertThat(request(late, BAROLO, 1).expect(201).text("late")).isEqualTo("true");
+        assertThat(shop.get(late, "/withdrawals").time("graceUntil"))
+                .isEqualTo(until.plus(Duration.ofDays(14)));
+    }
+
+    @Test
+    void a_withdrawal_holds_a_packed_order_until_staff_decide() {
+        var order = shop.paid();
+        shop.admin.post(order, "packing");
+
+        var id = request(order, BAROLO, 1).expect(201).text("id");
+
+        assertThat(shop.get(order).text("hold")).isEqualTo("WITHDRAWAL");
+        shop.admin.post(order, "shipment", Shop.PARCEL).assertProblem(409, "ORDER_ON_HOLD");
+        shop.admin
+                .post("/api/withdrawals/" + id + "/rejection", "{\"message\":\"As agreed\"}")
+                .expect(200);
+        shop.admin.post(order, "shipment", Shop.PARCEL).expect(200);
+        shop.admin
+                .post(order, "delivery?deliveredOn=2999-01-01")
+                .assertProblem(400, "INVALID_REQUEST");
     }
 
     @Test

@@ -63,7 +63,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -129,6 +128,7 @@ public final class StoredOrder {
     public PublicHolidays publicHolidays = (_, _) -> false;
     public boolean isShippingStopped;
     public boolean hasUndecidedTransfer;
+    public long undecidedAmount = Long.MAX_VALUE;
 
     /// The orders of the same shop, this one included. Rules can change those in its box.
     private List<StoredOrder> neighbours = new ArrayList<>(List.of(this));
@@ -290,7 +290,7 @@ public final class StoredOrder {
                         () -> closedDays,
                         publicHolidays,
                         () -> isShippingStopped,
-                        _ -> hasUndecidedTransfer ? Set.of(order.id()) : Set.of());
+                        _ -> hasUndecidedTransfer ? Map.of(order.id(), undecidedAmount) : Map.of());
         batch =
                 new OrderBatch(
                         now,

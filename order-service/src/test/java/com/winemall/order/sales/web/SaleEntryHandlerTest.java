@@ -47,7 +47,8 @@ class SaleEntryHandlerTest {
                         AccountPeriod.UNLIMITED,
                         null,
                         null,
-                        Set.of());
+                        Set.of(),
+                        false);
 
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> entries.check(UUID.randomUUID(), caller, null, null, null, null))

@@ -11,6 +11,7 @@ import com.winemall.product.imports.text.PricePer;
 import com.winemall.product.imports.text.WordLists;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.UnmappedColumns;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
@@ -39,6 +40,16 @@ final class PriceColumn {
     private static final Pattern NOTE = Pattern.compile("(?:\\*|each)$|" + GROSS.pattern());
     private static final Pattern CENTS = Pattern.compile("(?<!\\p{L})(?i:cents)|Cents");
     private static final Pattern SIGN_IN_TITLE = Pattern.compile("\\p{Sc}|\\p{L}{3,}|(?<=\\()원");
+    private static final Pattern CURRENCY_TITLE =
+            Pattern.compile("currency|^ccy$|devise|monnaie|wahrung|valuta$|moneda|통화");
+    private static final Pattern NET =
+            Pattern.compile(
+                    "ht|horstaxes?|net|netto|(?:ex|excl|excluding|plus|zzgl)(?:vat|tax|mwst)"
+                            + "|(?:vat|tax)excl(?:uded|usive)?|(?:부가세|vat)별도");
+    private static final Pattern GROSS_TITLE =
+            Pattern.compile(
+                    "(?:prices?)?(?:ttc|inc(?:l|ludes?|luding)?(?:vat|tax)"
+                            + "|(?:vat|tax|taxes)incl(?:uded|usive)?)|부가세포함(?:여부)?");
     private static final Pattern WHOLE = Pattern.compile("\\d+");
     private static final Map<String, List<String>> SIGNS = WordLists.read("currencies");
 
@@ -191,6 +202,21 @@ final class PriceColumn {
                         || minor.longValue()
                                 < (currency.digits() == 0 ? USUAL_MIN_WITHOUT_DECIMALS : USUAL_MIN),
                 FIELD);
+    }
+
+    /// Whether the cell says that its row's price is in another currency, or lacks VAT.
+    boolean isContradictedBy(UnmappedColumns.Cell cell) {
+        boolean namesCurrency =
+                SIGNS.containsKey(cell.text())
+                        || (CURRENCY_TITLE.matcher(cell.titleKey()).find() && cell.isSet());
+        if (namesCurrency) {
+            return options.priceFactor() == null
+                    && !isShopCurrency(NumberParser.plain(cell.text()));
+        }
+        return NET.matcher(cell.textKey()).matches()
+                || (GROSS_TITLE.matcher(cell.titleKey()).matches() && cell.isNo())
+                || (NET.matcher(cell.titleKey()).matches()
+                        && cell.textKey().matches("yes|y|true|oui|ja|예"));
     }
 
     /// Decimals count, too, because rounding would sell a wine of 22.99 euros for 23 won.

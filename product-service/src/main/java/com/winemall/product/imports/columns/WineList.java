@@ -66,6 +66,7 @@ public final class WineList {
     private final BottlingColumns bottlings;
     private final AlcoholColumn alcohol;
     private final PriceColumn prices;
+    private final UnmappedCellCheck unmapped;
     private final List<NumberColumn> numbers;
 
     public WineList(
@@ -85,6 +86,7 @@ public final class WineList {
         this.bottlings = new BottlingColumns(file, mode, thisYear);
         this.alcohol = new AlcoholColumn(file);
         this.prices = new PriceColumn(file, currency, vatPercent, options, mode);
+        this.unmapped = new UnmappedCellCheck(file, prices);
         this.numbers =
                 ProductField.ALL.stream()
                         .filter(it -> file.has(it.name()) && !SPECIAL_NUMBERS.contains(it.name()))
@@ -185,6 +187,7 @@ public final class WineList {
         alcohol.read(row);
         prices.read(row);
         numbers.forEach(column -> column.convert(row));
+        unmapped.check(source, row);
         checkStock(row);
         checkDamage(source, row);
         questionResolver.recordResults(row.converted());

@@ -235,4 +235,35 @@ class ColumnReadingsTest {
                 .questions()
                 .getFirst();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Discontinued, yes, SKIPPED status:OPEN_QUESTION",
+        "deleted_at, 2025-01-01, SKIPPED status:OPEN_QUESTION",
+        "Enabled, 0, SKIPPED status:OPEN_QUESTION",
+        "Lifecycle, Delisted, SKIPPED status:OPEN_QUESTION",
+        "Ccy, GBP, SKIPPED price:OPEN_QUESTION",
+        "Tax included, no, SKIPPED price:OPEN_QUESTION",
+        "Basis, excl. VAT, SKIPPED price:OPEN_QUESTION",
+        "Discontinued, no, 1250",
+        "Ccy, EUR, 1250",
+        "Tax included, yes, 1250"
+    })
+    void an_unmapped_cell_that_speaks_against_its_row_raises_a_question(
+            String title, String cell, String expected) {
+        var file = "Name,Producer,Country,Type,Price,%s\nAmsel,Vogel,Germany,Red,12.50,%s";
+
+        assertThat(rows("EUR", file.formatted(title, cell), "price")).containsExactly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ARCHIVED, 1250|ARCHIVED", "NONE, 1250|", "SKIP, SKIPPED status:SKIPPED"})
+    void the_merchant_decides_what_an_unmapped_flag_means(String answer, String expected) {
+        var file = "Name,Producer,Country,Type,Price,Deleted\nAmsel,Vogel,Germany,Red,12.50,yes";
+
+        var answers = Map.of("PRICE_PER", "CASE", "VAT", "INCLUDED", "Deleted", answer);
+        var planned = shop.guided(file, null, answers);
+
+        assertThat(rows(planned, "price status")).containsExactly(expected);
+    }
 }

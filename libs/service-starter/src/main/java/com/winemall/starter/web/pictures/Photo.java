@@ -33,7 +33,7 @@ public record Photo(String type, byte[] content) {
     private static final float JPEG_QUALITY = 0.9F;
 
     /// Re-encodes the photo to strip its metadata, which may include the camera's location. Its
-    /// Exif orientation is applied first, and a WebP file is converted.
+    /// Exif orientation and colour profile are applied first, and a WebP file is converted.
     ///
     /// @throws ProblemException `UNREADABLE_PHOTO`
     public static Photo of(byte[] file) {

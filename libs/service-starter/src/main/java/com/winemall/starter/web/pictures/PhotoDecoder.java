@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 
-/// Decodes an untrusted JPEG, PNG or WebP file into an upright picture, in bounded memory.
+/// Decodes an untrusted JPEG, PNG or WebP file into an upright sRGB picture, in bounded memory.
 final class PhotoDecoder {
 
     static final String WEBP = "image/webp";
@@ -56,12 +56,14 @@ final class PhotoDecoder {
             try {
                 reader.setInput(input, true, true);
                 var type = typeOf(reader);
-                var picture =
+                var stored =
                         subsampled(
                                 reader,
                                 type.equals(WEBP)
                                         ? Math.min(pixelsMax, WEBP_PIXELS_MAX)
                                         : pixelsMax);
+                var picture =
+                        SrgbConverter.convert(stored, ColourProfileReader.read(type, file, stored));
                 return new Decoded(
                         type,
                         type.equals(MediaType.IMAGE_JPEG_VALUE) ? upright(picture, file) : picture);
@@ -128,13 +130,14 @@ final class PhotoDecoder {
         }
     }
 
-    private static ImageInputStream streamOf(byte[] file) {
+    static ImageInputStream streamOf(byte[] file) {
         return new MemoryCacheImageInputStream(new ByteArrayInputStream(file));
     }
 
     static ProblemException damaged(Exception cause) {
         log.debug("photo not converted", cause);
-        return unreadable("The file is damaged, or has colours for printing (CMYK)");
+        return unreadable(
+                "The file is damaged, or has colours for printing (CMYK) without a colour profile");
     }
 
     private static ProblemException unreadable(String detail) {

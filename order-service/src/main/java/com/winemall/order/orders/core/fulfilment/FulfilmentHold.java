@@ -25,6 +25,10 @@ public enum FulfilmentHold {
     /// or another paid order releases them. The holds above take precedence.
     SHORT,
 
+    /// The customer has withdrawn from bottles that are still in the shop. The hold ends when no
+    /// request is open, or when staff release it. The holds above take precedence.
+    WITHDRAWAL,
+
     /// Staff have withdrawn an entry of money that had paid the order. The hold ends when the
     /// missing money is recorded. Any other hold takes precedence.
     UNPAID

@@ -109,8 +109,8 @@ public final class Handover {
     }
 
     @Internal
-    public void deliver() {
-        revision.edit().receivedAt = revision.now();
+    public void deliver(Instant receivedAt) {
+        revision.edit().receivedAt = receivedAt;
         order.move(OrderTransition.DELIVER, null);
     }
 

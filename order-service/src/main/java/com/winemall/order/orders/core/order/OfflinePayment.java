@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
 /// @param keptUntil the deadline that the first choice has requested
 /// @param pendingPickup the pick-up that holds the code, until the order is ready or collected
 /// @param used how much of the money counts as the order's payment, in minor units
+/// @param underpaidUntil the end of the only extension for a transfer that is too small; null until
+///   it is requested
 public record OfflinePayment(
         PaymentMethod method,
         int choices,
         Instant keptUntil,
         @Nullable Pickup pendingPickup,
         long used,
-        List<MoneyEntry> entries) {
+        List<MoneyEntry> entries,
+        @Nullable Instant underpaidUntil) {
 
     public OfflinePayment {
         entries = List.copyOf(entries);
@@ -66,23 +69,32 @@ public record OfflinePayment(
     }
 
     public OfflinePayment changedTo(PaymentMethod other) {
-        return new OfflinePayment(other, choices + 1, keptUntil, pendingPickup, used, entries);
+        return new OfflinePayment(
+                other, choices + 1, keptUntil, pendingPickup, used, entries, underpaidUntil);
     }
 
     public OfflinePayment withPendingPickup(@Nullable Pickup next) {
-        return new OfflinePayment(method, choices, keptUntil, next, used, entries);
+        return new OfflinePayment(method, choices, keptUntil, next, used, entries, underpaidUntil);
     }
 
     public OfflinePayment withUsed(long amount) {
-        return new OfflinePayment(method, choices, keptUntil, pendingPickup, amount, entries);
+        return new OfflinePayment(
+                method, choices, keptUntil, pendingPickup, amount, entries, underpaidUntil);
     }
 
     public OfflinePayment withRequestedDeadline(Instant deadline) {
-        return new OfflinePayment(method, choices, deadline, pendingPickup, used, entries);
+        return new OfflinePayment(
+                method, choices, deadline, pendingPickup, used, entries, underpaidUntil);
+    }
+
+    public OfflinePayment withUnderpaidUntil(Instant deadline) {
+        return new OfflinePayment(
+                method, choices, keptUntil, pendingPickup, used, entries, deadline);
     }
 
     public OfflinePayment withoutEntries() {
-        return new OfflinePayment(method, choices, keptUntil, pendingPickup, used, List.of());
+        return new OfflinePayment(
+                method, choices, keptUntil, pendingPickup, used, List.of(), underpaidUntil);
     }
 
     /// Adds the entry, or replaces the one with its id.
@@ -91,6 +103,12 @@ public record OfflinePayment(
         entries.forEach(it -> all.put(it.id(), it));
         all.put(entry.id(), entry);
         return new OfflinePayment(
-                method, choices, keptUntil, pendingPickup, used, List.copyOf(all.values()));
+                method,
+                choices,
+                keptUntil,
+                pendingPickup,
+                used,
+                List.copyOf(all.values()),
+                underpaidUntil);
     }
 }

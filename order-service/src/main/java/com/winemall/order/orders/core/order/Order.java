@@ -302,6 +302,11 @@ public final class Order {
     }
 
     @Internal
+    public void setHeldForWithdrawal(boolean isHeld) {
+        revision.edit().heldForWithdrawal = isHeld;
+    }
+
+    @Internal
     public void setShort(boolean isShort) {
         revision.edit().isShort = isShort;
         scheduleNowIfDecided();
@@ -529,12 +534,19 @@ public final class Order {
         if (state.isShort && state.status.isInShop()) {
             return FulfilmentHold.SHORT;
         }
+        if (state.heldForWithdrawal && state.status.isInShop()) {
+            return FulfilmentHold.WITHDRAWAL;
+        }
         return offline().moneyMissing() > 0 ? FulfilmentHold.UNPAID : null;
     }
 
-    /// Returns the stored hold, which excludes the in-doubt, stock shortage and underpayment holds.
+    /// Returns the stored hold, which excludes those that [#hold] derives from other fields.
     public @Nullable FulfilmentHold storedHold() {
         return state.hold;
+    }
+
+    public boolean isHeldForWithdrawal() {
+        return state.heldForWithdrawal;
     }
 
     public boolean isShort() {

@@ -138,6 +138,11 @@ public final class OrderBuilder {
         return this;
     }
 
+    public OrderBuilder heldForWithdrawal(boolean isHeld) {
+        state().heldForWithdrawal = isHeld;
+        return this;
+    }
+
     public OrderBuilder isShort(boolean isShort) {
         state().isShort = isShort;
         return this;

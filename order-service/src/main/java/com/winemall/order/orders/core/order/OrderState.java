@@ -91,6 +91,9 @@ final class OrderState {
     /// See [FulfilmentHold#SHORT], which is never stored in [#hold].
     boolean isShort;
 
+    /// See [FulfilmentHold#WITHDRAWAL], which is never stored in [#hold].
+    boolean heldForWithdrawal;
+
     /// This is null if the order still has the address with which it was paid.
     @Nullable Instant addressChangedAt;
 

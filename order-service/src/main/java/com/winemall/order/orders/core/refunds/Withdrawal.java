@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param refundedInAdvance whether the units were refunded and have not yet been received
 /// @param deduction the amount withheld from the refund, in minor units of the shop's currency
 /// @param reason the return reason, as given by the customer or corrected by staff
+/// @param late whether it was requested after the withdrawal period, so that staff may decline it
 public record Withdrawal(
         UUID id,
         OrderId orderId,
@@ -35,7 +36,8 @@ public record Withdrawal(
         @Nullable Instant settledAt,
         boolean refundedInAdvance,
         long deduction,
-        WithdrawalReason reason) {
+        WithdrawalReason reason,
+        boolean late) {
 
     public static Withdrawal requested(
             UUID id,
@@ -43,6 +45,7 @@ public record Withdrawal(
             PricedLine line,
             int quantity,
             WithdrawalReason reason,
+            boolean late,
             Instant now) {
         return new Withdrawal(
                 id,
@@ -55,7 +58,8 @@ public record Withdrawal(
                 null,
                 false,
                 0,
-                reason);
+                reason,
+                late);
     }
 
     /// Returns whether staff wait for the bottles.
@@ -79,7 +83,8 @@ public record Withdrawal(
                 settledAt,
                 refundedInAdvance,
                 deduction,
-                reason);
+                reason,
+                late);
     }
 
     /// @param found the reason determined by staff; null keeps the current one
@@ -95,7 +100,8 @@ public record Withdrawal(
                 settledAt,
                 refundedInAdvance,
                 deduction,
-                Objects.requireNonNullElse(found, reason));
+                Objects.requireNonNullElse(found, reason),
+                late);
     }
 
     public Withdrawal refunded(boolean inAdvance, long deducted, Instant now) {
@@ -110,7 +116,8 @@ public record Withdrawal(
                 Objects.requireNonNullElse(settledAt, now),
                 inAdvance,
                 deducted,
-                reason);
+                reason,
+                late);
     }
 
     /// Returns this withdrawal once staff no longer wait for its bottles. A refund stays.
@@ -128,7 +135,8 @@ public record Withdrawal(
                         now,
                         false,
                         0,
-                        reason);
+                        reason,
+                        late);
     }
 
     public enum Status {

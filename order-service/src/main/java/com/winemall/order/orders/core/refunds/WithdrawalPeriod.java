@@ -5,6 +5,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.settings.ConsumerLaw;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -12,9 +13,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The return window. It opens on shipment, because the parcel may arrive long before staff record
-/// its receipt. Its end is computed from the recorded receipt, as consumer law prescribes, and
-/// excludes closed days.
+/// The withdrawal period. It opens on payment. Its end is computed from the day of receipt, as
+/// consumer law prescribes, and excludes closed days.
 ///
 /// A period that would end on a Saturday, Sunday or public holiday runs to the end of the next
 /// working day (EU: Regulation 1182/71, article 3(4); France: Consumer Code, article L221-19;
@@ -24,10 +24,13 @@ import org.jspecify.annotations.Nullable;
 /// @param end the deadline; null until the receipt is recorded
 public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
 
+    /// No holiday calendar is complete, so late requests are still recorded for this long.
+    private static final Duration GRACE = Duration.ofDays(14);
+
     public static WithdrawalPeriod of(
             Order order, ConsumerLaw law, ClosedDays closed, PublicHolidays holidays) {
         if (order.status() != OrderStatus.DELIVERED && order.status() != OrderStatus.COLLECTED) {
-            return new WithdrawalPeriod(order.status() == OrderStatus.SHIPPING, null);
+            return new WithdrawalPeriod(order.status().isPaid(), null);
         }
         var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
         var agreed =
@@ -46,6 +49,15 @@ public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
 
     public boolean includes(Instant now) {
         return hasBegun && (end == null || now.isBefore(end));
+    }
+
+    /// Returns whether a request is recorded, either in time or late.
+    public boolean accepts(Instant now) {
+        return includes(now.minus(GRACE));
+    }
+
+    public @Nullable Instant graceEnd() {
+        return end == null ? null : end.plus(GRACE);
     }
 
     /// Returns the first end of a working day that is not before the deadline.

@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -170,6 +171,18 @@ public record BoxRules(Order order, OrderBatch batch) {
 
     public Outcome deliver() {
         return forAll(companions(), ShippingRules::deliver);
+    }
+
+    /// Records the real day of delivery, from which the withdrawal period counts. It may precede
+    /// the recorded shipment, because staff can record that late, too.
+    public Outcome deliverOn(LocalDate day) {
+        var zone = batch.settings.law().zone();
+        var today = LocalDate.ofInstant(batch.now, zone);
+        if (day.isAfter(today) || day.isBefore(LocalDate.ofInstant(order.placedAt(), zone))) {
+            return new Outcome.ImpossibleDay();
+        }
+        var receivedAt = day.equals(today) ? batch.now : day.atStartOfDay(zone).toInstant();
+        return forAll(companions(), it -> it.deliverAt(receivedAt));
     }
 
     public Outcome withdrawDelivery() {

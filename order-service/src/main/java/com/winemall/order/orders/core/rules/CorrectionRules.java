@@ -58,7 +58,8 @@ record CorrectionRules(Order order, OrderBatch batch) {
                 && order.handover().withdrawnNumbers().isEmpty()
                 && order.handover().boxId() == null
                 && !order.billing().basis().hasRefundedUnits()
-                && batch.refunds.of(order).isEmpty();
+                && batch.refunds.of(order).isEmpty()
+                && batch.withdrawals.of(order).isEmpty();
     }
 
     /// The customer gets the time that was left at the payment.

@@ -69,12 +69,14 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     }
 
     /// Keeps an overdue order open until staff have decided about the bank transfer that is matched
-    /// to it (ADR 123). Each extension doubles the time to pay, but adds at most a day.
+    /// to it (ADR 123). Each extension doubles the time to pay, but adds at most a day. An order
+    /// gets only one extension for transfers that do not cover it.
     ///
     /// @return whether the deadline moves, which it does when product-service has replied; false
     ///   also if the stock is no longer held
     boolean awaitTransferDecision() {
-        if (order.offlinePayment() == null) {
+        var ledger = order.offlinePayment();
+        if (ledger == null) {
             return false;
         }
         var extensions = new ExtensionRules(order, batch);
@@ -90,11 +92,19 @@ public record DeadlineRules(Order order, OrderBatch batch) {
                                 Duration.between(order.placedAt(), deadline).toSeconds(),
                                 TRANSFER_WAIT_MIN.toSeconds(),
                                 TRANSFER_WAIT_MAX.toSeconds()));
-        boolean moves = batch.hasUndecidedTransfer(order) && !extensions.wasRejected(later);
-        if (moves) {
-            extensions.grantAtLeast(later);
+        if (!batch.hasUndecidedTransfer(order) || extensions.wasRejected(later)) {
+            return false;
         }
-        return moves;
+        if (batch.undecidedAmount(order) < order.offline().amountToCover()) {
+            var granted = ledger.underpaidUntil();
+            if (granted == null) {
+                order.offline().setOfflinePayment(ledger.withUnderpaidUntil(later));
+            } else if (!granted.isAfter(deadline)) {
+                return false;
+            }
+        }
+        extensions.grantAtLeast(later);
+        return true;
     }
 
     /// Extends the deadline by closed days not yet accounted for. A payment window under an hour is
@@ -167,6 +177,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
                 || order.hold() == FulfilmentHold.REVIEW
                 || order.hold() == FulfilmentHold.BLOCKED_MAILBOX
                 || order.hold() == FulfilmentHold.SHORT
+                || order.hold() == FulfilmentHold.WITHDRAWAL
                 || order.hold() == FulfilmentHold.IN_DOUBT;
     }
 

@@ -261,6 +261,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
         record Refunded() implements Outcome {}
 
+        /// The day of delivery is in the future, or before the order was placed.
+        record ImpossibleDay() implements Outcome {}
+
         /// The order replaces bottles that were refunded since, or whose payment is disputed or
         /// lost.
         record ReplacementNotPaidFor() implements Outcome {}

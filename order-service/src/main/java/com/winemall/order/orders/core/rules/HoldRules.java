@@ -34,6 +34,8 @@ public record HoldRules(Order order, OrderBatch batch) {
         if (order.hold() == FulfilmentHold.REVIEW
                 || order.hold() == FulfilmentHold.BLOCKED_MAILBOX) {
             set(null);
+        } else if (order.hold() == FulfilmentHold.WITHDRAWAL) {
+            setHeldForWithdrawal(false);
         }
         return new Outcome.Done(order);
     }
@@ -42,6 +44,13 @@ public record HoldRules(Order order, OrderBatch batch) {
     public void setShort(boolean isShort) {
         if (order.isShort() != isShort) {
             change(() -> order.setShort(isShort));
+        }
+    }
+
+    /// Starts or ends the hold [FulfilmentHold#WITHDRAWAL].
+    void setHeldForWithdrawal(boolean isHeld) {
+        if (order.isHeldForWithdrawal() != isHeld) {
+            change(() -> order.setHeldForWithdrawal(isHeld));
         }
     }
 

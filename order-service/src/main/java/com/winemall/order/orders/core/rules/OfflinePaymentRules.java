@@ -68,7 +68,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                                             startTimeToPay(choice.within()),
                                             null,
                                             0,
-                                            List.of())
+                                            List.of(),
+                                            null)
                                     : before.changedTo(choice.method()));
         }
         payment.completeCheckout(choice.fulfilment(), choice.termsVersion(), choice.confirmedAge());

@@ -77,7 +77,7 @@ public final class OrderBatch {
 
     private final Source<Order> boxes;
     private final List<Order> placed = new ArrayList<>();
-    private final BatchRows<OrderId> undecidedTransfers;
+    private final BatchRows<Map.Entry<OrderId, Long>> undecidedTransfers;
     private final BooleanSupplier shippingStop;
     private @Nullable Boolean isShippingStopped;
 
@@ -117,9 +117,9 @@ public final class OrderBatch {
         undecidedTransfers =
                 new BatchRows<>(
                         all,
-                        _ -> sources.undecidedTransfers.apply(orders.values()),
-                        id -> id,
-                        id -> id);
+                        _ -> sources.undecidedTransfers.apply(orders.values()).entrySet(),
+                        Map.Entry::getKey,
+                        Map.Entry::getKey);
     }
 
     /// The order gets today's conditions, unless it reinstates one that had others.
@@ -216,6 +216,12 @@ public final class OrderBatch {
     /// Only an unpaid order with an offline payment costs a query, which covers the whole batch.
     boolean hasUndecidedTransfer(Order order) {
         return order.offline().isAwaited() && undecidedTransfers.find(order) != null;
+    }
+
+    /// Returns the sum of the order's undecided transfers, in minor units.
+    long undecidedAmount(Order order) {
+        var found = undecidedTransfers.find(order);
+        return found == null ? 0 : found.getValue();
     }
 
     public List<Order> placedOrders() {
@@ -355,7 +361,7 @@ public final class OrderBatch {
     /// @param orders the given orders themselves, without a lock
     /// @param shippingStop whether a data loss still waits for its audit
     /// @param undecidedTransfers those of the given orders with a matched bank transfer that staff
-    ///   have yet to decide about
+    ///   have yet to decide about, each with the sum of those transfers
     public record Sources(
             Source<Payment> payments,
             Source<PaymentExtension> extensions,
@@ -369,5 +375,5 @@ public final class OrderBatch {
             Supplier<ClosedDays> closedDays,
             PublicHolidays publicHolidays,
             BooleanSupplier shippingStop,
-            Function<Collection<Order>, Set<OrderId>> undecidedTransfers) {}
+            Function<Collection<Order>, Map<OrderId, Long>> undecidedTransfers) {}
 }

@@ -123,6 +123,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
                     new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
             new PaymentRules(order, batch).voidOrRefund(null);
             new BoxRules(order, batch).orderEnded();
+            new WithdrawalRules(order, batch).orderEnded();
         }
         batch.compensated.add(order);
         if (order.billing().hasWrittenOff()) {

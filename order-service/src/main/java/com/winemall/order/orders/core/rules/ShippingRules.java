@@ -9,6 +9,7 @@ import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import java.time.Instant;
 import java.util.Objects;
 
 /// Packs an order and records its shipment and delivery. Orders can share a box, so these steps go
@@ -98,14 +99,19 @@ public record ShippingRules(Order order, OrderBatch batch) {
         }
 
         order.handover().withdrawShipment();
+        new WithdrawalRules(order, batch).shipmentWithdrawn();
         return done(new ShipmentUndone(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     public Outcome deliver() {
+        return deliverAt(batch.now);
+    }
+
+    Outcome deliverAt(Instant receivedAt) {
         if (order.status() != OrderStatus.SHIPPING) {
             return new Outcome.WrongStatus(order);
         }
-        order.handover().deliver();
+        order.handover().deliver(receivedAt);
         return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
     }
 

@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The rules for returns. The customer requests a return and is refunded when staff receive the
-/// bottles, or earlier if staff choose. Either way, each bottle is refunded and restocked only
-/// once.
+/// The rules for withdrawals, which are recorded from payment onwards (ADR 122). An order that is
+/// still in the shop is held for staff. Otherwise the customer is refunded when staff receive the
+/// bottles, or earlier if staff choose. Each bottle is refunded and restocked only once.
 ///
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record WithdrawalRules(Order order, OrderBatch batch) {
 
-    public Outcome request(ProductId product, int quantity, WithdrawalReason reason) {
+    public Outcome request(ProductId product, int quantity, WithdrawalReason stated) {
         if (order.replaces() != null) {
             return new Outcome.NotPossible(
                     "This order is a replacement. Return the wine under the order that it replaces");
@@ -34,7 +34,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         var period =
                 WithdrawalPeriod.of(
                         order, batch.settings.law(), batch.closedDays(), batch.publicHolidays);
-        if (!period.includes(batch.now)) {
+        if (!period.accepts(batch.now)) {
             return new Outcome.NotPossible(
                     period.end() == null
                             ? "The order is " + order.status()
@@ -49,7 +49,10 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         if (line.isEmpty()) {
             return new Outcome.NotPossible("The order does not have that many bottles");
         }
+        // The customer cannot have found a fault in bottles that are still in the shop.
+        var reason = order.status().isInShop() ? WithdrawalReason.CHANGED_MIND : stated;
         order.revision().touch();
+        new HoldRules(order, batch).setHeldForWithdrawal(order.status().isInShop());
         batch.publish(
                 new WithdrawalRequested(
                         order.id(),
@@ -65,6 +68,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                         line.get().priced(),
                         quantity,
                         reason,
+                        !period.includes(batch.now),
                         batch.now));
     }
 
@@ -86,9 +90,9 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
             return new Outcome.NotPossible(
                     "Only " + withdrawal.quantity() + " are in this return request");
         }
-        // Staff have withdrawn the order's shipment since the customer requested the return.
         if (!order.status().isDispatched()) {
-            return new Outcome.NotPossible("The order has not left the shop");
+            return new Outcome.NotPossible(
+                    "The order has not left the shop. Refund or cancel the bottles on the order's page");
         }
         if (withdrawal.refundedInAdvance()
                 && reason.isMerchantFault() != withdrawal.reason().isMerchantFault()) {
@@ -213,14 +217,27 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                             .corrected(found)
                             .refunded(inAdvance, 0, batch.now));
         }
+        releaseHoldIfSettled();
     }
 
-    /// Settles the withdrawals of an order that was cancelled and refunded after staff had
-    /// withdrawn its shipment. Its bottles never left, so none can come back.
+    /// Holds an order that is back in the shop, if a request is open.
+    void shipmentWithdrawn() {
+        new HoldRules(order, batch).setHeldForWithdrawal(!requested().isEmpty());
+    }
+
+    private void releaseHoldIfSettled() {
+        if (order.isHeldForWithdrawal() && requested().isEmpty()) {
+            new HoldRules(order, batch).setHeldForWithdrawal(false);
+        }
+    }
+
+    /// Settles the withdrawals of an order that has ended. Its bottles never left, so none can come
+    /// back.
     void orderEnded() {
         all().stream()
                 .filter(Withdrawal::awaitsBottles)
                 .forEach(it -> batch.withdrawals.put(it.refunded(false, 0, batch.now)));
+        releaseHoldIfSettled();
     }
 
     /// Returns a part of a withdrawal under its id, and stores the other units under a new one.
@@ -235,9 +252,9 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return all().stream().filter(it -> it.status() == Status.REQUESTED).toList();
     }
 
-    /// An order that was never shipped or collected has no withdrawals, so the query is skipped.
+    /// An order without a payment has no withdrawals, so the query is skipped.
     private List<Withdrawal> all() {
-        return order.status().isDispatched() || !order.handover().withdrawnNumbers().isEmpty()
+        return order.status().isPaid() || batch.payments.find(order) != null
                 ? batch.withdrawals.of(order)
                 : List.of();
     }
@@ -251,7 +268,9 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     }
 
     private Outcome done(Withdrawal changed) {
-        return new Outcome.Done(batch.withdrawals.put(changed));
+        batch.withdrawals.put(changed);
+        releaseHoldIfSettled();
+        return new Outcome.Done(changed);
     }
 
     private static Outcome alreadySettled(Withdrawal withdrawal) {

@@ -105,7 +105,8 @@ final class BallotFile {
                         + (lot == null ? "" : fieldsOf(lot))
                         + value("units", outcome.units())
                         + text("by", outcome.by())
-                        + text("reason", outcome.reason()));
+                        + text("reason", outcome.reason())
+                        + text("dueAt", outcome.dueAt()));
     }
 
     private String fieldsOf(BallotLot lot) {

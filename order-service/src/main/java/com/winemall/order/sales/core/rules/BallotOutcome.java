@@ -1,12 +1,19 @@
 package com.winemall.order.sales.core.rules;
 
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// What a line of a ballot's outcomes says. The names are published, and
 /// docs/reference/admission-log.md explains them.
-record BallotOutcome(Event event, int units, @Nullable By by, @Nullable String reason) {
+record BallotOutcome(
+        Event event, int units, @Nullable By by, @Nullable String reason, @Nullable Instant dueAt) {
 
     static final String ACCOUNT_DELETED = "ACCOUNT_DELETED";
+    static final String STAFF_INVOLVED = "STAFF_INVOLVED";
+
+    static BallotOutcome paid(int units, @Nullable String reason, @Nullable Instant dueAt) {
+        return new BallotOutcome(Event.PAID, units, null, reason, dueAt);
+    }
 
     enum Event {
         ORDERED,
@@ -24,11 +31,11 @@ record BallotOutcome(Event event, int units, @Nullable By by, @Nullable String r
         SHELVED;
 
         BallotOutcome of(int units) {
-            return new BallotOutcome(this, units, null, null);
+            return new BallotOutcome(this, units, null, null, null);
         }
 
         BallotOutcome of(int units, String reason) {
-            return new BallotOutcome(this, units, null, reason);
+            return new BallotOutcome(this, units, null, reason, null);
         }
     }
 
@@ -38,7 +45,7 @@ record BallotOutcome(Event event, int units, @Nullable By by, @Nullable String r
         SHOP;
 
         BallotOutcome cancelled(int units, @Nullable String reason) {
-            return new BallotOutcome(Event.CANCELLED, units, this, reason);
+            return new BallotOutcome(Event.CANCELLED, units, this, reason, null);
         }
     }
 

@@ -147,14 +147,22 @@ final class BallotOutcomePublisher {
 
         int held = before.held() - removed;
         var stage = before.stage();
+        var mark =
+                order.isTouched() && stage == Stage.ORDERED ? BallotOutcome.STAFF_INVOLVED : null;
         if (order.status().isEnded() && held > 0) {
             // An order can lapse after its PAID only if staff have withdrawn that payment.
             boolean wasReopened =
                     stage == Stage.PAID && order.reason() == CancelReason.PAYMENT_TIMEOUT;
-            write(at, lot, wasReopened ? By.STAFF.cancelled(held, null) : endOf(lot, order, held));
+            write(
+                    at,
+                    lot,
+                    wasReopened ? By.STAFF.cancelled(held, null) : endOf(lot, order, held, mark));
             held = 0;
         } else if (order.status().isPaid() && stage == Stage.ORDERED) {
-            write(at, lot, Event.PAID.of(held));
+            write(
+                    Objects.requireNonNullElse(order.outcomeAt(), at),
+                    lot,
+                    BallotOutcome.paid(held, mark, order.payableUntil()));
             stage = Stage.PAID;
         }
 
@@ -173,14 +181,14 @@ final class BallotOutcomePublisher {
 
     /// The orders of a deleted account end as if their customer had cancelled them. The file
     /// distinguishes these, because staff can delete accounts.
-    private BallotOutcome endOf(BallotLot lot, WonOrder order, int units) {
+    private BallotOutcome endOf(BallotLot lot, WonOrder order, int units, @Nullable String mark) {
         var reason = Objects.requireNonNull(order.reason());
         return switch (reason) {
             case PAYMENT_TIMEOUT -> expiryOf(lot, order, units);
             case OPERATOR -> By.STAFF.cancelled(units, null);
             case CUSTOMER_REQUEST ->
                     records.findDeleted(List.of(lot.customerId())).isEmpty()
-                            ? By.CUSTOMER.cancelled(units, null)
+                            ? By.CUSTOMER.cancelled(units, mark)
                             : By.SHOP.cancelled(units, BallotOutcome.ACCOUNT_DELETED);
             case STOCK_OUT,
                     PROMO_CODE_REJECTED,
@@ -201,7 +209,7 @@ final class BallotOutcomePublisher {
             return By.SHOP.cancelled(units, "ACCOUNT_BLOCKED");
         }
         return order.isTouched()
-                ? By.SHOP.cancelled(units, "STAFF_INVOLVED")
+                ? By.SHOP.cancelled(units, BallotOutcome.STAFF_INVOLVED)
                 : Event.LAPSED.of(units);
     }
 

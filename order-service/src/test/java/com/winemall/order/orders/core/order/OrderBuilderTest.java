@@ -64,7 +64,7 @@ class OrderBuilderTest {
                     entry(
                             OfflinePayment.class,
                             new OfflinePayment(
-                                    PaymentMethod.TRANSFER, 1, NOON, null, 0, List.of())));
+                                    PaymentMethod.TRANSFER, 1, NOON, null, 0, List.of(), null)));
 
     static Stream<Method> setters() {
         return Stream.of(OrderBuilder.class.getMethods())

@@ -389,14 +389,14 @@ class FulfilmentRulesTest {
     }
 
     @Test
-    void wine_is_returned_from_its_shipment_until_the_period_after_its_receipt_ends() {
+    void wine_is_returned_from_its_payment_until_the_period_after_its_receipt_ends() {
         var law = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
         var later = NOON.plus(Duration.ofDays(9));
         var it = anOrder().paid();
         assertThat(
                         WithdrawalPeriod.of(it.order, law, ClosedDays.NONE, it.publicHolidays)
                                 .includes(NOON))
-                .isFalse();
+                .isTrue();
 
         ship(it, PARCEL);
         assertThat(

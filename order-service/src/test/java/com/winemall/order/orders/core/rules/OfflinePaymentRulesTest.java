@@ -839,6 +839,18 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
+    void an_underpayment_extends_the_deadline_once() {
+        chosen(TRANSFER).hasUndecidedTransfer = true;
+        stored.undecidedAmount = 1;
+
+        stored.due();
+        extendHold();
+        assertThat(stored.order.paymentDueAt()).isEqualTo(day(4));
+
+        assertThat(stored.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
+    }
+
+    @Test
     void a_transfer_that_is_recorded_while_the_extension_is_in_flight_pays_the_order() {
         chosen(TRANSFER).hasUndecidedTransfer = true;
         var command = stored.due().batch.commands().getFirst();
@@ -1129,6 +1141,7 @@ class OfflinePaymentRulesTest {
                         null,
                         null,
                         null,
-                        Set.of()));
+                        Set.of(),
+                        false));
     }
 }

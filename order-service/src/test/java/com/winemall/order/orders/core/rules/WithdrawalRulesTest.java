@@ -18,8 +18,10 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.refunds.Withdrawal;
@@ -148,15 +150,94 @@ class WithdrawalRulesTest {
         // The seventh day is Sunday 8 March.
         it.publicHolidays = (_, day) -> day.equals(LocalDate.of(2026, 3, 9));
 
-        assertThat(it.at(day(9)).requestWithdrawal(BAROLO, 1)).isNotNull();
-        Outcome late =
-                it.at(day(10))
+        var inTime = it.at(day(9)).requestWithdrawal(BAROLO, 1);
+        var late = it.at(day(10)).requestWithdrawal(BAROLO, 1);
+
+        assertThat(it.withdrawals.get(inTime).late()).isFalse();
+        assertThat(it.withdrawals.get(late).late()).isTrue();
+    }
+
+    @Test
+    void a_request_is_recorded_and_confirmed_until_it_is_two_weeks_late() {
+        var late = it.at(day(22)).requestWithdrawal(BAROLO, 1);
+        assertThat(it.event(WithdrawalRequested.class)).isNotNull();
+        assertThat(it.withdrawals.get(late).requestedAt()).isEqualTo(day(22));
+
+        Outcome tooLate =
+                it.at(day(23))
                         .change(locked ->
                                 locked.withdrawals().request(BAROLO, 1, WithdrawalReason.DAMAGED));
-        assertThat(late)
+
+        assertThat(tooLate)
                 .isEqualTo(
                         new Outcome.NotPossible(
-                                "Wine of this order could be returned until 2026-03-11T00:00:00Z"));
+                                "Wine of this order could be returned until 2026-03-10T00:00:00Z"));
+    }
+
+    @Test
+    void a_withdrawal_during_packing_is_confirmed_and_holds_the_order_until_it_is_refunded() {
+        var packed = packed();
+
+        packed.then(locked -> locked.withdrawals().request(BAROLO, 1, WithdrawalReason.DAMAGED));
+
+        assertThat(packed.event(WithdrawalRequested.class).reason())
+                .isEqualTo(WithdrawalReason.CHANGED_MIND);
+        FulfilmentRules.Outcome shipment = packed.change(locked -> locked.box().ship(PARCEL));
+        assertThat(shipment)
+                .isEqualTo(new FulfilmentRules.Outcome.OnHold(FulfilmentHold.WITHDRAWAL));
+
+        packed.refund(BAROLO, 1, true);
+
+        assertThat(packed.order.hold()).isNull();
+        assertThat(packed.payment.refundableAmount()).isEqualTo(200_000);
+        assertThat(packed.withdrawals.values()).noneMatch(Withdrawal::awaitsBottles);
+    }
+
+    @Test
+    void the_hold_lasts_while_any_request_is_open() {
+        var packed = packed();
+        var first = packed.requestWithdrawal(BAROLO, 1);
+        var second = packed.requestWithdrawal(BAROLO, 1);
+
+        packed.then(locked -> locked.withdrawals().end(first));
+        assertThat(packed.order.hold()).isEqualTo(FulfilmentHold.WITHDRAWAL);
+
+        packed.then(locked -> locked.withdrawals().reject(second, "Agreed by phone"));
+        assertThat(packed.order.hold()).isNull();
+    }
+
+    @Test
+    void staff_release_a_parcel_that_the_carrier_has_and_its_withdrawal_stays_open() {
+        var packed = packed();
+        var withdrawal = packed.requestWithdrawal(BAROLO, 1);
+
+        packed.then(locked -> locked.holds().endReview()).then(locked -> locked.box().ship(PARCEL));
+
+        assertThat(packed.order.status().isDispatched()).isTrue();
+        assertThat(packed.withdrawals.get(withdrawal).status()).isEqualTo(Status.REQUESTED);
+        assertThat(packed.then(locked -> locked.box().withdrawShipment()).order.hold())
+                .isEqualTo(FulfilmentHold.WITHDRAWAL);
+    }
+
+    @Test
+    void the_period_counts_from_the_real_day_of_delivery() {
+        var shipped = packed().then(locked -> locked.box().ship(PARCEL)).at(day(5));
+        for (var impossible : List.of(LocalDate.of(2026, 2, 1), LocalDate.of(2026, 3, 7))) {
+            FulfilmentRules.Outcome outcome =
+                    shipped.change(locked -> locked.box().deliverOn(impossible));
+            assertThat(outcome).isInstanceOf(FulfilmentRules.Outcome.ImpossibleDay.class);
+        }
+
+        shipped.then(locked -> locked.box().deliverOn(LocalDate.of(2026, 3, 3)));
+
+        assertThat(WithdrawalPeriod.of(shipped.order, LAW, it.closedDays, it.publicHolidays).end())
+                .isEqualTo("2026-03-11T00:00:00Z");
+    }
+
+    private static StoredOrder packed() {
+        return anOrderOf(TO_ADDRESS, 0, null, barolo(3, 100_000))
+                .paid()
+                .then(locked -> locked.box().pack());
     }
 
     @Test

@@ -266,7 +266,9 @@ class BallotTest {
                         0,
                         0,
                         0,
-                        true));
+                        true,
+                        null,
+                        null));
         lapse(1);
 
         assertThat(newOutcomes()).contains("CANCELLED #1 1 SHOP STAFF_INVOLVED", "LAPSED #2 1");
@@ -351,7 +353,19 @@ class BallotTest {
 
         records.wonOrders.put(
                 orderOf(0).id(),
-                new WonOrder(OrderStatus.PREPARING, null, DRAW, records.now, 0, 2, 3, 0, 2, false));
+                new WonOrder(
+                        OrderStatus.PREPARING,
+                        null,
+                        DRAW,
+                        records.now,
+                        0,
+                        2,
+                        3,
+                        0,
+                        2,
+                        false,
+                        null,
+                        null));
         step();
 
         assertThat(newOutcomes())
@@ -858,7 +872,9 @@ class BallotTest {
                         0,
                         0,
                         0,
-                        false));
+                        false,
+                        null,
+                        null));
         for (int i = 0; i < 10 && orders.size() < 2; i++) {
             assertThat(command(OfferRules::close)).as("the next lot has no order yet").isPresent();
             step();
@@ -1012,7 +1028,10 @@ class BallotTest {
 
     private void end(int person, OrderStatus status, CancelReason reason) {
         int units = orderOf(person).lines().getFirst().quantity();
-        follow(person, new WonOrder(status, reason, DRAW, records.now, units, 0, 0, 0, 0, false));
+        follow(
+                person,
+                new WonOrder(
+                        status, reason, DRAW, records.now, units, 0, 0, 0, 0, false, null, null));
     }
 
     /// Changes the person's paid order, whose other units are back unless it still `keeps` them.
@@ -1035,7 +1054,9 @@ class BallotTest {
                         removedByShop,
                         refundedOnRequest,
                         keeps,
-                        false));
+                        false,
+                        null,
+                        null));
     }
 
     private void follow(int person, WonOrder changed) {

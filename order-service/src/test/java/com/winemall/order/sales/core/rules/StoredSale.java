@@ -109,7 +109,9 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
                                     0,
                                     0,
                                     lot.granted(),
-                                    false)));
+                                    false,
+                                    null,
+                                    null)));
 
     final List<AllocationRequest> openRequests = new ArrayList<>();
     final List<AllocationRequest> decidedRequests = new ArrayList<>();

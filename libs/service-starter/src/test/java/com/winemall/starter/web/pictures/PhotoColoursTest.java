@@ -1,0 +1,180 @@
+package com.winemall.starter.web.pictures;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.awt.color.ColorSpace;
+import java.awt.color.ICC_Profile;
+import java.awt.image.BufferedImage;
+import java.awt.image.DataBuffer;
+import java.awt.image.IndexColorModel;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.zip.CRC32;
+import java.util.zip.DeflaterOutputStream;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageTypeSpecifier;
+import org.junit.jupiter.api.Test;
+import org.springframework.core.io.ClassPathResource;
+
+/// In Adobe RGB, (171, 35, 61) is the colour that sRGB writes as (200, 30, 59). In linear light, 90
+/// is sRGB's 160.
+class PhotoColoursTest {
+
+    private static final int SIDE = 400;
+    private static final byte[] ADOBE_RGB =
+            MatrixProfile.of(2.2, new double[] {.3127, .329, .64, .33, .21, .71, .15, .06})
+                    .getData();
+    private static final byte[] LINEAR_GREY = ICC_Profile.getInstance(ColorSpace.CS_GRAY).getData();
+
+    @Test
+    void grey_keeps_its_brightness_and_its_alpha() throws IOException {
+        var withAlpha = ImageTypeSpecifier.createGrayscale(8, DataBuffer.TYPE_BYTE, false, false);
+        var deep = ImageTypeSpecifier.createGrayscale(16, DataBuffer.TYPE_USHORT, false, false);
+
+        assertColour(file("png", withAlpha, 90, 255), 90, 90, 90);
+        assertColour(file("png", withAlpha, 90, 200), 90, 90, 90, 200);
+        assertColour(file("png", deep, 90 * 257, 200 * 257), 90, 90, 90, 200);
+        assertColour(grey("png"), 90, 90, 90);
+        assertColour(grey("jpg"), 90, 90, 90);
+    }
+
+    @Test
+    void the_profile_of_a_png_is_applied() throws IOException {
+        var withAlpha = file("png", type(BufferedImage.TYPE_INT_ARGB), 171, 35, 61, 200);
+        var palette = new IndexColorModel(8, 1, new byte[] {(byte) 171, 35, 61}, 0, false);
+        var indexed = new ImageTypeSpecifier(palette, palette.createCompatibleSampleModel(1, 1));
+
+        assertColour(pngWith(red("png"), ADOBE_RGB), 200, 30, 59);
+        assertColour(pngWith(withAlpha, ADOBE_RGB), 200, 30, 59, 200);
+        assertColour(pngWith(file("png", indexed, 0), ADOBE_RGB), 200, 30, 59);
+        assertColour(pngWith(grey("png"), LINEAR_GREY), 160, 160, 160);
+    }
+
+    @Test
+    void the_gamma_and_chromaticities_of_a_png_are_applied() throws IOException {
+        var adobe = ints(31_270, 32_900, 64_000, 33_000, 21_000, 71_000, 15_000, 6_000);
+        var usualGamma = withChunk(red("png"), "gAMA", ints(45_455));
+
+        assertColour(usualGamma, 171, 35, 61);
+        assertColour(withChunk(usualGamma, "cHRM", adobe), 200, 30, 59);
+        assertColour(withChunk(grey("png"), "gAMA", ints(100_000)), 160, 160, 160);
+    }
+
+    @Test
+    void the_profile_of_a_jpeg_is_applied_once() throws IOException {
+        assertColour(jpegWith(red("jpg"), ADOBE_RGB), 200, 30, 59);
+        assertColour(jpegWith(grey("jpg"), LINEAR_GREY), 160, 160, 160);
+    }
+
+    /// The left half of the file has a red of 128, which is 188 in sRGB if it is linear light.
+    @Test
+    void the_profile_of_a_webp_is_applied_once() throws IOException {
+        var plain = new ClassPathResource("pictures/lossless.webp").getContentAsByteArray();
+        var picture = PhotoDecoder.decode(plain, PhotoDecoder.PIXELS_MAX).picture();
+        var profile = ICC_Profile.getInstance(ColorSpace.CS_LINEAR_RGB).getData();
+        int padded = profile.length + profile.length % 2;
+        var webp = ByteBuffer.allocate(plain.length + 26 + padded).order(ByteOrder.LITTLE_ENDIAN);
+        webp.put(plain, 0, 4).putInt(webp.capacity() - 8).put("WEBPVP8X".getBytes(ISO_8859_1));
+        webp.putInt(10).putInt(0x20).putShort((short) (picture.getWidth() - 1)).put((byte) 0);
+        webp.putShort((short) (picture.getHeight() - 1)).put((byte) 0);
+        webp.put("ICCP".getBytes(ISO_8859_1)).putInt(padded).put(profile);
+        webp.position(38 + padded).put(plain, 12, plain.length - 12);
+
+        var published = pictureOf(Photo.of(webp.array()));
+
+        assertThat(published.getRaster().getSample(4, 4, 0)).isCloseTo(188, within(3));
+    }
+
+    @Test
+    void a_profile_that_does_not_fit_is_ignored() throws IOException {
+        assertColour(pngWith(red("png"), LINEAR_GREY), 171, 35, 61);
+        assertColour(pngWith(red("png"), new byte[0]), 171, 35, 61);
+    }
+
+    /// Checks the raw samples of each published copy, which a browser takes for sRGB.
+    private static void assertColour(byte[] file, int... expected) throws IOException {
+        var photo = Photo.of(file);
+        for (var copy : List.of(photo, photo.resized(16).orElseThrow(), Photo.scaledDown(file))) {
+            var samples = pictureOf(copy).getRaster().getPixel(4, 4, new int[4]);
+            for (int band = 0; band < expected.length; band++) {
+                assertThat(samples[band]).isCloseTo(expected[band], within(3));
+            }
+            assertThat(new String(copy.content(), ISO_8859_1)).doesNotContain("iCCP", "ICC_PROF");
+        }
+    }
+
+    private static BufferedImage pictureOf(Photo photo) throws IOException {
+        return ImageIO.read(new ByteArrayInputStream(photo.content()));
+    }
+
+    private static byte[] red(String format) throws IOException {
+        return file(format, type(BufferedImage.TYPE_INT_RGB), 171, 35, 61);
+    }
+
+    private static byte[] grey(String format) throws IOException {
+        return file(format, type(BufferedImage.TYPE_BYTE_GRAY), 90);
+    }
+
+    private static ImageTypeSpecifier type(int type) {
+        return ImageTypeSpecifier.createFromBufferedImageType(type);
+    }
+
+    private static byte[] file(String format, ImageTypeSpecifier type, int... samples)
+            throws IOException {
+        var picture = type.createBufferedImage(SIDE, SIDE);
+        for (int pixel = 0; pixel < SIDE * SIDE; pixel++) {
+            picture.getRaster().setPixel(pixel % SIDE, pixel / SIDE, samples);
+        }
+        var file = new ByteArrayOutputStream();
+        ImageIO.write(picture, format, file);
+        return file.toByteArray();
+    }
+
+    private static byte[] pngWith(byte[] png, byte[] profile) throws IOException {
+        var chunk = new ByteArrayOutputStream();
+        chunk.write("Profile\0\0".getBytes(ISO_8859_1));
+        try (var compressed = new DeflaterOutputStream(chunk)) {
+            compressed.write(profile);
+        }
+        return withChunk(png, "iCCP", chunk.toByteArray());
+    }
+
+    private static byte[] withChunk(byte[] png, String name, byte[] content) {
+        int headerEnd = 33;
+        var checksum = new CRC32();
+        checksum.update(name.getBytes(ISO_8859_1));
+        checksum.update(content);
+        return ByteBuffer.allocate(png.length + 12 + content.length)
+                .put(png, 0, headerEnd)
+                .putInt(content.length)
+                .put(name.getBytes(ISO_8859_1))
+                .put(content)
+                .putInt((int) checksum.getValue())
+                .put(png, headerEnd, png.length - headerEnd)
+                .array();
+    }
+
+    private static byte[] jpegWith(byte[] jpeg, byte[] profile) {
+        int headerEnd = 20;
+        return ByteBuffer.allocate(jpeg.length + 18 + profile.length)
+                .put(jpeg, 0, headerEnd)
+                .putShort((short) 0xFFE2)
+                .putShort((short) (16 + profile.length))
+                .put("ICC_PROFILE\0\1\1".getBytes(ISO_8859_1))
+                .put(profile)
+                .put(jpeg, headerEnd, jpeg.length - headerEnd)
+                .array();
+    }
+
+    private static byte[] ints(int... values) {
+        var bytes = ByteBuffer.allocate(4 * values.length);
+        bytes.asIntBuffer().put(values);
+        return bytes.array();
+    }
+}

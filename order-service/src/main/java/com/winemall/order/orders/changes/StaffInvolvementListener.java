@@ -1,0 +1,24 @@
+package com.winemall.order.orders.changes;
+
+import com.winemall.contracts.order.StaffInvolved;
+import com.winemall.contracts.topic.Topics;
+import com.winemall.starter.messaging.BatchListener;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// Consumes the reports of the other services about writes by staff.
+@Component
+class StaffInvolvementListener extends BatchListener<StaffInvolved> {
+
+    private final StaffInvolvementRepository involvements;
+
+    StaffInvolvementListener(StaffInvolvementRepository involvements) {
+        super(Topics.ORDER_INVOLVEMENTS, "ballots");
+        this.involvements = involvements;
+    }
+
+    @Override
+    protected void handle(List<StaffInvolved> reports) {
+        involvements.add(reports);
+    }
+}
