@@ -76,7 +76,7 @@ export function CustomerPage({ id }: { id: string }) {
           {
             title: words.story,
             cell: (order) => (
-              <p class="wide-cell">
+              <p class="wrapped-cell">
                 {storyOf(order)} {order.placedBy && words.placedBy({ name: order.placedBy })}
               </p>
             ),
@@ -114,7 +114,7 @@ export function CustomerPage({ id }: { id: string }) {
 function Line({ of: line }: { of: Saga["lines"][number] }) {
   const titleOf = useTitles([line]);
   return (
-    <div>
+    <div class="wide-cell">
       {titleOf(line) || text.wine} × {line.quantity}
     </div>
   );
