@@ -17,14 +17,14 @@ import org.yaml.snakeyaml.Yaml;
 /// 123). Every other one has to be listed here.
 class StaffOperationsTest {
 
-    /// These find their subjects in a body, a file or a row, and call [StaffInvolvement#report]
-    /// through the write path of orders, bank transfers, accounts or emails.
+    /// These find their subjects in a body, a file or a row, and call [StaffInvolvement#report].
     private static final String REPORTED =
             """
             bank-statements bank-transfers/{confirmations|dismissals} bank-transfers/*/{assignment|dismissal}
             payments/refunds/*/{retry|settlement} withdrawals/*/{receipt|rejection} shipments/imports
             users/imports customer-groups/* customer-groups/*/{members|claim-links}
-            staff staff/* staff/*/two-factor notifications/*/resend
+            staff staff/* staff/*/two-factor notifications/*/resend notifications/suppressions/*/lift
+            audit/findings/*/{acknowledgement|repairs} dead-letters/*/{discard|redrive}
             """;
 
     /// What these do to a ballot is in its list, its terms or a line of its own.
@@ -42,14 +42,7 @@ class StaffOperationsTest {
             mixed-cases/** price-changes/** coupon-campaigns/** discount-codes/** discount-rules/**
             allocations/*/leftover sales/*/allocations/** sales/*/allocation-requests/*/grant sales/*/story
             announcements/** settings/** holiday opening/email keys/** webhooks/** customer-groups
-            notifications/new-order-recipients audit/runs audit/findings/*/acknowledgement
-            """;
-
-    /// These restore what a failure interrupted. ADR 123 lists them as not reported.
-    private static final String RECOVERY =
-            """
-            audit/findings/*/repairs databases/*/data-losses/*/resolution
-            dead-letters/*/{discard|redrive} notifications/suppressions/*/lift
+            notifications/new-order-recipients audit/runs databases/*/data-losses/*/resolution
             """;
 
     @Test
@@ -65,7 +58,7 @@ class StaffOperationsTest {
                         .filter(it -> StaffInvolvement.subjectVariablesOf(it).isEmpty())
                         .toList();
         var patterns =
-                Stream.of(REPORTED, PUBLISHED, UNRELATED, RECOVERY)
+                Stream.of(REPORTED, PUBLISHED, UNRELATED)
                         .flatMap(it -> Stream.of(it.strip().split("\\s+")))
                         .map(it -> "/api/" + it.replace("{", "{name:"))
                         .toList();

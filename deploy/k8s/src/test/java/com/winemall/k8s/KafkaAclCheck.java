@@ -11,6 +11,11 @@ import java.util.TreeSet;
 /// Each service may read and write exactly the topics that its code uses.
 final class KafkaAclCheck implements Check {
 
+    /// The services whose staff writes concern orders or customers. The service starter sends their
+    /// reports, so their own classes do not name the topic.
+    private static final Set<String> REPORTING_INVOLVEMENT =
+            Set.of("user-service", "order-orchestrator", "notification-service");
+
     private final Shop shop;
 
     KafkaAclCheck(Shop shop) {
@@ -65,6 +70,9 @@ final class KafkaAclCheck implements Check {
         add(needed, Topics.ORDER_SETTINGS.name(), "Describe", "Read");
         service.deadLetterTopics()
                 .forEach(topic -> add(needed, topic, "Describe", "Read", "Write"));
+        if (REPORTING_INVOLVEMENT.contains(service.name())) {
+            add(needed, Topics.ORDER_INVOLVEMENTS.name(), "Describe", "Write");
+        }
         if (service.name().equals("order-service")) {
             // Its resends wait for the consumer lag of the whole saga.
             add(needed, Topics.ORCHESTRATOR_REPLIES.name(), "Describe");

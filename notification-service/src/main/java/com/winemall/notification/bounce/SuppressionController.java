@@ -1,4 +1,5 @@
 package com.winemall.notification.bounce;
+import com.winemall.starter.involvement.StaffInvolvement;
 
 import com.winemall.notification.NotificationProblem;
 import com.winemall.starter.web.Caller;
@@ -33,9 +34,11 @@ class SuppressionController {
     private static final Logger log = LoggerFactory.getLogger(SuppressionController.class);
 
     private final SuppressionRepository suppressions;
+    private final StaffInvolvement involvement;
 
-    SuppressionController(SuppressionRepository suppressions) {
+    SuppressionController(SuppressionRepository suppressions, StaffInvolvement involvement) {
         this.suppressions = suppressions;
+        this.involvement = involvement;
     }
 
     /// The newest first.
@@ -84,6 +87,7 @@ class SuppressionController {
                     NotificationProblem.ALREADY_LIFTED,
                     "The address already receives emails again");
         }
+        involvement.report(suppressions.customerIdsOf(id));
         log.atInfo().addKeyValue("suppressionId", id).log("suppression lifted");
         return suppression;
     }

@@ -1,4 +1,5 @@
 package com.winemall.notification.bounce;
+import java.util.List;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
@@ -65,6 +66,18 @@ class SuppressionRepository {
                 .param("id", id)
                 .query(RecordMapper.of(Suppression.class))
                 .optional();
+    }
+
+    /// Returns the customers who have the suppressed address.
+    List<UUID> customerIdsOf(UUID id) {
+        return jdbc.sql(
+                        """
+                        select c.id from email_suppression s join customer c on lower(c.email) = s.address
+                        where s.id = :id
+                        """)
+                .param("id", id)
+                .query((row, _) -> row.getObject("id", UUID.class))
+                .list();
     }
 
     /// @return false if the suppression is unknown or already lifted

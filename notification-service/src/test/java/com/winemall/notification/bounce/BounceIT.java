@@ -1,4 +1,6 @@
 package com.winemall.notification.bounce;
+import com.winemall.test.TestTopic;
+import com.winemall.contracts.topic.Topics;
 
 import static com.winemall.notification.ExternalServices.SES;
 import static com.winemall.notification.bounce.TestSns.bounce;
@@ -111,6 +113,23 @@ class BounceIT {
         assertThat(lifted.get("liftedBy").asString()).isEqualTo("Tester (" + customer + ")");
         assertThat(suppressions("&inForce=true")).isEmpty();
         assertThat(failingChecks()).isEmpty();
+    }
+
+    @Test
+    void lifting_a_suppression_reports_its_customer_as_staff_involvement() {
+        isKnown();
+        var first = write();
+        await().until(() -> status(first).equals("SENT"));
+        is(204, null, SNS.signed(notification(bounce("Permanent", address, first.id()))));
+        var id = suppressions("").get(0).get("id").asString();
+        var path = "/api/notifications/suppressions/" + id + "/lift";
+        var staff = TestTokens.admin(SomeEmails.newCustomer());
+
+        try (var reports = TestTopic.open(Topics.ORDER_INVOLVEMENTS)) {
+            expect(call(HttpMethod.POST, path, staff, "{\"reason\":\"back\"}"), 200, null);
+
+            assertThat(reports.await(it -> it.subjectId().equals(customer.value())).at()).isNotNull();
+        }
     }
 
     @Test

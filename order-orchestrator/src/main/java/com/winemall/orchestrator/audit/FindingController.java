@@ -1,4 +1,6 @@
 package com.winemall.orchestrator.audit;
+import com.winemall.starter.involvement.StaffInvolvement;
+import java.util.List;
 
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairService;
@@ -53,12 +55,14 @@ class FindingController {
     private final AuditFindingRepository findings;
     private final RepairClient repairs;
     private final AuditResultRepository results;
+    private final StaffInvolvement involvement;
 
     FindingController(
-            AuditFindingRepository findings, RepairClient repairs, AuditResultRepository results) {
+            AuditFindingRepository findings, RepairClient repairs, AuditResultRepository results, StaffInvolvement involvement) {
         this.findings = findings;
         this.repairs = repairs;
         this.results = results;
+        this.involvement = involvement;
     }
 
     /// @param status the finding status to filter by
@@ -102,7 +106,9 @@ class FindingController {
             throw notOpen(find(id));
         }
         results.scheduleWithin(Duration.ZERO);
-        return find(id);
+        var finding = find(id);
+        involvement.report(List.of(finding.subject()));
+        return finding;
     }
 
     /// @param id the finding ID
@@ -143,6 +149,8 @@ class FindingController {
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization) {
         var request = request(id, caller, authorization);
+        // This comes first, because a repair that fails may have changed something.
+        involvement.report(List.of(request.subject()));
         try {
             if (!repairs.run(request, body.service(), body.name(), body.version())) {
                 throw RepairService.outdated();

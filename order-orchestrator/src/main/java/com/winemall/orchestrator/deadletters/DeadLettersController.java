@@ -1,4 +1,6 @@
 package com.winemall.orchestrator.deadletters;
+import com.winemall.starter.involvement.StaffInvolvement;
+import java.util.Optional;
 
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
@@ -53,9 +55,11 @@ class DeadLettersController {
                     .reversed();
 
     private final ServiceClientFactory clients;
+    private final StaffInvolvement involvement;
 
-    DeadLettersController(ServiceClientFactory clients) {
+    DeadLettersController(ServiceClientFactory clients, StaffInvolvement involvement) {
         this.clients = clients;
+        this.involvement = involvement;
     }
 
     /// Lists the newest letters first. Services that do not respond are skipped, and the response
@@ -167,8 +171,13 @@ class DeadLettersController {
         int withoutLetter = 0;
         for (var service : ShopService.values()) {
             try {
-                return decision.apply(
-                        clients.withToken(DeadLetterApi.class, service, authorization));
+                var letter =
+                        decision.apply(clients.withToken(DeadLetterApi.class, service, authorization));
+                // The messages about an order or a customer have its ID as their key.
+                Optional.ofNullable(letter.key())
+                        .flatMap(StaffInvolvement::subjectOf)
+                        .ifPresent(it -> involvement.report(List.of(it)));
+                return letter;
             } catch (HttpClientErrorException.NotFound _) {
                 withoutLetter++;
             } catch (HttpClientErrorException e) {

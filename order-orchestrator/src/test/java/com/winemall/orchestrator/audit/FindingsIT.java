@@ -1,4 +1,6 @@
 package com.winemall.orchestrator.audit;
+import com.winemall.test.TestTopic;
+import com.winemall.contracts.topic.Topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,6 +66,15 @@ class FindingsIT {
         assertThat(audit(new Violation(old, "is wrong in other words")).holds()).isTrue();
         assertThat(audit(new Violation(old, "is wrong"), fresh))
                 .isEqualTo(Check.of(RULE, List.of(fresh), 1));
+    }
+
+    @Test
+    void a_decision_reports_its_subject_as_staff_involvement() {
+        try (var reports = TestTopic.open(Topics.ORDER_INVOLVEMENTS)) {
+            post("/acknowledgement", Map.of("reason", "Counted by hand")).expectStatus().isOk();
+
+            assertThat(reports.await(it -> it.subjectId().equals(old)).at()).isNotNull();
+        }
     }
 
     @Test

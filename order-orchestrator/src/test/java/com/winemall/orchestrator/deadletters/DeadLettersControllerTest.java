@@ -1,4 +1,7 @@
 package com.winemall.orchestrator.deadletters;
+import java.util.Collection;
+import java.time.Clock;
+import com.winemall.starter.involvement.StaffInvolvement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,9 +35,17 @@ class DeadLettersControllerTest {
     private final FakeDeadLetters orders = new FakeDeadLetters("order-service");
     private final FakeDeadLetters products = new FakeDeadLetters("product-service");
     private final FakeDeadLetters others = new FakeDeadLetters("another service");
+    private final List<UUID> reported = new ArrayList<>();
+    private final StaffInvolvement involvement =
+            new StaffInvolvement(_ -> {}, Clock.systemUTC()) {
+                @Override
+                public void report(Collection<UUID> subjects) {
+                    reported.addAll(subjects);
+                }
+            };
     private final DeadLettersController controller =
             new DeadLettersController(
-                    new ServiceClientFactory(this::addressOf, "key", RestClient.builder()));
+                    new ServiceClientFactory(this::addressOf, "key", RestClient.builder()), involvement);
 
     @AfterEach
     void close() {
@@ -91,6 +102,15 @@ class DeadLettersControllerTest {
         assertRejected(
                 CommonProblem.SERVICE_UNAVAILABLE,
                 () -> search(null, new Paging(null, null, null)));
+    }
+
+    @Test
+    void a_decision_reports_the_key_of_its_letter_as_staff_involvement() {
+        var letter = products.add("topic", START);
+
+        controller.redrive(letter.id(), TOKEN);
+
+        assertThat(reported).containsExactly(UUID.fromString(letter.key()));
     }
 
     @Test

@@ -61,7 +61,7 @@ final class FakeDeadLetters implements AutoCloseable {
                         service,
                         topic,
                         "orders",
-                        null,
+                        UUID.randomUUID().toString(),
                         null,
                         null,
                         null,

@@ -40,6 +40,9 @@ final class BallotInvariantChecker {
     /// What staff have first done to an order or its money, without ending it.
     private final Map<OrderId, String> touched = new HashMap<>();
 
+    /// The orders that staff have touched before their payment started.
+    private final Set<OrderId> touchedUnpaid = new HashSet<>();
+
     private final Set<CustomerId> changedAccounts = new HashSet<>();
     private final Set<String> occurred = new HashSet<>();
 
@@ -74,6 +77,9 @@ final class BallotInvariantChecker {
 
     void staffHaveTouched(Order order, String how) {
         touched.putIfAbsent(order.id(), how);
+        if (order.awaitsPayment()) {
+            touchedUnpaid.add(order.id());
+        }
     }
 
     void staffHaveChanged(CustomerId customer) {
@@ -126,6 +132,7 @@ final class BallotInvariantChecker {
                 "the outcomes do not say where the rest has gone");
         theVerifierReportsWhatStaffDid(verifier);
         aLapseIsCleanOnlyWithoutStaff(verifier);
+        aPaymentIsCleanOnlyWithoutStaff(verifier);
         occurred.addAll(verifier.events);
         return occurred;
     }
@@ -225,14 +232,7 @@ final class BallotInvariantChecker {
             }
             var how = touched.get(order.id());
             for (var line : order.remainingLines()) {
-                var lot = List.of(line.productId().toString(), personOf(order.customerId()));
-                boolean isReported =
-                        verifier.interventions.stream()
-                                .filter(it -> lotOf(it).equals(lot))
-                                .map(it -> it.path("reason").asString(""))
-                                .anyMatch(it ->
-                                        it.equals("STAFF_INVOLVED")
-                                                || it.equals("ACCOUNT_BLOCKED"));
+                boolean isReported = isMarked(verifier, order, line);
                 require(how == null || isReported, order.id() + " lapsed cleanly after " + how);
                 require(
                         how != null
@@ -245,6 +245,26 @@ final class BallotInvariantChecker {
                 occurred.add("expired after " + how);
             }
         }
+    }
+
+    private void aPaymentIsCleanOnlyWithoutStaff(BallotVerifier verifier) {
+        for (var order : sale.orders()) {
+            if (order.status().isPaid() && touchedUnpaid.contains(order.id())) {
+                var how = touched.get(order.id());
+                require(
+                        order.remainingLines().stream().allMatch(it -> isMarked(verifier, order, it)),
+                        order.id() + " was paid cleanly after " + how);
+                occurred.add("paid after " + how);
+            }
+        }
+    }
+
+    private boolean isMarked(BallotVerifier verifier, Order order, LineItem line) {
+        var lot = List.of(line.productId().toString(), personOf(order.customerId()));
+        return verifier.interventions.stream()
+                .filter(it -> lotOf(it).equals(lot))
+                .map(it -> it.path("reason").asString(""))
+                .anyMatch(it -> it.equals("STAFF_INVOLVED") || it.equals("ACCOUNT_BLOCKED"));
     }
 
     private static List<String> lotOf(JsonNode line) {

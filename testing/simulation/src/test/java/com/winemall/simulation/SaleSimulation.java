@@ -91,6 +91,7 @@ class SaleSimulation {
                 "expired after an account change",
                 "expired after a deadline",
                 "expired after a part of the order",
+                "paid after a deadline",
                 "kept for a transfer",
                 "voided",
                 "SaleCancelled",

@@ -1,4 +1,5 @@
 package com.winemall.starter.involvement;
+import java.util.Optional;
 
 import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.starter.web.Caller;
@@ -24,7 +25,7 @@ public class StaffInvolvement {
     private final Sink sink;
     private final Clock clock;
 
-    StaffInvolvement(Sink sink, Clock clock) {
+    public StaffInvolvement(Sink sink, Clock clock) {
         this.sink = sink;
         this.clock = clock;
     }
@@ -35,6 +36,15 @@ public class StaffInvolvement {
                 .results()
                 .map(it -> it.group().replaceAll("[{}]", ""))
                 .toList();
+    }
+
+    /// Reads an ID as Spring does for a controller, and returns empty for any other text.
+    public static Optional<UUID> subjectOf(String id) {
+        try {
+            return Optional.of(UUID.fromString(id.trim()));
+        } catch (IllegalArgumentException noId) {
+            return Optional.empty();
+        }
     }
 
     /// Does nothing unless this thread handles a request of staff or an API key.

@@ -85,17 +85,8 @@ class StaffInvolvementInterceptor implements HandlerInterceptor, WebMvcConfigure
         return request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE)
                         instanceof Map<?, ?> variables
                 ? StaffInvolvement.subjectVariablesOf(route).stream()
-                        .flatMap(it -> parse(String.valueOf(variables.get(it))))
+                        .flatMap(it -> StaffInvolvement.subjectOf(String.valueOf(variables.get(it))).stream())
                 : Stream.empty();
-    }
-
-    /// Reads an ID as Spring does for the controller, which rejects an invalid one.
-    private static Stream<UUID> parse(String id) {
-        try {
-            return Stream.of(UUID.fromString(id.trim()));
-        } catch (IllegalArgumentException invalid) {
-            return Stream.empty();
-        }
     }
 
     private record Pending(List<StaffInvolved> reports) {}
