@@ -29,10 +29,21 @@ const customerData = async (id: string) => ({
   logins: await load(apiPath("/api/users/{id}/logins", { id })),
   passkeys: await load(apiPath("/api/users/{id}/passkeys", { id })),
   providers: await load(apiPath("/api/users/{id}/providers", { id })),
-  orders: await withDetails(await all(apiPath("/api/customers/{id}/orders", { id, size }))),
+  orders: await ordersWithNotes(id),
   coupons: await load(apiPath("/api/customers/{id}/claims", { id, all: true })),
   sales: await load(apiPath("/api/customers/{id}/participations", { id, all: true })),
   restockNotices: await load(apiPath("/api/customers/{id}/restock-subscriptions", { id })),
   releaseReminders: await load(apiPath("/api/customers/{id}/release-reminders", { id })),
   emails: await all(apiPath("/api/notifications", { customerId: id, size })),
 });
+
+/** Staff notes are personal data too, but the customer's own export cannot read them. */
+async function ordersWithNotes(id: string) {
+  const listed = await all(apiPath("/api/customers/{id}/orders", { id, size }));
+  const orders = [];
+  for (const order of await withDetails(listed)) {
+    const notes = await load(apiPath("/api/orders/{id}/notes", { id: order.id }));
+    orders.push({ ...order, notes });
+  }
+  return orders;
+}

@@ -1,4 +1,5 @@
 package com.winemall.contracts;
+import java.util.stream.Stream;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -35,24 +36,9 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
     ///
     /// @param lines one line for each wine
     public List<Saving> savingsOn(List<PricedLine> lines) {
-        var singles = quantitiesOf(lines);
-        var unpacked = quantitiesOf(lines);
         List<Saving> savings = new ArrayList<>();
-        for (var mixed : cases) {
-            savings.addAll(mixed.savingsOn(lines, mixed.takeFrom(unpacked)));
-            mixed.parts()
-                    .forEach(it ->
-                            singles.merge(
-                                    it.productId(),
-                                    -it.quantity() * mixed.quantity(),
-                                    Integer::sum));
-        }
-        var singleLines =
-                lines.stream()
-                        .map(it ->
-                                it.withQuantity(
-                                        Math.max(0, singles.getOrDefault(it.productId(), 0))))
-                        .toList();
+        completeCasesIn(quantitiesOf(lines)).forEach(it -> savings.addAll(it.savingsOn(lines)));
+        var singleLines = singlesBeyond(cases, lines);
         var reached =
                 rules.stream()
                         .filter(it -> bottlesFor(it, singleLines) >= it.minimumBottles())
@@ -80,25 +66,32 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
     /// list price of its bottles, and then the other units. The ID of such a line is that of the
     /// case.
     public List<PricedLine> itemsOf(List<PricedLine> lines) {
-        var unpacked = quantitiesOf(lines);
-        List<PricedLine> items = new ArrayList<>();
+        var complete = completeCasesIn(quantitiesOf(lines));
+        return Stream.concat(
+                        complete.stream().map(it -> it.asLine(lines)),
+                        singlesBeyond(complete, lines).stream().filter(it -> it.quantity() > 0))
+                .toList();
+    }
+
+    /// Returns the mixed cases that these units fill, each with the number of its complete cases.
+    /// An earlier case gets the units first.
+    public List<MixedCase> completeCasesIn(Map<ProductId, Integer> units) {
+        var left = new HashMap<>(units);
+        List<MixedCase> complete = new ArrayList<>();
         for (var mixed : cases) {
-            int sets = mixed.takeFrom(unpacked);
-            if (sets > 0) {
-                items.add(
-                        new PricedLine(
-                                new ProductId(mixed.id()),
-                                mixed.name(),
-                                mixed.listPriceIn(lines),
-                                sets,
-                                mixed.bottlesIn(lines)));
+            var filled = mixed.limitedTo(left);
+            if (filled.quantity() > 0) {
+                complete.add(filled);
+                filled.parts().forEach(it ->
+                        left.merge(it.productId(), -it.quantity() * filled.quantity(), Integer::sum));
             }
         }
-        lines.stream()
-                .map(it -> it.withQuantity(unpacked.getOrDefault(it.productId(), 0)))
-                .filter(it -> it.quantity() > 0)
-                .forEach(items::add);
-        return items;
+        return List.copyOf(complete);
+    }
+
+    /// Returns these terms with only the mixed cases that the units fill.
+    public PriceTerms withCompleteCasesIn(Map<ProductId, Integer> units) {
+        return new PriceTerms(wines, rules, completeCasesIn(units));
     }
 
     /// Returns the bottles of these singles that count towards a rule's minimum.
@@ -125,14 +118,18 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
                 .includes(line.productId(), wineOf(line.productId()).map(Wine::type).orElse(null));
     }
 
+    private static List<PricedLine> singlesBeyond(List<MixedCase> cases, List<PricedLine> lines) {
+        return lines.stream()
+                .map(line -> {
+                    int packed = cases.stream().mapToInt(it -> it.unitsOf(line.productId())).sum();
+                    return line.withQuantity(Math.max(0, line.quantity() - packed));
+                })
+                .toList();
+    }
+
     private static Map<ProductId, Integer> quantitiesOf(List<PricedLine> lines) {
         return lines.stream()
-                .collect(
-                        Collectors.toMap(
-                                PricedLine::productId,
-                                PricedLine::quantity,
-                                Integer::sum,
-                                HashMap::new));
+                .collect(Collectors.toMap(PricedLine::productId, PricedLine::quantity, Integer::sum));
     }
 
     /// @param type the wine type, such as `RED`
@@ -162,14 +159,23 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
             parts = List.copyOf(parts);
         }
 
-        /// Removes the units of the complete cases, and returns the number of these cases.
-        public int takeFrom(Map<ProductId, Integer> units) {
-            int sets =
+        private MixedCase limitedTo(Map<ProductId, Integer> units) {
+            int complete =
                     parts.stream()
                             .mapToInt(it -> units.getOrDefault(it.productId(), 0) / it.quantity())
                             .reduce(quantity, Math::min);
-            parts.forEach(it -> units.merge(it.productId(), -sets * it.quantity(), Integer::sum));
-            return sets;
+            return new MixedCase(id, name, price, complete, parts);
+        }
+
+        private int unitsOf(ProductId wine) {
+            return parts.stream()
+                    .filter(it -> it.productId().equals(wine))
+                    .mapToInt(it -> it.quantity() * quantity)
+                    .sum();
+        }
+
+        private PricedLine asLine(List<PricedLine> lines) {
+            return new PricedLine(new ProductId(id), name, listPriceIn(lines), quantity, bottlesIn(lines));
         }
 
         private long listPriceIn(List<PricedLine> lines) {
@@ -188,9 +194,9 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
 
         /// Shares the saving by list price. The running total is rounded, so the shares sum
         /// exactly.
-        private List<Saving> savingsOn(List<PricedLine> lines, int sets) {
+        private List<Saving> savingsOn(List<PricedLine> lines) {
             long listPrice = listPriceIn(lines);
-            if (sets == 0 || listPrice <= price) {
+            if (listPrice <= price) {
                 return List.of();
             }
             List<Saving> savings = new ArrayList<>();
@@ -203,7 +209,7 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
                                 .multiply(BigInteger.valueOf(cumulativePrice))
                                 .divide(BigInteger.valueOf(listPrice))
                                 .longValueExact();
-                savings.add(new Saving(part.productId(), name, (next - shared) * sets));
+                savings.add(new Saving(part.productId(), name, (next - shared) * quantity));
                 shared = next;
             }
             return List.copyOf(savings);

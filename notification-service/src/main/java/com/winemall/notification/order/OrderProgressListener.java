@@ -109,17 +109,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                 Stream.concat(
                                 events.stream()
                                         .filter(it -> !hasInvalidPickupCode(it, invalidations))
-                                        .flatMap(it ->
-                                                it
-                                                                        instanceof
-                                                                        OrderEvent
-                                                                                        .PaymentRequestRevised
-                                                                                request
-                                                                && request.method()
-                                                                        == PaymentMethod.PROVIDER
-                                                                && rewritten.contains(it.orderId())
-                                                        ? reminder(request)
-                                                        : emailsFor(it)),
+                                        .flatMap(it -> emailsFor(it, rewritten)),
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
         only(OrderEvent.PickupStoreRelocated.class, events).forEach(reminders::moveStore);
@@ -262,7 +252,13 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                 : Stream.of(order);
     }
 
-    private Stream<Email> emailsFor(OrderEvent event) {
+    /// @param rewritten the orders whose unsent payment request already has the revision
+    private Stream<Email> emailsFor(OrderEvent event, Set<OrderId> rewritten) {
+        if (event instanceof OrderEvent.PaymentRequestRevised request
+                && request.method() == PaymentMethod.PROVIDER
+                && rewritten.contains(request.orderId())) {
+            return reminder(request);
+        }
         var forMerchant = OrderEmailFactory.forMerchant(event);
         if (forMerchant != null) {
             var address = currentSettings.get().merchant().email();

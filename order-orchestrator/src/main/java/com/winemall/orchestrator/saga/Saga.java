@@ -1,4 +1,5 @@
 package com.winemall.orchestrator.saga;
+import com.winemall.contracts.reply.StockReply.StockReserved;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.Bottles;
@@ -202,6 +203,14 @@ public record Saga(
             @Nullable PriceTerms priceTerms,
             @Nullable List<ProductId> promoCodeWines) {
 
+        public Reservation {
+            lines = List.copyOf(lines);
+        }
+
+        static Reservation of(StockReserved reserved, @Nullable PriceTerms priceTerms) {
+            return new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromBackorder(), priceTerms, null);
+        }
+
         /// Returns the automatic discounts and the savings of the mixed cases, in minor units.
         public long saving() {
             return terms().savingsOn(lines).stream().mapToLong(PriceTerms.Saving::amount).sum();
@@ -211,8 +220,12 @@ public record Saga(
             return Objects.requireNonNullElse(priceTerms, PriceTerms.NONE);
         }
 
-        public Reservation {
-            lines = List.copyOf(lines);
+        Reservation withHeldUntil(Instant next) {
+            return new Reservation(lines, next, fromBackorder, priceTerms, promoCodeWines);
+        }
+
+        Reservation withPromoCodeWines(@Nullable List<ProductId> wines) {
+            return new Reservation(lines, heldUntil, fromBackorder, priceTerms, wines);
         }
     }
 

@@ -114,26 +114,13 @@ final class Transition {
     // Replies.
 
     void reservation(StockReserved reserved, @Nullable PriceTerms priceTerms) {
-        reservation =
-                new Reservation(
-                        reserved.lines(),
-                        reserved.heldUntil(),
-                        reserved.fromBackorder(),
-                        priceTerms,
-                        null);
+        reservation = Reservation.of(reserved, priceTerms);
         discount = reservation.saving();
     }
 
     /// @param amount the whole discount, including the savings
     void discount(long amount, CouponRedeemed redeemed) {
-        var held = Objects.requireNonNull(reservation);
-        reservation =
-                new Reservation(
-                        held.lines(),
-                        held.heldUntil(),
-                        held.fromBackorder(),
-                        held.priceTerms(),
-                        redeemed.wines());
+        reservation = Objects.requireNonNull(reservation).withPromoCodeWines(redeemed.wines());
         discount = amount;
         promoCodeMinimum = redeemed.minimumSubtotal();
     }
@@ -256,14 +243,7 @@ final class Transition {
 
     /// Applies a payment deadline that order-service has extended.
     void extend(Instant nextPaymentDueAt, Instant heldUntil) {
-        var held = Objects.requireNonNull(reservation);
-        reservation =
-                new Reservation(
-                        held.lines(),
-                        heldUntil,
-                        held.fromBackorder(),
-                        held.priceTerms(),
-                        held.promoCodeWines());
+        reservation = Objects.requireNonNull(reservation).withHeldUntil(heldUntil);
         paymentDueAt = nextPaymentDueAt;
         dueAt = publishDeadline(heldUntil);
     }

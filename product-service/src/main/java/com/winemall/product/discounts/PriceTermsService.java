@@ -167,7 +167,7 @@ class PriceTermsService implements PriceTermsSource {
                                                             .includes(it.productId(), it.type())))
                             .map(this::narrowed)
                             .toList();
-            return new PriceTerms(wines, selecting, filled(mixedCases));
+            return new PriceTerms(wines, selecting, orderedCases(mixedCases)).withCompleteCasesIn(units);
         }
 
         /// Drops the IDs of other wines, so that a long list does not travel with every order. The
@@ -182,20 +182,17 @@ class PriceTermsService implements PriceTermsSource {
                     new WineSelection(rule.wines().types(), productIds));
         }
 
-        /// Returns each ordered case with the number of complete sets that the units fill.
-        private List<PriceTerms.MixedCase> filled(Map<UUID, MixedCase> mixedCases) {
+        private List<PriceTerms.MixedCase> orderedCases(Map<UUID, MixedCase> mixedCases) {
             Map<UUID, Integer> ordered = new LinkedHashMap<>();
             cases.forEach(it -> ordered.merge(it.caseId(), it.quantity(), Integer::sum));
-            var left = new HashMap<>(units);
-            List<PriceTerms.MixedCase> filled = new ArrayList<>();
+            List<PriceTerms.MixedCase> known = new ArrayList<>();
             ordered.forEach((id, quantity) -> {
                 var mixed = mixedCases.get(id);
-                if (mixed != null && quantity > 0) {
-                    filled.add(mixed.times(mixed.times(quantity).takeFrom(left)));
+                if (mixed != null) {
+                    known.add(mixed.times(quantity));
                 }
             });
-            filled.removeIf(it -> it.quantity() == 0);
-            return filled;
+            return known;
         }
     }
 }

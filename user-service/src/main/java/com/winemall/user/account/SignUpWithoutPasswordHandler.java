@@ -74,7 +74,7 @@ public class SignUpWithoutPasswordHandler {
         return user;
     }
 
-    /// Always adds a new guest, whoever else has the address.
+    /// Always adds a new guest, even if an account or another guest has the address.
     public User handle(GuestSignUp guest) {
         var email = new EmailAddress(guest.email());
         proofs.require(email, guest.proof()).ifPresent(proofs::spend);

@@ -1,4 +1,5 @@
 package com.winemall.order.orders.accounts;
+import java.util.stream.Collectors;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
@@ -155,11 +156,11 @@ class FormerCustomerCleanupJob {
     }
 
     private void cancel(JdbcClient.StatementSpec orders) {
-        changeIfStillFormer(ids(orders), LockedOrder::customerDeleted);
+        changeIfStillFormer(ids(orders), locked -> locked.forEach(LockedOrder::customerDeleted));
     }
 
     /// An account may have claimed a deleted guest's order before this transaction got its lock.
-    private void changeIfStillFormer(Set<OrderId> ids, Consumer<LockedOrder> rule) {
+    private void changeIfStillFormer(Set<OrderId> ids, Consumer<List<LockedOrder>> rule) {
         orderChanges.changeAll(
                 ids,
                 batch -> {
@@ -168,9 +169,9 @@ class FormerCustomerCleanupJob {
                                     batch.all().stream()
                                             .map(it -> it.order().customerId())
                                             .toList());
-                    batch.all().stream()
+                    rule.accept(batch.all().stream()
                             .filter(it -> former.contains(it.order().customerId()))
-                            .forEach(rule);
+                            .toList());
                 });
     }
 
@@ -200,16 +201,16 @@ class FormerCustomerCleanupJob {
                             jdbc.sql(WITH_PERSONAL_DATA)
                                     .param("before", before)
                                     .param("max", ERASE_BATCH_SIZE));
-            changeIfStillFormer(due, LockedOrder::erasePersonalData);
-            notes.deleteOf(due);
-            logErased(due.size());
+            changeIfStillFormer(due, this::erasePersonalData);
         } while (due.size() == ERASE_BATCH_SIZE);
     }
 
-    private static void logErased(int changed) {
-        if (changed > 0) {
+    private void erasePersonalData(List<LockedOrder> orders) {
+        if (!orders.isEmpty()) {
+            orders.forEach(LockedOrder::erasePersonalData);
+            notes.deleteOf(orders.stream().map(it -> it.order().id()).collect(Collectors.toSet()));
             log.atInfo()
-                    .addKeyValue("orders", changed)
+                    .addKeyValue("orders", orders.size())
                     .log("personal data of former customers deleted");
         }
     }

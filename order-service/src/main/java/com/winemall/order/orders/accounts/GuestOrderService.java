@@ -1,4 +1,5 @@
 package com.winemall.order.orders.accounts;
+import com.winemall.order.orders.BuyerRepository;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
@@ -29,6 +30,7 @@ class GuestOrderService {
     private final AccountBlockRepository blocks;
     private final UserClient users;
     private final TransactionOperations transaction;
+    private final BuyerRepository buyers;
 
     GuestOrderService(
             GuestOrderRepository guestOrders,
@@ -36,13 +38,14 @@ class GuestOrderService {
             OrderChangeService orderChanges,
             AccountBlockRepository blocks,
             UserClient users,
-            TransactionOperations transaction) {
+            TransactionOperations transaction, BuyerRepository buyers) {
         this.guestOrders = guestOrders;
         this.orders = orders;
         this.orderChanges = orderChanges;
         this.blocks = blocks;
         this.users = users;
         this.transaction = transaction;
+        this.buyers = buyers;
     }
 
     /// Returns up to 100 orders that the account has yet to claim or decline, newest first.
@@ -59,17 +62,21 @@ class GuestOrderService {
     ///
     /// @return empty unless the order is the account's now
     Optional<Order> claim(CustomerId account, OrderId id) {
-        guestOf(id, account)
-                .ifPresent(guest ->
-                        transaction.executeWithoutResult(_ ->
-                                changeOrdersOf(
-                                        guest,
-                                        it -> {
-                                            if (it.order().id().equals(id)) {
-                                                it.guest().claimFor(account);
-                                            }
-                                        })));
+        guestOf(id, account).ifPresent(guest -> transfer(id, guest, account));
         return orders.find(id).filter(order -> order.customerId().equals(account));
+    }
+
+    private void transfer(OrderId id, CustomerId guest, CustomerId account) {
+        transaction.executeWithoutResult(_ ->
+                changeOrdersOf(
+                        guest,
+                        it -> {
+                            if (it.order().id().equals(id)) {
+                                it.guest().claimFor(account);
+                            }
+                        }));
+        // This may wait for the projection job, so it runs after the order locks are released.
+        transaction.executeWithoutResult(_ -> buyers.updateSpendingOf(guest));
     }
 
     /// Stops offering an order to the account. The guest keeps it.

@@ -134,13 +134,25 @@ class JdbcBuyerRepository implements BuyerRepository {
                 .update();
     }
 
+    @Override
+    public void updateSpendingOf(CustomerId guest) {
+        // A running OrderProjectionJob could otherwise store what it read before the claim.
+        jdbc.sql("select change_number from projection_cursor for update").query(Long.class).single();
+        updateSpending("select unnest(:ids::uuid[]) as customer_id", List.of(guest.value()));
+    }
+
     /// Recalculates the rows of `customer_spending` for the customers of these orders.
     void updateSpendingFor(Collection<OrderId> orders) {
+        updateSpending(
+                "select distinct customer_id from customer_order where id = any(array(select unnest(:ids::uuid[])))",
+                orders.stream().map(OrderId::value).toList());
+    }
+
+    /// @param customers a query that selects `customer_id` by `:ids`
+    private void updateSpending(String customers, List<UUID> ids) {
         jdbc.sql(
                         """
-                        with changed as (
-                            select distinct customer_id from customer_order
-                            where id = any(array(select unnest(:ids::uuid[])))),
+                        with changed as (%s),
                         fresh as (%s),
                         removed as (
                             delete from customer_spending
@@ -153,9 +165,10 @@ class JdbcBuyerRepository implements BuyerRepository {
                             where (stored.spent, stored.last_order_at) <> (excluded.spent, excluded.last_order_at)
                         """
                                 .formatted(
+                                        customers,
                                         SPENDING.formatted(
                                                 "customer_id = any(array(select customer_id from changed))")))
-                .param("ids", texts(orders, OrderId::value))
+                .param("ids", texts(ids, id -> id))
                 .update();
     }
 

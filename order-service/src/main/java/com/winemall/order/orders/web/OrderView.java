@@ -24,9 +24,7 @@ import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.starter.web.Caller;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// An order.
@@ -300,16 +298,9 @@ public record OrderView(
     public record OrderCase(LocalizedText name, int quantity) {
 
         private static @Nullable List<OrderCase> allOf(Order order) {
-            var terms = order.billing().basis().priceTerms();
-            if (terms == null) {
-                return null;
-            }
-            Map<ProductId, Integer> units = new HashMap<>();
-            order.lines().forEach(it -> units.merge(it.productId(), it.quantity(), Integer::sum));
             var cases =
-                    terms.cases().stream()
-                            .map(it -> new OrderCase(it.name(), it.takeFrom(units)))
-                            .filter(it -> it.quantity() > 0)
+                    order.billing().basis().completeCasesIn(order.lines()).stream()
+                            .map(it -> new OrderCase(it.name(), it.quantity()))
                             .toList();
             return cases.isEmpty() ? null : cases;
         }

@@ -1,4 +1,6 @@
 package com.winemall.order.orders.accounts;
+import java.util.concurrent.FutureTask;
+import java.time.Duration;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -152,6 +154,41 @@ class CustomerDeletedIT {
     }
 
     @Test
+    void an_order_that_is_claimed_during_the_erasure_keeps_its_notes(
+            @Autowired TransactionOperations transaction) {
+        var claimed = shop.delivered();
+        var unclaimed = shop.delivered();
+        for (var order : List.of(claimed, unclaimed)) {
+            shop.admin.post(order, "notes", "{\"text\":\"Kim called\"}").expect(201);
+        }
+        jdbc.sql(
+                        "update customer_order set updated_at = updated_at - interval '5 years 2 days' where customer_id = ?")
+                .param(shop.customer.id().value())
+                .update();
+
+        var erasure =
+                new FutureTask<>(
+                        () -> {
+                            jdbc.sql("insert into former_customer (customer_id, deleted_at) values (?, ?)")
+                                    .params(shop.customer.id().value(), utc(TestClock.now()))
+                                    .update();
+                            customers.deletePersonalData();
+                        },
+                        true);
+        transaction.executeWithoutResult(_ -> {
+            jdbc.sql("update customer_order set customer_id = ? where id = ?")
+                    .params(UUID.randomUUID(), claimed.value())
+                    .update();
+            Thread.startVirtualThread(erasure);
+            await().pollInSameThread().until(this::blocksAnotherTransaction);
+        });
+
+        assertThat(erasure).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(notesOn(claimed)).contains("Kim called");
+        assertThat(notesOn(unclaimed)).doesNotContain("Kim called");
+    }
+
+    @Test
     void no_contact_is_kept_of_a_customer_who_is_owed_nothing() {
         shop.delivered();
         var unpaid = shop.paymentRequested();
@@ -206,6 +243,17 @@ class CustomerDeletedIT {
                                     .list())
                     .containsExactly(staying);
         });
+    }
+
+    private boolean blocksAnotherTransaction() {
+        return jdbc.sql(
+                        "select exists (select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid)))")
+                .query(Boolean.class)
+                .single();
+    }
+
+    private String notesOn(OrderId order) {
+        return shop.admin.get("/api/orders/" + order + "/notes").expect(200).body().toString();
     }
 
     private void deleteAccount() {

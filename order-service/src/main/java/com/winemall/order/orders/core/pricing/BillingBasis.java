@@ -1,11 +1,11 @@
 package com.winemall.order.orders.core.pricing;
+import java.util.stream.Collectors;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,23 +100,19 @@ public record BillingBasis(
 
     /// Returns the basis of a new order for the remaining units of this one, under the same terms.
     public BillingBasis forSuccessor(List<LineItem> remaining) {
-        if (priceTerms == null) {
-            return NONE;
-        }
-        var units = new HashMap<ProductId, Integer>();
-        remaining.forEach(it -> units.put(it.productId(), it.quantity()));
-        var cases =
-                priceTerms.cases().stream()
-                        .map(it ->
-                                new PriceTerms.MixedCase(
-                                        it.id(),
-                                        it.name(),
-                                        it.price(),
-                                        it.takeFrom(units),
-                                        it.parts()))
-                        .filter(it -> it.quantity() > 0)
-                        .toList();
-        return NONE.withPriceTerms(new PriceTerms(priceTerms.wines(), priceTerms.rules(), cases));
+        return priceTerms == null
+                ? NONE
+                : NONE.withPriceTerms(priceTerms.withCompleteCasesIn(unitsOf(remaining)));
+    }
+
+    /// Returns the mixed cases that these lines fill.
+    public List<PriceTerms.MixedCase> completeCasesIn(List<LineItem> items) {
+        return priceTerms == null ? List.of() : priceTerms.completeCasesIn(unitsOf(items));
+    }
+
+    private static Map<ProductId, Integer> unitsOf(List<LineItem> items) {
+        return items.stream()
+                .collect(Collectors.toMap(LineItem::productId, LineItem::quantity, Integer::sum));
     }
 
     /// Returns the lines with their savings, if the customer keeps their units. Units that are
@@ -150,18 +146,7 @@ public record BillingBasis(
         }
         var basis = completedBy(bill);
         var earned = priceTerms.savingsOn(basis.counted(bill.lines()));
-        var ordered =
-                bill.lines().stream()
-                        .map(it -> it.priced().withQuantity(basis.lineOf(it.productId()).ordered))
-                        .toList();
-        var firstName =
-                Stream.of(
-                                priceTerms.savingsOn(ordered).stream().map(PriceTerms.Saving::name),
-                                priceTerms.cases().stream().map(PriceTerms.MixedCase::name),
-                                priceTerms.rules().stream().map(PriceTerms.Rule::name))
-                        .flatMap(it -> it)
-                        .findFirst()
-                        .orElseThrow();
+        long retained = 0;
         for (var line : bill.lines()) {
             long rest = line.saving();
             var own =
@@ -171,13 +156,29 @@ public record BillingBasis(
                 byName.merge(saving.name(), part, Long::sum);
                 rest -= part;
             }
-            // What is left is a saving that a return would otherwise have taken away.
-            if (rest > 0) {
-                byName.merge(firstName, rest, Long::sum);
-            }
+            retained += rest;
+        }
+        // What is left is a saving that a return would otherwise have taken away.
+        if (retained > 0) {
+            byName.merge(basis.nameOfFirstSaving(priceTerms, bill), retained, Long::sum);
         }
         byName.values().removeIf(it -> it == 0);
         return byName;
+    }
+
+    /// Returns the name of the first saving on the units as they were ordered.
+    private LocalizedText nameOfFirstSaving(PriceTerms terms, Bill bill) {
+        var ordered =
+                bill.lines().stream()
+                        .map(it -> it.priced().withQuantity(lineOf(it.productId()).ordered))
+                        .toList();
+        return Stream.of(
+                        terms.savingsOn(ordered).stream().map(PriceTerms.Saving::name),
+                        terms.cases().stream().map(PriceTerms.MixedCase::name),
+                        terms.rules().stream().map(PriceTerms.Rule::name))
+                .flatMap(it -> it)
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Returns priced lines as the customer chose them, with each complete mixed case as one item.
