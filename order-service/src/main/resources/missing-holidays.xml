@@ -4,7 +4,7 @@
      withdrawal period. Jollyday's wrong days stay, because an extra holiday is in the customer's favour. -->
 <Configuration hierarchy="missing" description="Missing holidays" xmlns="https://focus_shift.de/jollyday/schema/holiday">
   <Holidays/>
-  <!-- The substitute for 1 May follows Easter Monday. -->
+  <!-- The substitute for 1 May follows Easter Monday: Labour Code, article 154(2). -->
   <SubConfigurations hierarchy="bg" description="Bulgaria">
     <Holidays>
       <Fixed month="MAY" day="4" validFrom="2027" validTo="2027"/>
@@ -29,20 +29,26 @@
       <Fixed month="DECEMBER" day="31"/>
     </Holidays>
   </SubConfigurations>
-  <!-- Regional days of Valencia and Murcia, and of Galicia. -->
+  <!-- Regions choose their days each year: Royal Decree 2001/1983, article 45. These recur in Valencia and Murcia (19 March),
+       Ceuta (13 June, 5 August), Galicia (25 July), Melilla (17 September) and Navarre (3 December): python-holidays 0.105. -->
   <SubConfigurations hierarchy="es" description="Spain">
     <Holidays>
       <Fixed month="MARCH" day="19"/>
+      <Fixed month="JUNE" day="13"/>
       <Fixed month="JULY" day="25"/>
+      <Fixed month="AUGUST" day="5"/>
+      <Fixed month="SEPTEMBER" day="17"/>
+      <Fixed month="DECEMBER" day="3"/>
     </Holidays>
   </SubConfigurations>
-  <!-- Abolition days of the overseas departments: Labour Code, article L3422-2. -->
+  <!-- Abolition days of the overseas departments, Saint-Martin and Saint-Barthélemy: Labour Code, article L3422-2. -->
   <SubConfigurations hierarchy="fr" description="France">
     <Holidays>
       <Fixed month="APRIL" day="27"/>
       <Fixed month="MAY" day="22"/>
       <Fixed month="MAY" day="27"/>
       <Fixed month="JUNE" day="10"/>
+      <Fixed month="OCTOBER" day="9"/>
       <Fixed month="DECEMBER" day="20"/>
     </Holidays>
   </SubConfigurations>

@@ -308,6 +308,52 @@ class BankStatementIT {
     }
 
     @Test
+    void a_settled_refund_explains_one_debit() {
+        var order = paid();
+        var refund = shop.refund(order, 1_000).expect(201).text("id");
+        shop.admin
+                .post(
+                        "/api/payments/refunds/" + refund + "/settlement",
+                        "{\"settlement\":\"Bank transfer\"}")
+                .expect(200);
+        var row = "VIR X " + reference(order) + ";;1000";
+
+        assertThat(counts(upload(clerk, sheet(row)))).isEqualTo("refunds 1");
+        assertThat(listed("OPEN")).isEmpty();
+        assertThat(holdOf(order)).isEmpty();
+
+        assertThat(counts(upload(clerk, sheet(row, row))))
+                .isEqualTo("notCounted 1, duplicates 1, heldOrders 1");
+        assertThat(listed("OPEN")).hasSize(1);
+    }
+
+    @Test
+    void a_refund_that_is_still_due_explains_no_debit() {
+        var order = paid();
+        shop.refund(order, 1_000).expect(201);
+
+        assertThat(counts(upload(clerk, sheet("VIR X " + reference(order) + ";;1000"))))
+                .isEqualTo("notCounted 1, heldOrders 1");
+    }
+
+    @Test
+    void a_debit_of_another_amount_is_only_listed_once_its_order_has_left_the_shop() {
+        var order = paid(shop.customer);
+        shop.admin.post(order, "readiness").expect(200);
+        var handOver =
+                "{\"code\":\"%s\",\"identityChecked\":true}"
+                        .formatted(shop.customer.get(order).text("pickupCode"));
+        shop.admin.post(order, "collection", handOver).expect(200);
+
+        assertThat(counts(upload(clerk, sheet("REV VIR X " + reference(order) + ";;1000"))))
+                .isEqualTo("notCounted 1");
+        assertThat(listed("OPEN"))
+                .extracting(it -> fields(it, "notCountedReason", "orderId", "amount"))
+                .containsExactly("DEBIT " + order + " -1000");
+        assertThat(holdOf(order)).isEmpty();
+    }
+
+    @Test
     void a_row_that_names_an_order_is_never_skipped_as_unreadable() {
         var text = "REV " + reference(awaiting());
         var withoutDate =
@@ -674,7 +720,11 @@ class BankStatementIT {
     }
 
     private OrderId paid() {
-        var order = awaiting();
+        return paid(shop.newCustomer());
+    }
+
+    private OrderId paid(Client customer) {
+        var order = awaiting(customer);
         upload(clerk, sheet("VIR X " + reference(order) + ";" + TOTAL));
         confirm(clerk, listed("MATCHED"), false);
         awaitPaid(order);

@@ -138,7 +138,7 @@ final class CustomerFile {
     List<CustomerRow> read(MappedFile file) {
         Map<String, CustomerRow> byAddress = new LinkedHashMap<>();
         var unmapped = new UnmappedColumns(file, "consent");
-        for (var cells : file.rows()) {
+        for (var cells : file.allRows()) {
             if (!EmailAddress.isValid(cells.get("email"))) {
                 remark(Remark.NO_ADDRESS, cells);
                 continue;

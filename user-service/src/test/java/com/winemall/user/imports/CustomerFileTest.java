@@ -57,6 +57,14 @@ class CustomerFileTest {
     }
 
     @Test
+    void a_row_with_text_only_in_an_ignored_column_is_reported() {
+        var rows = read("Email,Phone\nmina@example.com,\n,+821012345678\n,", UTF_8);
+
+        assertThat(rows).hasSize(1);
+        assertThat(remarks()).containsExactly(Remark.NO_ADDRESS);
+    }
+
+    @Test
     void shopify_has_no_date_so_its_consents_are_not_imported() {
         var rows =
                 read(

@@ -18,8 +18,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.Es256;
+import com.winemall.tokens.Role;
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
+import com.winemall.user.domain.UserRepository;
 import com.winemall.user.token.SigningKeyStore.SigningKey;
 import java.text.ParseException;
 import java.time.Duration;
@@ -30,6 +32,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 @UserServiceTest
 class AccessTokenIT {
@@ -85,6 +89,23 @@ class AccessTokenIT {
 
         assertThat(token.getJWTClaimsSet().getStringListClaim("roles"))
                 .containsExactly("CUSTOMER", "ADMIN");
+    }
+
+    @Test
+    void staff_whose_role_awaits_a_second_factor_are_still_marked_as_staff(
+            @Autowired AccessTokenIssuer issuer,
+            @Autowired UserRepository users,
+            @Autowired JdbcClient jdbc)
+            throws ParseException {
+        var id = UUID.fromString(api.aUser().id());
+        jdbc.sql("update user_account set role = 'SUPPORT' where id = ?").param(id).update();
+        var user = users.findOneById(id).orElseThrow();
+
+        var token = issuer.issue(user, Role.CUSTOMER, Duration.ofMinutes(1));
+
+        var claims = SignedJWT.parse(token.value().value()).getJWTClaimsSet();
+        assertThat(claims.getStringListClaim("roles")).containsExactly("CUSTOMER");
+        assertThat(claims.getBooleanClaim("staff")).isTrue();
     }
 
     @Test

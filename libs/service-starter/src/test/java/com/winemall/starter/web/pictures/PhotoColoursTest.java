@@ -2,23 +2,29 @@ package com.winemall.starter.web.pictures;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.within;
 
+import com.winemall.starter.web.ProblemException;
 import java.awt.color.ColorSpace;
 import java.awt.color.ICC_Profile;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
 import java.awt.image.IndexColorModel;
+import java.awt.image.Raster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import java.util.zip.DeflaterOutputStream;
+import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageTypeSpecifier;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 
@@ -72,6 +78,21 @@ class PhotoColoursTest {
         assertColour(jpegWith(grey("jpg"), LINEAR_GREY), 160, 160, 160);
     }
 
+    @Test
+    void a_cmyk_jpeg_is_converted_by_its_profile() throws IOException {
+        assertColour(jpegWith(cmykRed(), cmykProfile()), 200, 30, 59);
+    }
+
+    @Test
+    void a_cmyk_jpeg_without_a_profile_is_rejected() throws IOException {
+        var jpeg = cmykRed();
+
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> Photo.of(jpeg))
+                .withMessageContaining("(CMYK) without a colour profile")
+                .matches(it -> it.problem().code().equals("UNREADABLE_PHOTO"));
+    }
+
     /// The left half of the file has a red of 128, which is 188 in sRGB if it is linear light.
     @Test
     void the_profile_of_a_webp_is_applied_once() throws IOException {
@@ -121,6 +142,54 @@ class PhotoColoursTest {
         return file(format, type(BufferedImage.TYPE_BYTE_GRAY), 90);
     }
 
+    /// Returns magenta and yellow at full strength. A CMYK JPEG stores its inks inverted.
+    private static byte[] cmykRed() throws IOException {
+        var raster = Raster.createInterleavedRaster(DataBuffer.TYPE_BYTE, SIDE, SIDE, 4, null);
+        for (int pixel = 0; pixel < SIDE * SIDE; pixel++) {
+            raster.setPixel(pixel % SIDE, pixel / SIDE, new int[] {255, 0, 0, 255});
+        }
+        var file = new ByteArrayOutputStream();
+        var writer = ImageIO.getImageWritersByFormatName("jpg").next();
+        try (var output = new MemoryCacheImageOutputStream(file)) {
+            writer.setOutput(output);
+            writer.write(new IIOImage(raster, null, null));
+        } finally {
+            writer.dispose();
+        }
+        return file.toByteArray();
+    }
+
+    /// The JDK has no CMYK profile. In this one, magenta with yellow is sRGB's (200, 30, 59), and
+    /// all other combinations of full inks are white.
+    private static byte[] cmykProfile() {
+        int[] white = {255, 128, 128};
+        int[] red = {113, 192, 158};
+        var labValues = IntStream.range(0, 16).flatMap(it -> IntStream.of(it == 0b0110 ? red : white));
+        var toLab = lookupTable(4, 3, labValues.toArray());
+        // The JPEG decoder ignores a profile that cannot convert in both directions.
+        var fromLab = lookupTable(3, 4, new int[8 * 4]);
+        int start = 156;
+        var profile = ByteBuffer.allocate(start + toLab.length + fromLab.length);
+        profile.putInt(profile.capacity()).putInt(0).putInt(0x02100000);
+        profile.put("prtrCMYKLab ".getBytes(ISO_8859_1)).put(36, "acsp".getBytes(ISO_8859_1));
+        profile.position(128).putInt(2);
+        profile.put("A2B0".getBytes(ISO_8859_1)).put(ints(start, toLab.length));
+        profile.put("B2A0".getBytes(ISO_8859_1)).put(ints(start + toLab.length, fromLab.length));
+        return profile.put(toLab).put(fromLab).array();
+    }
+
+    /// Returns an ICC `lut8Type` with an identity matrix, linear curves and two grid points a side.
+    private static byte[] lookupTable(int inputs, int outputs, int[] grid) {
+        var table = new ByteArrayOutputStream();
+        table.writeBytes("mft1\0\0\0\0".getBytes(ISO_8859_1));
+        IntStream.of(inputs, outputs, 2, 0).forEach(table::write);
+        table.writeBytes(ints(0x10000, 0, 0, 0, 0x10000, 0, 0, 0, 0x10000));
+        IntStream.range(0, inputs * 256).forEach(table::write);
+        IntStream.of(grid).forEach(table::write);
+        IntStream.range(0, outputs * 256).forEach(table::write);
+        return table.toByteArray();
+    }
+
     private static ImageTypeSpecifier type(int type) {
         return ImageTypeSpecifier.createFromBufferedImageType(type);
     }
@@ -161,7 +230,8 @@ class PhotoColoursTest {
     }
 
     private static byte[] jpegWith(byte[] jpeg, byte[] profile) {
-        int headerEnd = 20;
+        boolean hasJfifSegment = jpeg[3] == (byte) 0xE0;
+        int headerEnd = hasJfifSegment ? 20 : 2;
         return ByteBuffer.allocate(jpeg.length + 18 + profile.length)
                 .put(jpeg, 0, headerEnd)
                 .putShort((short) 0xFFE2)
