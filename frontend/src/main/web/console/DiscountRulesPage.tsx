@@ -1,6 +1,5 @@
 import type { Api } from "../common/api";
 import { apiPath } from "../common/apiPath";
-import { ConfirmButton } from "../common/ConfirmButton";
 import { Field, type Fields } from "../common/Field";
 import { day, number } from "../common/format";
 import { localized } from "../common/language";
@@ -9,8 +8,8 @@ import { call } from "../common/session";
 import { messages } from "../messages";
 import { Board } from "./Board";
 import { useGroups, type CustomerGroup } from "./customer/groups";
+import { DeleteButton } from "./DeleteButton";
 import { CreateAction, EditAction } from "./formActions";
-import { showOutcome } from "./Outcome";
 import { Rows } from "./Rows";
 import { AllLanguages, Choice, type Option } from "./settings/controls";
 import { text } from "./text";
@@ -88,7 +87,6 @@ type ActionsProps = { rule: Rule; groups: Groups; update: (rule: Rule) => void }
 
 function RuleActions({ rule, groups, update }: ActionsProps) {
   const path = apiPath("/api/discount-rules/{id}", { id: rule.id });
-  const name = localized(rule.name);
   return (
     <div class="actions">
       <EditAction
@@ -96,17 +94,7 @@ function RuleActions({ rule, groups, update }: ActionsProps) {
       >
         <RuleFields saved={rule} groups={groups} />
       </EditAction>
-      <ConfirmButton
-        label={text.undo.delete}
-        title={text.undo.title({ name })}
-        cancelLabel={text.keep}
-        action={async () => {
-          await call("DELETE", path);
-          showOutcome(text.undo.done({ name }));
-        }}
-      >
-        <p>{words.deleteDetail}</p>
-      </ConfirmButton>
+      <DeleteButton name={localized(rule.name)} path={path} detail={words.deleteDetail} />
     </div>
   );
 }

@@ -22,5 +22,8 @@ export const daysAfter = (input: string, days: number) =>
 
 export const thisMinute = () => minuteOf(new Date(now()).toISOString());
 
+/** Returns today's date in the shop's time zone, as a `date` field expects it. */
+export const thisDay = () => thisMinute().slice(0, 10);
+
 /** Returns 18:00 in some days, which forms propose for the start or the end of a sale. */
-export const eveningIn = (days: number) => daysAfter(`${thisMinute().slice(0, 10)}T18:00`, days);
+export const eveningIn = (days: number) => daysAfter(`${thisDay()}T18:00`, days);

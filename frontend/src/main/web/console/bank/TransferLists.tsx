@@ -295,7 +295,9 @@ const DismissAll = ({ of, reload }: Reload & { of: Transfer[] }) => (
 
 async function dismiss(transfers: Transfer[]) {
   const body = { ids: transfers.map(({ id }) => id) };
-  return outcomeOf(await call("POST", "/api/bank-transfers/dismissals", { body }), words.dismissed);
+  const results = await call("POST", "/api/bank-transfers/dismissals", { body });
+  const outcome = outcomeOf(results, words.dismissed);
+  return transfers.some(({ amount }) => amount < 0) ? `${outcome} ${words.holdStays}` : outcome;
 }
 
 async function reopen(id: string) {

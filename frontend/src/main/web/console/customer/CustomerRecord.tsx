@@ -6,12 +6,11 @@ import { Field, type Fields } from "../../common/Field";
 import { date, money, number } from "../../common/format";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { clearCache, useLoaded } from "../../common/useLoaded";
+import { useLoaded } from "../../common/useLoaded";
 import type { User } from "../../common/user";
 import { Action, MoreActions } from "../Action";
 import { DeleteButton } from "../DeleteButton";
 import { Fact } from "../Fact";
-import { goWithMessage } from "../Outcome";
 import { Section } from "../Section";
 import { mayCall } from "../staff";
 import { text } from "../text";
@@ -138,7 +137,14 @@ export function CustomerActions({ of: user, loaded, reload }: Props & RecordProp
           <BlockButton of={user} isBlocked={!!record.block} reload={changed} />
         )}
         {user.role === "CUSTOMER" && !user.unclaimed && mayCall("POST /api/users/{id}/erasure") && (
-          <EraseButton of={user} />
+          <DeleteButton
+            name={user.name}
+            label={words.erase}
+            title={words.eraseTitle({ name: user.name })}
+            detail={words.eraseDetail}
+            action={() => call("POST", apiPath("/api/users/{id}/erasure", { id: user.id }))}
+            list="/console/customers"
+          />
         )}
       </MoreActions>
     </>
@@ -163,24 +169,6 @@ function BlockButton({ of: { id, name }, isBlocked, reload }: Props & { isBlocke
     >
       <p>{words.blockDetail}</p>
       <Field name="reason" label={words.blockReason} maxLength={500} required />
-    </ConfirmButton>
-  );
-}
-
-function EraseButton({ of: { id, name } }: { of: User }) {
-  const erase = async () => {
-    await call("POST", apiPath("/api/users/{id}/erasure", { id }));
-    clearCache();
-    goWithMessage("/console/customers", text.undo.done({ name }));
-  };
-  return (
-    <ConfirmButton
-      label={words.erase}
-      title={words.eraseTitle({ name })}
-      cancelLabel={text.keep}
-      action={erase}
-    >
-      <p>{words.eraseDetail}</p>
     </ConfirmButton>
   );
 }

@@ -5,7 +5,7 @@ import { useAction } from "../../common/useAction";
 import { download } from "../download";
 import { Section } from "../Section";
 import { text } from "../text";
-import { thisMinute } from "../timeInput";
+import { thisDay } from "../timeInput";
 
 /**
  * From this day of the month on, the form suggests the current month instead of the previous one.
@@ -18,7 +18,7 @@ const CLOSING_FROM = 25;
  */
 export function Accounts() {
   const { isBusy, problem, run } = useAction();
-  const today = new Date(thisMinute().slice(0, 10));
+  const today = new Date(thisDay());
   const nextMonth = today.getUTCMonth() + (today.getUTCDate() >= CLOSING_FROM ? 1 : 0);
   const lastDay = new Date(Date.UTC(today.getUTCFullYear(), nextMonth, 0)).toISOString();
   const save = (event: SubmitEvent) => {

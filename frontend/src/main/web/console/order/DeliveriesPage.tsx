@@ -2,22 +2,38 @@ import { useState } from "preact/hooks";
 import type { Order } from "../../common/api";
 import { apiPath, atPage } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
+import { fieldsOf } from "../../common/Field";
 import { Parcels } from "../../common/Parcels";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
 import { SearchForm } from "../../common/SearchForm";
-import { call, RejectedError, type Problem } from "../../common/session";
+import { RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
 import { Rows } from "../Rows";
 import { Since } from "../Since";
 import { text } from "../text";
+import { DeliveryDateField } from "./DeliveryDateField";
 import { Destination } from "./Destination";
 import { OrderLink, shortId } from "./OrdersPage";
+import { recordDelivery } from "./takeStep";
 import { useOrderSearch } from "./useOrderSearch";
 
 const POLL_MILLIS = 5_000;
+
+const isAboutOrder = ({ status, code }: Problem) =>
+  status === 400 || status === 409 || code === "OWN_ORDER";
+
+/** The date is the request's only input, so an invalid request has a date that the order rules out. */
+const Rejection = ({ of: problem }: { of: Problem | undefined }) =>
+  problem?.status === 400 ? (
+    <p class="notice danger" role="alert">
+      {text.impossibleDeliveryDate}
+    </p>
+  ) : (
+    <Failure of={problem} />
+  );
 
 /** The shipped orders, oldest first. Staff tick those that have arrived and record them together. */
 export function DeliveriesPage() {
@@ -43,24 +59,28 @@ export function DeliveriesPage() {
   const isAllChosen = open.length > 0 && chosen.length === open.length;
 
   /** A rejected order shows the reason in its row, and does not stop the others. */
-  const record = async (id: string) => {
+  const record = async (id: string, deliveredOn: string) => {
     try {
-      await retryWhenLimited(() => call("POST", apiPath("/api/orders/{id}/delivery", { id })));
+      await retryWhenLimited(() => recordDelivery(id, deliveredOn));
       setDelivered((before) => [...before, id]);
       return true;
     } catch (error) {
-      if (!(error instanceof RejectedError) || error.problem.status !== 409) throw error;
+      if (!(error instanceof RejectedError) || !isAboutOrder(error.problem)) throw error;
       setRejections((before) => ({ ...before, [id]: error.problem }));
       return false;
     }
   };
-  const recordChosen = async () => {
+  const recordChosen = async (deliveredOn: string) => {
     setSuccessMessage("");
     setRejections({});
     let count = 0;
-    for (const id of chosen) if (await record(id)) count++;
+    for (const id of chosen) if (await record(id, deliveredOn)) count++;
     setTicked([]);
     setSuccessMessage(text.deliveriesRecorded({ count }));
+  };
+  const submit = (event: SubmitEvent) => {
+    const { deliveredOn } = fieldsOf<"deliveredOn">(event);
+    if (chosen.length > 0) void run(() => recordChosen(deliveredOn));
   };
   const choice = ({ id }: Order) =>
     delivered.includes(id) ? (
@@ -78,13 +98,13 @@ export function DeliveriesPage() {
           />
           <span class="visually-hidden">{text.hasArrived({ order: shortId(id) })}</span>
         </label>
-        <Failure of={rejections[id]} />
+        <Rejection of={rejections[id]} />
       </>
     );
   return (
     <Board title={text.areas.deliveries}>
       <SearchForm label={text.find} hint={text.findParcel} />
-      <div class="row">
+      <form class="row inline-fields" onSubmit={submit}>
         <label class="check">
           <input
             type="checkbox"
@@ -93,17 +113,13 @@ export function DeliveriesPage() {
           />
           <span>{text.selectPage}</span>
         </label>
-        <button
-          class="button primary"
-          type="button"
-          aria-disabled={isBusy || chosen.length === 0}
-          onClick={() => void (chosen.length > 0 && run(recordChosen))}
-        >
+        <DeliveryDateField />
+        <button class="button primary" aria-disabled={isBusy || chosen.length === 0}>
           {text.recordDeliveries({ count: chosen.length })}
         </button>
         <span role="status">{successMessage}</span>
         <Failure of={problem} />
-      </div>
+      </form>
       <Rows
         title={text.inTransit}
         path={path}

@@ -14,14 +14,15 @@ import { benchOf } from "../packing/orders";
 import { has, mayCall } from "../staff";
 import { text } from "../text";
 import { TextArea } from "../../common/TextArea";
-import { instantOf, minuteOf, thisMinute } from "../timeInput";
+import { instantOf, minuteOf } from "../timeInput";
 import { CarrierField } from "./CarrierField";
+import { DeliveryDateField } from "./DeliveryDateField";
 import { PhoneOrderPaymentMethod } from "./PhoneOrderPaymentMethod";
 import { RecordRefund, RecordMoney, Reinstate } from "./RecordMoney";
 import { RefundForm } from "./RefundForm";
 import { ReplacementForm } from "./Replacements";
 import { canSwitchMethod, SwitchMethod } from "./SwitchMethod";
-import { takeStep, type Step } from "./takeStep";
+import { recordDelivery, takeStep, type Step } from "./takeStep";
 import paths from "../paths.json";
 
 export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
@@ -51,7 +52,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
       rejectUsedNumbers: !isShared,
       moreTrackingNumbers: more.split("\n").filter((it) => it.trim()),
     });
-  const undo = (step: Exclude<Step[0], "cancellation">) => async () => {
+  const undo = (step: Exclude<Step[0], "cancellation"> | "delivery") => async () => {
     await call("DELETE", apiPath(`/api/orders/{id}/${step}`, { id: order.id }));
     await reload();
   };
@@ -75,7 +76,6 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
   const isSent = order.fulfilment?.type === "DELIVERY";
   const isCollected = order.fulfilment?.type === "PICKUP";
   const next = mayFulfil ? nextStepOf(order) : undefined;
-  const today = thisMinute().slice(0, 10);
   const lacksMoney = !!order.offlinePayment?.missing;
   // An order of a release has no fulfilment yet, and a shop without stores can only ship it.
   const main =
@@ -142,21 +142,11 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
           successMessage={text.saved}
           button={text.deliverNow}
           action={({ deliveredOn }: Fields<"deliveredOn">) =>
-            call("POST", apiPath("/api/orders/{id}/delivery", { id: order.id, deliveredOn })).then(
-              reload,
-            )
+            recordDelivery(order.id, deliveredOn).then(reload)
           }
         >
           <p>{text.deliverDetail}</p>
-          <Field
-            name="deliveredOn"
-            type="date"
-            label={text.deliveredOn}
-            min={minuteOf(order.placedAt).slice(0, 10)}
-            max={today}
-            defaultValue={today}
-            required
-          />
+          <DeliveryDateField placedAt={order.placedAt} />
         </Action>
       ),
     recordMoney: order.offlinePayment && (

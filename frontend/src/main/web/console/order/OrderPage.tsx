@@ -53,7 +53,7 @@ export function OrderPage({ id }: { id: string }) {
   );
   const hasLeft = order.data && GONE_OUT.includes(order.data.status);
   const loadedWithdrawals = useLoaded(
-    order.data && PAID.includes(order.data.status)
+    order.data && [...PAID, "CANCELLED"].includes(order.data.status)
       ? apiPath("/api/orders/{id}/withdrawals", { id })
       : undefined,
     () => SLOW_POLL_MILLIS,

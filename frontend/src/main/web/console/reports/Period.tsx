@@ -1,5 +1,5 @@
 import { Field, fieldsOf } from "../../common/Field";
-import { thisMinute } from "../timeInput";
+import { thisDay } from "../timeInput";
 import { text } from "../text";
 
 /** The first and the last day, as in 2026-03-01. */
@@ -10,7 +10,7 @@ export type Days = { from: string; until: string };
  * `Date.UTC`, months count from 0, and values out of range carry over.
  */
 function dayOf(choose: (year: number, month: number, day: number) => [number, number, number]) {
-  const today = new Date(thisMinute().slice(0, 10));
+  const today = new Date(thisDay());
   const chosen = choose(today.getUTCFullYear(), today.getUTCMonth(), today.getUTCDate());
   return new Date(Date.UTC(...chosen)).toISOString().slice(0, 10);
 }

@@ -1,3 +1,4 @@
+import type { ComponentProps } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
@@ -65,11 +66,17 @@ export function BasketLines({ lines, order }: { lines: BasketLine[]; order?: Ord
 
 type LineProps<T> = { line: T; cases: BasketCase[]; reserved: number };
 
+/** Polls sooner while stock is short, because a cancelled order's bottles return within a moment. */
+const stockPollInterval =
+  (quantity: number, reserved: number) =>
+  ({ available }: { available: number }) =>
+    available < quantity && !reserved ? 3_000 : 10_000;
+
 function CaseLine({ line, cases, reserved }: LineProps<BasketCase>) {
   const { mixedCase, quantity } = line;
   const { data, problem } = useLoaded(
     apiPath("/api/mixed-cases/{id}", { id: mixedCase.id }),
-    ({ available }) => (available < quantity && !reserved ? 3_000 : 10_000),
+    stockPollInterval(quantity, reserved),
   );
   useEffect(() => {
     if (data) updateCase(data);
@@ -82,28 +89,16 @@ function CaseLine({ line, cases, reserved }: LineProps<BasketCase>) {
       <div class="stack">
         <p class="name">{localized(mixedCase.name)}</p>
         <CaseContents of={mixedCase} />
-        {reserved ? (
-          <p class="soft">{savingTexts.caseCount({ count: quantity })}</p>
-        ) : (
-          <div class="row">
-            {isSoldOut ? (
-              <p class="notice warning" role="status">
-                {text.soldOut}
-              </p>
-            ) : (
-              <Quantity
-                id={fieldIdOf(mixedCase)}
-                label={messages.wine.packs}
-                value={quantity}
-                available={casesLeft(line, cases)}
-                onChange={(next) => updateCase(mixedCase, next)}
-              />
-            )}
-            <button class="link" type="button" onClick={() => updateCase(mixedCase, 0)}>
-              {text.remove}
-            </button>
-          </div>
-        )}
+        <LineQuantity
+          id={fieldIdOf(mixedCase)}
+          label={messages.wine.packs}
+          value={quantity}
+          available={casesLeft(line, cases)}
+          fixed={reserved > 0 && savingTexts.caseCount({ count: quantity })}
+          isSoldOut={isSoldOut}
+          onChange={(next) => updateCase(mixedCase, next)}
+          onRemove={() => updateCase(mixedCase, 0)}
+        />
       </div>
       {!isSoldOut && <CasePrice of={mixedCase} quantity={quantity} />}
     </li>
@@ -114,9 +109,7 @@ function Line({ line, cases, reserved }: LineProps<BasketLine>) {
   const { wine, quantity } = line;
   const { data, problem } = useLoaded(
     apiPath("/api/products/{id}", { id: wine.id }),
-    ({ available }) =>
-      // The bottles of an order that was just cancelled return within a moment.
-      available < quantity && !reserved ? 3_000 : 10_000,
+    stockPollInterval(quantity, reserved),
   );
   // The checkout uses the price and stock in the basket, which may be weeks old.
   useEffect(() => {
@@ -132,34 +125,22 @@ function Line({ line, cases, reserved }: LineProps<BasketLine>) {
         <a class="name" href={`/products/${wine.id}`}>
           {titleOf(wine)}
         </a>
-        {reserved ? (
-          <p class="soft">{messages.units({ count: quantity, pack: wine.packSize })}</p>
-        ) : (
-          <div class="row">
-            {isSoldOut ? (
-              <p class="notice warning" role="status">
-                {text.soldOut}
-              </p>
-            ) : (
-              <Quantity
-                id={fieldIdOf(wine)}
-                label={
-                  wine.packSize > 1
-                    ? messages.wine.packs
-                    : wine.packSize
-                      ? messages.wine.quantity
-                      : messages.wine.items
-                }
-                value={quantity}
-                available={left}
-                onChange={(next) => changeQuantity(wine, next)}
-              />
-            )}
-            <button class="link" type="button" onClick={() => removeFromBasket(wine)}>
-              {text.remove}
-            </button>
-          </div>
-        )}
+        <LineQuantity
+          id={fieldIdOf(wine)}
+          label={
+            wine.packSize > 1
+              ? messages.wine.packs
+              : wine.packSize
+                ? messages.wine.quantity
+                : messages.wine.items
+          }
+          value={quantity}
+          available={left}
+          fixed={reserved > 0 && messages.units({ count: quantity, pack: wine.packSize })}
+          isSoldOut={isSoldOut}
+          onChange={(next) => changeQuantity(wine, next)}
+          onRemove={() => removeFromBasket(wine)}
+        />
         {!reserved && quantity > left && unitsIn(cases, wine.id) > 0 && (
           <p class="soft">{savingTexts.alsoInCase}</p>
         )}
@@ -171,5 +152,30 @@ function Line({ line, cases, reserved }: LineProps<BasketLine>) {
         </span>
       )}
     </li>
+  );
+}
+
+type QuantityProps = ComponentProps<typeof Quantity> & {
+  /** Replaces the controls while an order has reserved the line. */
+  fixed: string | false;
+  isSoldOut: boolean;
+  onRemove: () => void;
+};
+
+function LineQuantity({ fixed, isSoldOut, onRemove, ...quantity }: QuantityProps) {
+  if (fixed) return <p class="soft">{fixed}</p>;
+  return (
+    <div class="row">
+      {isSoldOut ? (
+        <p class="notice warning" role="status">
+          {text.soldOut}
+        </p>
+      ) : (
+        <Quantity {...quantity} />
+      )}
+      <button class="link" type="button" onClick={onRemove}>
+        {text.remove}
+      </button>
+    </div>
   );
 }

@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
@@ -15,14 +15,16 @@ import type { OrderProps } from "./OrderProps";
 import { ReduceLineButton } from "./ReduceLineButton";
 
 /** Loads the returns of an order, unless its customer can simply cancel it. */
-export const useWithdrawals = ({ id, status, packedAt, boxId, hold }: Order) =>
-  useLoaded(
+export function useWithdrawals({ id, status, packedAt, boxId, hold, updatedAt }: Order) {
+  const applies =
     ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status) ||
-      (status === "PREPARING" && (packedAt || boxId)) ||
-      hold === "WITHDRAWAL"
-      ? apiPath("/api/orders/{id}/withdrawals", { id })
-      : undefined,
-  );
+    (status === "PREPARING" && (packedAt || boxId)) ||
+    (hold === "WITHDRAWAL" && status !== "CANCELLED");
+  const loaded = useLoaded(applies ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined);
+  // Staff may decide on a request while the page is open.
+  useEffect(() => void (applies && loaded.reload()), [updatedAt]);
+  return applies ? loaded : { ...loaded, data: undefined };
+}
 
 type Props = OrderProps & { line: OrderLine; of: Loaded<Withdrawals> };
 
@@ -42,6 +44,7 @@ export function LineWithdrawal({ order, reload, line, of }: Props) {
   const left = line.quantity - requested.reduce((sum, { quantity }) => sum + quantity, 0);
   // There is no deadline until the delivery has been recorded.
   const until = of.data?.until;
+  const lastDay = until && longDay(Date.parse(until) - 1);
   const isPast = (end?: string) => !!end && now() >= Date.parse(end);
   const cancelWithdrawal = (id: string) =>
     call("DELETE", apiPath("/api/withdrawals/{id}", { id })).then(async () => {
@@ -98,18 +101,17 @@ export function LineWithdrawal({ order, reload, line, of }: Props) {
             await Promise.all([of.reload(), reload()]);
           }}
         >
-          {({ refund }) => (
-            <>
-              <p>{explain({ refund: money(refund) })}</p>
-              {until && (
-                <p>
-                  {(isPast(until) ? text.late : text.until)({
-                    day: longDay(Date.parse(until) - 1),
-                  })}
-                </p>
-              )}
-            </>
-          )}
+          {({ refund }) =>
+            // A late request may be declined, so it is promised no refund.
+            lastDay && isPast(until) ? (
+              <p>{text.late({ day: lastDay })}</p>
+            ) : (
+              <>
+                <p>{explain({ refund: money(refund) })}</p>
+                {lastDay && <p>{text.until({ day: lastDay })}</p>}
+              </>
+            )
+          }
         </ReduceLineButton>
       )}
     </>

@@ -7,8 +7,10 @@ import type { OrderProps } from "./OrderProps";
 
 /** Shows why a paid order is on hold. */
 export function OnHold({ order, reload }: OrderProps) {
+  // An offline payment is held for a debit on the shop's statement, which staff check, not a bank.
+  const hold = order.hold === "DISPUTE" && order.offlinePayment ? "IN_DOUBT" : order.hold;
   const { title, detail } =
-    orderTexts.holds[order.hold as Exclude<Order["hold"], "BLOCKED_MAILBOX" | undefined>];
+    orderTexts.holds[hold as Exclude<Order["hold"], "BLOCKED_MAILBOX" | undefined>];
   return (
     <StatusPanel title={title}>
       <p>{detail}</p>

@@ -1,4 +1,5 @@
 package com.winemall.browser;
+import java.nio.file.Path;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -166,6 +167,12 @@ abstract class BrowserTest {
     static void press(Locator locator, String key) {
         locator.focus();
         locator.page().keyboard().press(key);
+    }
+
+    /// Saves the whole page under `target/screenshots`, for review by eye.
+    void saveScreenshot(String name) {
+        var file = Path.of("target", "screenshots", name + ".png");
+        page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(file));
     }
 
     String titleOf(Wine wine) {

@@ -6,10 +6,8 @@ import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
-import com.microsoft.playwright.Page;
 import com.winemall.shop.Login;
 import java.math.BigInteger;
-import java.nio.file.Path;
 import java.security.InvalidKeyException;
 import java.util.HexFormat;
 import java.util.List;
@@ -124,9 +122,7 @@ class CustomerPagesIT extends ConsoleTest {
 
         action(page, "Delete account").click();
         assertThat(page.getByText("The customer gets a confirmation email.")).isVisible();
-        page.screenshot(
-                new Page.ScreenshotOptions()
-                        .setPath(Path.of("target/screenshots/erase-customer.png")));
+        saveScreenshot("erase-customer");
         confirm();
 
         assertThat(heading("All customers")).isVisible();

@@ -379,6 +379,25 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
+    void an_open_order_page_drops_a_withdrawal_that_staff_decline() {
+        var wine = merchant.addWine(1);
+        var order = customer.buy(wine, 1);
+        var withdrawal =
+                customer.login().post(order.path() + "/withdrawals", wine.line(1)).expect(201);
+        logIn(customer.login());
+        openAndConnect(pageOf(order));
+        var notice = page.getByText("and will review it");
+        assertThat(notice).isVisible();
+
+        merchant.post(
+                "/api/withdrawals/" + withdrawal.body().get("id").asString() + "/rejection",
+                Map.of("message", "As agreed by phone."));
+
+        assertThat(notice).isHidden();
+        assertThat(button("Withdraw from purchase")).hasCount(0);
+    }
+
+    @Test
     void an_order_shows_that_six_bottles_were_bought_and_six_refunded() {
         var wine = merchant.addWine(6);
         var order = customer.buy(wine, 6);

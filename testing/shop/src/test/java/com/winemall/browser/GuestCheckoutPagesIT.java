@@ -5,11 +5,9 @@ import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class GuestCheckoutPagesIT extends ShoppingTest {
 
-    private static final Path SCREENSHOTS = Path.of("target", "screenshots", "first-purchase");
     private static final String PAID = "Thank you! Your order is confirmed";
 
     private final String email = unique("guest") + "@example.test";
@@ -168,9 +165,6 @@ class GuestCheckoutPagesIT extends ShoppingTest {
     }
 
     private void screenshot(String name) {
-        page.screenshot(
-                new Page.ScreenshotOptions()
-                        .setFullPage(true)
-                        .setPath(SCREENSHOTS.resolve(name + ".png")));
+        saveScreenshot("first-purchase/" + name);
     }
 }

@@ -441,6 +441,39 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
+    void a_debit_that_names_an_order_is_listed_and_its_hold_outlasts_the_dismissal() {
+        var order = unpaid("TRANSFER");
+        record(order, "RECEIVED", 450_000);
+        order.awaitStatus("PREPARING");
+        merchant.afterTest(
+                () -> merchant.login().delete(order.path() + "/reversal-hold").expect(200));
+        var statement = BankStatement.of(shop).debit(450_000, order).camt();
+        var debit = row(numberOf(order));
+        openAs("SUPPORT", "/console/bank-statements");
+
+        choose("debit.xml", statement);
+        assertThat(page.getByText("1 order is on hold")).isVisible();
+        assertThat(debit).containsText("This debit names an order");
+        saveScreenshot("debit/1-listed");
+        debit.getByText("Dismiss", new Locator.GetByTextOptions().setExact(true)).click();
+        assertThat(page.getByText("1 transfer dismissed.")).containsText("does not release");
+
+        choose("again.xml", statement);
+        assertThat(page.getByText("1 transfer was already uploaded")).isVisible();
+        assertThat(debit).containsText("Dismissed by");
+
+        open("/console" + pageOf(order));
+        assertThat(page.getByText("Disputed: do not ship")).isVisible();
+        assertThat(button("Release hold")).isVisible();
+        saveScreenshot("debit/2-order");
+
+        logIn(order.customer().login());
+        open(order);
+        assertThat(heading("Your order is under review")).isVisible();
+        saveScreenshot("debit/3-customer");
+    }
+
+    @Test
     void the_instructions_and_the_forms_are_accessible() {
         var order = unpaid("TRANSFER");
         record(order, "RECEIVED", 1_000);

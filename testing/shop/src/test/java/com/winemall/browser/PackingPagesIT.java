@@ -1,4 +1,7 @@
 package com.winemall.browser;
+import java.time.LocalDate;
+import java.time.Instant;
+import java.time.Duration;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.browser.Console.action;
@@ -252,7 +255,7 @@ class PackingPagesIT extends ConsoleTest {
         var last = ship(paid(DELIVERY));
         // A colleague withdraws the shipment at the last moment, so that no poll shows it before.
         page.route(
-                "**" + rejected.path() + "/delivery",
+                "**" + rejected.path() + "/delivery?*",
                 route -> {
                     merchant.login().delete(rejected.path() + "/shipment").expect(200);
                     route.resume();
@@ -266,6 +269,95 @@ class PackingPagesIT extends ConsoleTest {
         assertThat(page.getByText("2 orders marked as delivered.")).isVisible();
         assertThat(row(numberOf(rejected)).getByRole(AriaRole.ALERT)).isVisible();
         assertThat(List.of(first.status(), last.status())).containsOnly("DELIVERED");
+    }
+
+    @Test
+    void deliveries_are_recorded_for_an_earlier_day_unless_it_precedes_their_order() {
+        var arrived = ship(paid(DELIVERY));
+        var yesterday = LocalDate.ofInstant(shop.now(), SHOP_ZONE);
+        shop.advanceClock(Duration.ofDays(1));
+        var tooNew = ship(paid(DELIVERY));
+        var today = LocalDate.ofInstant(shop.now(), SHOP_ZONE).toString();
+        openAs("CELLAR", "/console/deliveries");
+        assertThat(page.getByLabel("has arrived")).hasCount(2);
+        assertThat(field("Delivery date")).hasValue(today);
+        assertThat(field("Delivery date")).hasAttribute("max", today);
+
+        page.getByLabel("Select all on this page").check();
+        field("Delivery date").fill(yesterday.toString());
+        button("Mark 2 orders as delivered").click();
+
+        assertThat(page.getByText("1 order marked as delivered.")).isVisible();
+        assertThat(row(numberOf(tooNew))).containsText("between the day of the order and today");
+        assertThat(sentChanges())
+                .anyMatch(it -> it.startsWith(arrived.path() + "/delivery?deliveredOn=" + yesterday));
+        assertThat(List.of(arrived.status(), tooNew.status()))
+                .containsExactly("DELIVERED", "SHIPPING");
+        saveScreenshot("deliveries");
+    }
+
+    @Test
+    void a_withdrawal_holds_a_packed_order_until_staff_refund_its_bottles() {
+        var order = paid(DELIVERY);
+        merchant.post(order.path() + "/packing", Map.of());
+        var line = openMerlotOf(order);
+
+        button(line, "Withdraw from purchase").click();
+        assertThat(dialog()).containsText("We will hold your order and refund");
+        confirm();
+        assertThat(heading("We have received your withdrawal")).isVisible();
+        assertThat(line).containsText("your withdrawal (2 bottles)");
+        saveScreenshot("withdrawal/1-customer");
+        customer.awaitEmails("WITHDRAWAL_CONFIRMED");
+
+        openAs("SUPPORT", "/console/withdrawals");
+        button(row(numberOf(order)), "Mark as received").click();
+        assertThat(dialog()).containsText("This order has not left the shop.");
+        saveScreenshot("withdrawal/2-returns");
+
+        open("/console/orders/" + order.id());
+        var hold = page.getByText("Customer has withdrawn");
+        assertThat(hold).isVisible();
+        assertThat(page.getByText("This order has not left the shop.")).isVisible();
+        assertThat(button("Mark as received")).hasCount(0);
+        saveScreenshot("withdrawal/3-order");
+        var form = openAction(page, "Refund");
+        form.getByLabel("Merlot").fill("2");
+        form.getByLabel("Write off as broken").check();
+        form.getByLabel("Reason").fill("Withdrawal");
+        confirm();
+
+        assertThat(hold).isHidden();
+        assertThat(order.status()).isEqualTo("PREPARING");
+        assertThat(merchant.read(order.path() + "/withdrawals").findValuesAsString("status"))
+                .containsExactly("REFUNDED");
+    }
+
+    @Test
+    void a_late_withdrawal_is_promised_no_refund_and_staff_decide() {
+        var order = ship(paid(DELIVERY));
+        merchant.post(order.path() + "/delivery", Map.of());
+        var until = merchant.read(order.path() + "/withdrawals").get("until").asString();
+        shop.advanceClockTo(Instant.parse(until).plusSeconds(60));
+        var line = openMerlotOf(order);
+
+        button(line, "Return this wine").click();
+        assertThat(dialog()).containsText("You can still send your request");
+        assertThat(dialog()).not().containsText("we will refund");
+        saveScreenshot("withdrawal/4-late-request");
+        confirm();
+        assertThat(line).containsText("(2 bottles) and will review it");
+
+        openAs("SUPPORT", "/console/withdrawals");
+        var request = row(numberOf(order));
+        assertThat(request).containsText("Requested after the deadline.");
+        saveScreenshot("withdrawal/5-late-in-returns");
+        button(request, "Decline").click();
+        dialog().getByLabel("Reason").fill("The return window has ended.");
+        confirm();
+
+        assertThat(request).containsText("not refunded");
+        customer.awaitEmails("WITHDRAWAL_ENDED");
     }
 
     @Test
@@ -370,6 +462,13 @@ class PackingPagesIT extends ConsoleTest {
 
     private Order paid(Map<String, ?> fulfilment) {
         return place(fulfilment).pay();
+    }
+
+    /// Opens an order as its customer, and returns its line of Merlot.
+    private Locator openMerlotOf(Order order) {
+        logIn(customer.login());
+        open("/orders/" + order.id());
+        return page.locator("aside .line:has(a[href='/products/" + merlot.id() + "'])");
     }
 
     private static Order cancel(Order order) {

@@ -36,17 +36,27 @@ public final class BankStatement {
 
     /// Adds a transfer that has the order's reference.
     public BankStatement credit(String payer, long won, Order order) {
-        var id = new OrderId(UUID.fromString(order.id()));
-        return credit(payer, won, TransferReference.of(id).formatted());
+        return credit(payer, won, referenceOf(order));
     }
 
     public BankStatement credit(String payer, long won, String text) {
-        transfers.add(new Transfer(payer, won, text));
+        transfers.add(new Transfer(payer, won, text, false));
+        return this;
+    }
+
+    /// Adds a debit that has the order's reference, and that the bank does not call a reversal.
+    public BankStatement debit(long won, Order order) {
+        transfers.add(new Transfer("WineMall Ltd", -won, referenceOf(order), false));
         return this;
     }
 
     public BankStatement reversal(String payer, long won) {
-        return credit(payer, -won, "Reversal");
+        transfers.add(new Transfer(payer, -won, "Reversal", true));
+        return this;
+    }
+
+    private static String referenceOf(Order order) {
+        return TransferReference.of(new OrderId(UUID.fromString(order.id()))).formatted();
     }
 
     public String camt() {
@@ -60,7 +70,6 @@ public final class BankStatement {
     }
 
     private String entry(Transfer transfer) {
-        boolean isReversal = transfer.won() < 0;
         return """
         <Ntry><Amt Ccy="KRW">%d</Amt><CdtDbtInd>%s</CdtDbtInd><RvslInd>%s</RvslInd>
         <Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>%s</Dt></BookgDt><NtryDtls><TxDtls>
@@ -69,8 +78,8 @@ public final class BankStatement {
         """
                 .formatted(
                         Math.abs(transfer.won()),
-                        isReversal ? "DBIT" : "CRDT",
-                        isReversal,
+                        transfer.won() < 0 ? "DBIT" : "CRDT",
+                        transfer.isReversal(),
                         day,
                         transfer.payer(),
                         transfer.text());
@@ -95,5 +104,5 @@ public final class BankStatement {
                 .body();
     }
 
-    private record Transfer(String payer, long won, String text) {}
+    private record Transfer(String payer, long won, String text, boolean isReversal) {}
 }
