@@ -99,7 +99,8 @@ function Summary(uploaded: Api["UploadedStatement"]) {
   const counts = COUNTS.filter((kind) => uploaded[kind] > 0).map((kind) =>
     summary[kind]({ count: uploaded[kind] }),
   );
-  const needsReview = otherAccounts.length > 0 || notCounted + tooOld + secondTexts + heldOrders > 0;
+  const needsReview =
+    otherAccounts.length > 0 || notCounted + tooOld + secondTexts + heldOrders > 0;
   return (
     <p class={`notice ${needsReview ? "warning" : "success"}`} role="alert">
       {[

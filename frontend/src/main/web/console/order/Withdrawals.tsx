@@ -109,7 +109,9 @@ function ReceiptButton({ of: it, onDone }: Props) {
   const [input, setInput] = useState("");
   const [reason, setReason] = useState(it.reason);
   // The list of all returns does not know which orders are still in the shop.
-  const order = useLoaded(isOpen ? apiPath("/api/orders/{id}", { id: it.orderId }) : undefined).data;
+  const order = useLoaded(
+    isOpen ? apiPath("/api/orders/{id}", { id: it.orderId }) : undefined,
+  ).data;
   const isInShop = !!order && !GONE_OUT.includes(order.status);
   const toggle = (opens: boolean) => {
     setOpen(opens);

@@ -1,5 +1,4 @@
 package com.winemall.contracts;
-import java.util.stream.Stream;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The automatic discounts and mixed cases under which an order was priced. [#savingsOn] is the one
 /// pricing function of the quote, the order and all later changes (ADR 124). Amounts are in minor
@@ -82,8 +82,12 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
             var filled = mixed.limitedTo(left);
             if (filled.quantity() > 0) {
                 complete.add(filled);
-                filled.parts().forEach(it ->
-                        left.merge(it.productId(), -it.quantity() * filled.quantity(), Integer::sum));
+                filled.parts()
+                        .forEach(it ->
+                                left.merge(
+                                        it.productId(),
+                                        -it.quantity() * filled.quantity(),
+                                        Integer::sum));
             }
         }
         return List.copyOf(complete);
@@ -129,7 +133,9 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
 
     private static Map<ProductId, Integer> quantitiesOf(List<PricedLine> lines) {
         return lines.stream()
-                .collect(Collectors.toMap(PricedLine::productId, PricedLine::quantity, Integer::sum));
+                .collect(
+                        Collectors.toMap(
+                                PricedLine::productId, PricedLine::quantity, Integer::sum));
     }
 
     /// @param type the wine type, such as `RED`
@@ -175,7 +181,8 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
         }
 
         private PricedLine asLine(List<PricedLine> lines) {
-            return new PricedLine(new ProductId(id), name, listPriceIn(lines), quantity, bottlesIn(lines));
+            return new PricedLine(
+                    new ProductId(id), name, listPriceIn(lines), quantity, bottlesIn(lines));
         }
 
         private long listPriceIn(List<PricedLine> lines) {

@@ -1,7 +1,7 @@
 package com.winemall.notification.bounce;
-import com.winemall.starter.involvement.StaffInvolvement;
 
 import com.winemall.notification.NotificationProblem;
+import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;

@@ -1,5 +1,4 @@
 package com.winemall.notification.bounce;
-import java.util.List;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
@@ -7,6 +6,7 @@ import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,4 @@
 package com.winemall.notification.bounce;
-import com.winemall.test.TestTopic;
-import com.winemall.contracts.topic.Topics;
 
 import static com.winemall.notification.ExternalServices.SES;
 import static com.winemall.notification.bounce.TestSns.bounce;
@@ -12,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailRepository;
@@ -19,6 +18,7 @@ import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.sending.BounceListener;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
+import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -128,7 +128,8 @@ class BounceIT {
         try (var reports = TestTopic.open(Topics.ORDER_INVOLVEMENTS)) {
             expect(call(HttpMethod.POST, path, staff, "{\"reason\":\"back\"}"), 200, null);
 
-            assertThat(reports.await(it -> it.subjectId().equals(customer.value())).at()).isNotNull();
+            assertThat(reports.await(it -> it.subjectId().equals(customer.value())).at())
+                    .isNotNull();
         }
     }
 

@@ -1,10 +1,9 @@
 package com.winemall.orchestrator.audit;
-import com.winemall.starter.involvement.StaffInvolvement;
-import java.util.List;
 
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairService;
 import com.winemall.orchestrator.audit.RepairClient.OfferedRepairs;
+import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -22,6 +21,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,10 @@ class FindingController {
     private final StaffInvolvement involvement;
 
     FindingController(
-            AuditFindingRepository findings, RepairClient repairs, AuditResultRepository results, StaffInvolvement involvement) {
+            AuditFindingRepository findings,
+            RepairClient repairs,
+            AuditResultRepository results,
+            StaffInvolvement involvement) {
         this.findings = findings;
         this.repairs = repairs;
         this.results = results;

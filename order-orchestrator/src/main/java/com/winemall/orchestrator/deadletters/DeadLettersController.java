@@ -1,9 +1,8 @@
 package com.winemall.orchestrator.deadletters;
-import com.winemall.starter.involvement.StaffInvolvement;
-import java.util.Optional;
 
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Status;
 import com.winemall.starter.messaging.deadletter.DeadLetterApi;
 import com.winemall.starter.messaging.deadletter.DeadLetterView;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -172,7 +172,8 @@ class DeadLettersController {
         for (var service : ShopService.values()) {
             try {
                 var letter =
-                        decision.apply(clients.withToken(DeadLetterApi.class, service, authorization));
+                        decision.apply(
+                                clients.withToken(DeadLetterApi.class, service, authorization));
                 // The messages about an order or a customer have its ID as their key.
                 Optional.ofNullable(letter.key())
                         .flatMap(StaffInvolvement::subjectOf)

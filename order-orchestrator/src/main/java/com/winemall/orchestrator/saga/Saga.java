@@ -1,5 +1,4 @@
 package com.winemall.orchestrator.saga;
-import com.winemall.contracts.reply.StockReply.StockReserved;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.Bottles;
@@ -15,6 +14,7 @@ import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.reply.StockReply.StockReserved;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -208,7 +208,12 @@ public record Saga(
         }
 
         static Reservation of(StockReserved reserved, @Nullable PriceTerms priceTerms) {
-            return new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromBackorder(), priceTerms, null);
+            return new Reservation(
+                    reserved.lines(),
+                    reserved.heldUntil(),
+                    reserved.fromBackorder(),
+                    priceTerms,
+                    null);
         }
 
         /// Returns the automatic discounts and the savings of the mixed cases, in minor units.

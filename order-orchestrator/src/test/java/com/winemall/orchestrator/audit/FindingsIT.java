@@ -1,6 +1,4 @@
 package com.winemall.orchestrator.audit;
-import com.winemall.test.TestTopic;
-import com.winemall.contracts.topic.Topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +7,10 @@ import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.test.TestTokens;
+import com.winemall.test.TestTopic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,4 @@
 package com.winemall.orchestrator.deadletters;
-import java.util.Collection;
-import java.time.Clock;
-import com.winemall.starter.involvement.StaffInvolvement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,14 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.starter.clients.Instances;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.involvement.StaffInvolvement;
 import com.winemall.starter.messaging.deadletter.DeadLetterView;
 import com.winemall.starter.messaging.deadletter.Discard;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -45,7 +45,8 @@ class DeadLettersControllerTest {
             };
     private final DeadLettersController controller =
             new DeadLettersController(
-                    new ServiceClientFactory(this::addressOf, "key", RestClient.builder()), involvement);
+                    new ServiceClientFactory(this::addressOf, "key", RestClient.builder()),
+                    involvement);
 
     @AfterEach
     void close() {

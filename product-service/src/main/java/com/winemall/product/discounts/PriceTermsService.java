@@ -167,7 +167,8 @@ class PriceTermsService implements PriceTermsSource {
                                                             .includes(it.productId(), it.type())))
                             .map(this::narrowed)
                             .toList();
-            return new PriceTerms(wines, selecting, orderedCases(mixedCases)).withCompleteCasesIn(units);
+            return new PriceTerms(wines, selecting, orderedCases(mixedCases))
+                    .withCompleteCasesIn(units);
         }
 
         /// Drops the IDs of other wines, so that a long list does not travel with every order. The

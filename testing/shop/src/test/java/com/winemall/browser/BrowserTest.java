@@ -1,5 +1,4 @@
 package com.winemall.browser;
-import java.nio.file.Path;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +15,7 @@ import com.winemall.shop.Shop;
 import com.winemall.shop.ShopTest;
 import com.winemall.shop.Shopper;
 import com.winemall.shop.Wine;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

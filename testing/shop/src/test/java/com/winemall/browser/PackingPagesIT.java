@@ -1,7 +1,4 @@
 package com.winemall.browser;
-import java.time.LocalDate;
-import java.time.Instant;
-import java.time.Duration;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.browser.Console.action;
@@ -24,6 +21,9 @@ import com.winemall.shop.Order;
 import com.winemall.shop.Shopper;
 import com.winemall.shop.Wine;
 import java.io.ByteArrayInputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -290,7 +290,8 @@ class PackingPagesIT extends ConsoleTest {
         assertThat(page.getByText("1 order marked as delivered.")).isVisible();
         assertThat(row(numberOf(tooNew))).containsText("between the day of the order and today");
         assertThat(sentChanges())
-                .anyMatch(it -> it.startsWith(arrived.path() + "/delivery?deliveredOn=" + yesterday));
+                .anyMatch(
+                        it -> it.startsWith(arrived.path() + "/delivery?deliveredOn=" + yesterday));
         assertThat(List.of(arrived.status(), tooNew.status()))
                 .containsExactly("DELIVERED", "SHIPPING");
         saveScreenshot("deliveries");

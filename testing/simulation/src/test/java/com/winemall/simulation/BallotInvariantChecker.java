@@ -252,7 +252,8 @@ final class BallotInvariantChecker {
             if (order.status().isPaid() && touchedUnpaid.contains(order.id())) {
                 var how = touched.get(order.id());
                 require(
-                        order.remainingLines().stream().allMatch(it -> isMarked(verifier, order, it)),
+                        order.remainingLines().stream()
+                                .allMatch(it -> isMarked(verifier, order, it)),
                         order.id() + " was paid cleanly after " + how);
                 occurred.add("paid after " + how);
             }

@@ -1,5 +1,4 @@
 package com.winemall.starter.involvement;
-import java.util.Optional;
 
 import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.starter.web.Caller;
@@ -9,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.springframework.web.context.request.RequestAttributes;

@@ -85,7 +85,9 @@ class StaffInvolvementInterceptor implements HandlerInterceptor, WebMvcConfigure
         return request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE)
                         instanceof Map<?, ?> variables
                 ? StaffInvolvement.subjectVariablesOf(route).stream()
-                        .flatMap(it -> StaffInvolvement.subjectOf(String.valueOf(variables.get(it))).stream())
+                        .flatMap(it ->
+                                StaffInvolvement.subjectOf(String.valueOf(variables.get(it)))
+                                        .stream())
                 : Stream.empty();
     }
 

@@ -1,5 +1,4 @@
 package com.winemall.order.orders.accounts;
-import java.util.stream.Collectors;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
@@ -24,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -169,9 +169,10 @@ class FormerCustomerCleanupJob {
                                     batch.all().stream()
                                             .map(it -> it.order().customerId())
                                             .toList());
-                    rule.accept(batch.all().stream()
-                            .filter(it -> former.contains(it.order().customerId()))
-                            .toList());
+                    rule.accept(
+                            batch.all().stream()
+                                    .filter(it -> former.contains(it.order().customerId()))
+                                    .toList());
                 });
     }
 

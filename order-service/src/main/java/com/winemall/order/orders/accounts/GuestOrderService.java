@@ -1,9 +1,9 @@
 package com.winemall.order.orders.accounts;
-import com.winemall.order.orders.BuyerRepository;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.user.UserEvent;
+import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PickupCodeGenerator;
@@ -38,7 +38,8 @@ class GuestOrderService {
             OrderChangeService orderChanges,
             AccountBlockRepository blocks,
             UserClient users,
-            TransactionOperations transaction, BuyerRepository buyers) {
+            TransactionOperations transaction,
+            BuyerRepository buyers) {
         this.guestOrders = guestOrders;
         this.orders = orders;
         this.orderChanges = orderChanges;

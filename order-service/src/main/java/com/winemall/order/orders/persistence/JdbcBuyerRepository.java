@@ -137,7 +137,9 @@ class JdbcBuyerRepository implements BuyerRepository {
     @Override
     public void updateSpendingOf(CustomerId guest) {
         // A running OrderProjectionJob could otherwise store what it read before the claim.
-        jdbc.sql("select change_number from projection_cursor for update").query(Long.class).single();
+        jdbc.sql("select change_number from projection_cursor for update")
+                .query(Long.class)
+                .single();
         updateSpending("select unnest(:ids::uuid[]) as customer_id", List.of(guest.value()));
     }
 

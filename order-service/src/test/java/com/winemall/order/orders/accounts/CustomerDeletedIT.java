@@ -1,6 +1,4 @@
 package com.winemall.order.orders.accounts;
-import java.util.concurrent.FutureTask;
-import java.time.Duration;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,8 +18,10 @@ import com.winemall.order.payments.InMemoryPaymentProvider;
 import com.winemall.test.StoredText;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -169,7 +169,8 @@ class CustomerDeletedIT {
         var erasure =
                 new FutureTask<>(
                         () -> {
-                            jdbc.sql("insert into former_customer (customer_id, deleted_at) values (?, ?)")
+                            jdbc.sql(
+                                            "insert into former_customer (customer_id, deleted_at) values (?, ?)")
                                     .params(shop.customer.id().value(), utc(TestClock.now()))
                                     .update();
                             customers.deletePersonalData();

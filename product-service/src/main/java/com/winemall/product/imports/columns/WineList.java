@@ -128,7 +128,9 @@ public final class WineList {
                             : firstVariants.putIfAbsent(row.get(HANDLE), row);
             if (first == null && !isEmptyExcept(row, "")) {
                 readSizes(row, headings.completing(row), action);
-            } else if (first != null && !isEmptyExcept(row, HANDLE)) {
+            } else if (first == null) {
+                reportIfNotBlank(row, action);
+            } else if (!isEmptyExcept(row, HANDLE)) {
                 UnaryOperator<String> completed =
                         field ->
                                 row.get(field).isEmpty() && !OF_EACH_VARIANT.contains(field)
@@ -137,6 +139,23 @@ public final class WineList {
                 readSizes(row, completed, action);
             }
         }
+    }
+
+    /// A row with text only in ignored columns is no wine, and the merchant is told so.
+    private static void reportIfNotBlank(MappedFile.Row row, Consumer<SheetRow> action) {
+        row.cells().stream()
+                .filter(it -> !it.isBlank())
+                .findFirst()
+                .ifPresent(text -> {
+                    var remark = Code.SKIPPED.on("row", text, "has no text in an imported column");
+                    action.accept(
+                            new SheetRow(
+                                    row.number(),
+                                    Map.of("name", text),
+                                    Map.of(),
+                                    List.of(remark),
+                                    row::get));
+                });
     }
 
     /// Gives a wine for each size that has a price in a column of its own.

@@ -40,6 +40,19 @@ class ColumnReadingsTest {
     }
 
     @Test
+    void a_row_with_text_only_in_an_ignored_column_is_reported() {
+        var file =
+                """
+                Name,Producer,Country,Type,Price,Aisle code
+                Les Merles,Domaine Exemple,France,Red,39.00,A1
+                ,,,,,B2
+                ,,,,,
+                """;
+
+        assertThat(rows("EUR", file, "price")).containsExactly("3900", "SKIPPED row:SKIPPED");
+    }
+
+    @Test
     void the_numbers_of_a_column_show_its_unit() {
         var file =
                 """

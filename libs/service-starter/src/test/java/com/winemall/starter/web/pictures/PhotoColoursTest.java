@@ -164,7 +164,8 @@ class PhotoColoursTest {
     private static byte[] cmykProfile() {
         int[] white = {255, 128, 128};
         int[] red = {113, 192, 158};
-        var labValues = IntStream.range(0, 16).flatMap(it -> IntStream.of(it == 0b0110 ? red : white));
+        var labValues =
+                IntStream.range(0, 16).flatMap(it -> IntStream.of(it == 0b0110 ? red : white));
         var toLab = lookupTable(4, 3, labValues.toArray());
         // The JPEG decoder ignores a profile that cannot convert in both directions.
         var fromLab = lookupTable(3, 4, new int[8 * 4]);

@@ -1,5 +1,4 @@
 package com.winemall.order.orders.core.pricing;
-import java.util.stream.Collectors;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
@@ -9,6 +8,7 @@ import com.winemall.contracts.ProductId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
