@@ -155,7 +155,7 @@ jobs:
           java-version: "25"
           cache: maven
       - run: deploy/images/build
-      - run: docker pull --quiet postgres:18 && docker pull --quiet apache/kafka:4.4.0 && docker pull --quiet valkey/valkey:9
+      - run: docker pull --quiet postgres:18.6 && docker pull --quiet apache/kafka:4.4.0 && docker pull --quiet valkey/valkey:9.1.2
       - run: mvn --batch-mode --no-transfer-progress -Pcontainers -pl testing/whole-shop -am verify -Dit=ComposeIT
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

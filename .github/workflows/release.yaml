@@ -63,10 +63,10 @@ jobs:
       - id: image
         run: |
           digest() { docker image inspect --format '{{index .RepoDigests 0}}' "$1" | cut -d @ -f 2; }
-          base=eclipse-temurin:25-jre
+          base=$(sed -n 's/^ARG BASE_IMAGE=//p' deploy/images/Dockerfile)
           docker pull --quiet "$base"
           WINEMALL_BASE_IMAGE=$base@$(digest "$base")
-          WINEMALL_REPOSITORY=$(deploy/images/repository)
+          WINEMALL_REPOSITORY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
           WINEMALL_SOURCE=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
           WINEMALL_TAG=${GITHUB_REF_NAME#v}
           export WINEMALL_BASE_IMAGE WINEMALL_REPOSITORY WINEMALL_SOURCE WINEMALL_TAG
@@ -119,7 +119,7 @@ jobs:
           TOKEN: ${{ github.token }}
       - id: index
         run: |
-          image=$(deploy/images/repository)/$MODULE
+          image=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/$MODULE
           tagged=$image:${GITHUB_REF_NAME#v}
           docker buildx imagetools create --tag "$tagged" "$tagged-amd64" "$tagged-arm64"
           digest=$(docker buildx imagetools inspect --format '{{json .Manifest}}' "$tagged" | jq --raw-output .digest)
@@ -153,10 +153,12 @@ jobs:
         run: |
           . .ci/programs.sh
           need helm
-          repository=$(deploy/images/repository)
+          repository=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
           version=${GITHUB_REF_NAME#v}
           # The chart of a fork installs the images of that fork.
           sed -i "s|^  repository: .*|  repository: $repository|" deploy/k8s/chart/values.yaml
+          runbook=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/docs/operations/runbook.md
+          sed -i "s|^  runbookUrl: .*|  runbookUrl: $runbook|" deploy/k8s/chart/values.yaml
           helm package deploy/k8s/chart
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
           helm push "winemall-$version.tgz" "oci://$repository/charts" 2>&1 | tee pushed

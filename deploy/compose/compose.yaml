@@ -7,6 +7,8 @@ x-logging: &logging
   options: {max-size: 10m, max-file: "5"}
 
 x-container: &container
+  # get-images builds or pulls the shop's images.
+  pull_policy: never
   logging: *logging
   restart: unless-stopped
   read_only: true
@@ -35,8 +37,9 @@ x-defaults: &defaults
   WINEMALL_SERVICES_ORDERORCHESTRATOR_ADDRESS: ${WINEMALL_SERVICES_ORDERORCHESTRATOR_ADDRESS:-http://order-orchestrator:8085}
   WINEMALL_SERVICES_NOTIFICATIONSERVICE_ADDRESS: ${WINEMALL_SERVICES_NOTIFICATIONSERVICE_ADDRESS:-http://notification-service:8086}
   WINEMALL_AUDIT_SCHEDULE_INTERVAL: ${WINEMALL_AUDIT_SCHEDULE_INTERVAL:-15m}
+  WINEMALL_BACKUP_MONITORED: ${WINEMALL_BACKUP_MONITORED:-true}
   # Docker's networks: X-Forwarded-For of the container https is trusted.
-  WINEMALL_LIMITS_TRUSTEDPROXIES: ${WINEMALL_LIMITS_TRUSTEDPROXIES:-172.16.0.0/12,192.168.0.0/16}
+  WINEMALL_LIMITS_TRUSTEDPROXIES: ${WINEMALL_LIMITS_TRUSTEDPROXIES:-172.16.0.0/12,192.168.0.0/16,fd00::/8}
   # A container keeps its name when it is started again, and Kafka gives it its partitions back at once.
   WINEMALL_MESSAGING_INSTANCEID: $${HOSTNAME}
 
@@ -48,6 +51,9 @@ x-no-secrets: &no-secrets
   WINEMALL_ADDRESSSEARCH_JUSOKEY: ""
   WINEMALL_ADMIN_PASSWORD: ""
   WINEMALL_AUDITOR_SECRET: ""
+  WINEMALL_BACKUP_S3_ACCESSKEY: ""
+  WINEMALL_BACKUP_S3_SECRETKEY: ""
+  WINEMALL_BACKUP_SECRET: ""
   WINEMALL_COUPONS_DATABASE_PASSWORD: ""
   WINEMALL_FIRSTCOME_RECEIPTKEY: ""
   WINEMALL_IDENTIFICATION_PORTONE_APISECRET: ""
@@ -86,13 +92,48 @@ x-needs: &needs
   postgres: {condition: service_healthy}
   kafka: {condition: service_healthy}
 
+x-pgbackrest: &pgbackrest
+  image: localhost/winemall/pgbackrest/${WINEMALL_POSTGRES_IMAGE:-postgres:18.6}
+  pull_policy: never
+  restart: unless-stopped
+  logging: *logging
+  # pgBackRest archives in a process that outlives its parent. As process 1, PostgreSQL would take its failure for a crash.
+  init: true
+  volumes:
+    - postgres:/var/lib/postgresql
+    - postgres-socket:/run/postgresql
+    - ./postgres:/docker-entrypoint-initdb.d:ro
+    - ./pgbackrest:/opt/backup:ro
+    - ${WINEMALL_BACKUP_DIRECTORY:-./backups}:/backups
+  networks: [mall]
+
+x-repositories: &repositories
+  WINEMALL_BACKUP_DAYS: ${WINEMALL_BACKUP_DAYS:-14}
+  WINEMALL_BACKUP_SECRET: ${WINEMALL_BACKUP_SECRET:-}
+  WINEMALL_BACKUP_S3_ENDPOINT: ${WINEMALL_BACKUP_S3_ENDPOINT:-}
+  WINEMALL_BACKUP_S3_REGION: ${WINEMALL_BACKUP_S3_REGION:-}
+  WINEMALL_BACKUP_S3_BUCKET: ${WINEMALL_BACKUP_S3_BUCKET:-}
+  WINEMALL_BACKUP_S3_ACCESSKEY: ${WINEMALL_BACKUP_S3_ACCESSKEY:-}
+  WINEMALL_BACKUP_S3_SECRETKEY: ${WINEMALL_BACKUP_S3_SECRETKEY:-}
+
 services:
   postgres:
-    image: ${WINEMALL_POSTGRES_IMAGE:-postgres:18}
-    restart: unless-stopped
-    logging: *logging
-    command: [postgres, -c, max_connections=200]
+    <<: *pgbackrest
+    build:
+      context: pgbackrest
+      args:
+        BASE_IMAGE: ${WINEMALL_POSTGRES_IMAGE:-postgres:18.6}
+    # Each commit is in the backups within a minute.
+    command:
+      - postgres
+      - --max_connections=200
+      - --archive_mode=on
+      - --archive_command=pgbackrest archive-push %p
+      - --archive_timeout=45
     environment:
+      <<: *repositories
+      # Each archive_timeout ends a segment, and segments pile up while a repository is unreachable.
+      POSTGRES_INITDB_ARGS: --wal-segsize=4
       POSTGRES_PASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env}
       USERS_PASSWORD: ${WINEMALL_USERS_DATABASE_PASSWORD:?see README.md}
       PRODUCTS_PASSWORD: ${WINEMALL_PRODUCTS_DATABASE_PASSWORD:?see README.md}
@@ -100,9 +141,6 @@ services:
       COUPONS_PASSWORD: ${WINEMALL_COUPONS_DATABASE_PASSWORD:?see README.md}
       ORCHESTRATOR_PASSWORD: ${WINEMALL_ORCHESTRATOR_DATABASE_PASSWORD:?see README.md}
       NOTIFICATIONS_PASSWORD: ${WINEMALL_NOTIFICATIONS_DATABASE_PASSWORD:?see README.md}
-    volumes:
-      - postgres:/var/lib/postgresql
-      - ./postgres:/docker-entrypoint-initdb.d:ro
     shm_size: 256m
     stop_signal: SIGINT
     stop_grace_period: 30s
@@ -112,7 +150,23 @@ services:
       interval: 5s
       start_period: 180s
       start_interval: 1s
-    networks: [mall]
+
+  # Takes the daily base backups, and reports their state to the shop.
+  backup:
+    <<: *pgbackrest
+    depends_on:
+      postgres: {condition: service_healthy}
+    entrypoint: [backup, schedule]
+    stop_signal: SIGTERM
+    environment:
+      <<: *repositories
+      TZ: ${WINEMALL_SHOP_ZONE:-Asia/Seoul}
+    healthcheck:
+      test: [CMD, test, -e, /tmp/healthy]
+      interval: 10s
+      start_period: 60s
+      start_interval: 1s
+    mem_limit: 96m
 
   kafka:
     image: ${WINEMALL_KAFKA_IMAGE:-apache/kafka:4.4.0}
@@ -151,7 +205,7 @@ services:
     networks: [mall]
 
   redis:
-    image: ${WINEMALL_REDIS_IMAGE:-valkey/valkey:9}
+    image: ${WINEMALL_REDIS_IMAGE:-valkey/valkey:9.1.2}
     restart: unless-stopped
     logging: *logging
     command: [valkey-server, /etc/winemall/valkey.conf]
@@ -173,7 +227,7 @@ services:
   simulators:
     <<: *container
     profiles: [simulators]
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/simulators:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/simulators:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     mem_limit: ${WINEMALL_SIMULATORS_MEMORY:-288m}
     command:
       - --data=/data
@@ -194,7 +248,7 @@ services:
 
   user-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/user-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/user-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -211,7 +265,7 @@ services:
 
   product-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/product-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/product-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -221,7 +275,7 @@ services:
 
   order-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/order-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     # For WINEMALL_SHOP_TEXTS=/texts.
     volumes: [./texts:/texts:ro]
@@ -239,7 +293,7 @@ services:
 
   coupon-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/coupon-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/coupon-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*redis, *defaults, *no-secrets]
@@ -249,7 +303,7 @@ services:
 
   order-orchestrator:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-orchestrator:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/order-orchestrator:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -259,7 +313,7 @@ services:
 
   notification-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/notification-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/notification-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -272,7 +326,7 @@ services:
 
   gateway:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/gateway:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/gateway:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     ports: ["${WINEMALL_GATEWAY_AT:-127.0.0.1:8080}:8080"]
     # Enough for the 15,000 open pages that it accepts (docs/operations/operations.md).
     mem_limit: ${WINEMALL_GATEWAY_MEMORY:-1g}
@@ -283,7 +337,7 @@ services:
 
   # With COMPOSE_PROFILES=https: the gateway at https://$WINEMALL_HOST, with an automatically renewed certificate.
   https:
-    image: ${WINEMALL_CADDY_IMAGE:-caddy:2}
+    image: ${WINEMALL_CADDY_IMAGE:-caddy:2.11.4}
     profiles: [https]
     restart: unless-stopped
     logging: *logging
@@ -305,9 +359,12 @@ configs:
 
 networks:
   mall:
+    # Without it, Docker forwards all IPv6 visitors from its own address, and they share one rate limit.
+    enable_ipv6: ${WINEMALL_IPV6:-true}
 
 volumes:
   postgres:
+  postgres-socket:
   kafka:
   redis:
   simulators:

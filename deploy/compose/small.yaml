@@ -1,4 +1,4 @@
-# All services in one process, for a small server: docker compose -f small.yaml up --wait. See README.md.
+# All services in one process, for a small server. COMPOSE_FILE=small.yaml in .env selects this file. See README.md.
 # The limits of memory add up to less than 2 GB, if Caddy has few connections. For a release with
 # thousands of open pages, see docs/operations/operations.md.
 # The network, the volumes and their names are those of compose.yaml, so that either can follow the other.
@@ -12,6 +12,9 @@ services:
   postgres:
     extends: {file: compose.yaml, service: postgres}
     mem_limit: ${WINEMALL_POSTGRES_MEMORY:-288m}
+
+  backup:
+    extends: {file: compose.yaml, service: backup}
 
   kafka:
     extends: {file: compose.yaml, service: kafka}
@@ -32,7 +35,9 @@ services:
     extends: {file: compose.yaml, service: https}
 
   shop:
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/all-in-one:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-localhost/winemall}/all-in-one:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
+    # get-images builds or pulls it.
+    pull_policy: never
     restart: unless-stopped
     logging: *logging
     read_only: true
@@ -66,7 +71,10 @@ services:
       COUPONS_PASSWORD: ${WINEMALL_COUPONS_DATABASE_PASSWORD:?see README.md}
       ORCHESTRATOR_PASSWORD: ${WINEMALL_ORCHESTRATOR_DATABASE_PASSWORD:?see README.md}
       NOTIFICATIONS_PASSWORD: ${WINEMALL_NOTIFICATIONS_DATABASE_PASSWORD:?see README.md}
-      # No service needs this secret of .env.
+      # No service needs these secrets of .env.
+      WINEMALL_BACKUP_S3_ACCESSKEY: ""
+      WINEMALL_BACKUP_S3_SECRETKEY: ""
+      WINEMALL_BACKUP_SECRET: ""
       WINEMALL_SUPERUSER_DATABASE_PASSWORD: ""
       WINEMALL_KAFKA_SERVERS: ${WINEMALL_KAFKA_SERVERS:-kafka:9092}
       # The first start creates all topics, which takes a slow server longer than the default.
@@ -76,26 +84,9 @@ services:
       SPRING_DATA_REDIS_PORT: ${SPRING_DATA_REDIS_PORT:-6379}
       SPRING_DATA_REDIS_PASSWORD: ${SPRING_DATA_REDIS_PASSWORD:-${WINEMALL_REDIS_PASSWORD:?see README.md}}
       # Docker's networks: X-Forwarded-For of the container https is trusted.
-      WINEMALL_LIMITS_TRUSTEDPROXIES: ${WINEMALL_LIMITS_TRUSTEDPROXIES:-172.16.0.0/12,192.168.0.0/16}
+      WINEMALL_LIMITS_TRUSTEDPROXIES: ${WINEMALL_LIMITS_TRUSTEDPROXIES:-172.16.0.0/12,192.168.0.0/16,fd00::/8}
       WINEMALL_AUDIT_SCHEDULE_INTERVAL: ${WINEMALL_AUDIT_SCHEDULE_INTERVAL:-15m}
-
-  # Copies all databases into the directory backups at four each morning, in the shop's time zone.
-  backup:
-    image: ${WINEMALL_POSTGRES_IMAGE:-postgres:18}
-    restart: unless-stopped
-    logging: *logging
-    # PostgreSQL allows replication connections from localhost only.
-    network_mode: service:postgres
-    depends_on:
-      postgres: {condition: service_healthy}
-    entrypoint: [backup, daily]
-    environment:
-      PGPASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env}
-      TZ: ${WINEMALL_SHOP_ZONE:-Asia/Seoul}
-    volumes:
-      - ./backup:/usr/local/bin/backup:ro
-      - ${WINEMALL_BACKUPS:-./backups}:/backups
-    mem_limit: 32m
+      WINEMALL_BACKUP_MONITORED: ${WINEMALL_BACKUP_MONITORED:-true}
 
 configs:
   valkey:
@@ -106,9 +97,12 @@ configs:
 
 networks:
   mall:
+    # Without it, Docker forwards all IPv6 visitors from its own address, and they share one rate limit.
+    enable_ipv6: ${WINEMALL_IPV6:-true}
 
 volumes:
   postgres:
+  postgres-socket:
   kafka:
   redis:
   simulators:

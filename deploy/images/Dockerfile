@@ -1,5 +1,5 @@
 # An image of one executable jar. deploy/images/build lists the modules.
-ARG BASE_IMAGE=eclipse-temurin:25-jre
+ARG BASE_IMAGE=eclipse-temurin:25.0.4_7-jre
 
 FROM ${BASE_IMAGE} AS layers
 ARG JAR

@@ -8522,6 +8522,7 @@ components:
         - ROLE_CHANGED
         - ROLE_REMOVED
         - TWO_FACTOR_RESET
+        - ADMINISTRATOR_RECOVERED
         - WEBHOOK_ADDED
         - WEBHOOK_CHANGED
         - WEBHOOK_SECRET_REPLACED

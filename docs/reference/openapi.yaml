@@ -205,6 +205,27 @@ paths:
       - 404 NOT_FOUND
       x-roles:
       - CUSTOMER
+  /api/alerts:
+    get:
+      description: |-
+        The shop evaluates its alert rules every 15 seconds. The list is empty if the evaluation is turned off in favour of Prometheus.
+
+        **Roles:** `ADMIN`.
+      operationId: alertList
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AlertStatus"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List firing alerts
+      tags:
+      - Alert
+      x-roles:
+      - ADMIN
   /api/allocations:
     get:
       description: |-
@@ -3268,6 +3289,27 @@ paths:
       summary: Retrieve database health
       tags:
       - Databases
+      x-roles:
+      - ADMIN
+  /api/databases/backup:
+    get:
+      description: |-
+        Returns the last good backup and the disk usage, as the backup container of a Docker Compose installation last reported them. Elsewhere, `monitored` is false.
+
+        **Roles:** `ADMIN`.
+      operationId: backupStatus
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BackupStatus"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve the backup status
+      tags:
+      - Backup
       x-roles:
       - ADMIN
   /api/databases/{service}/data-losses/{id}/resolution:
@@ -15439,6 +15481,26 @@ paths:
       - CELLAR
       - SUPPORT
       - ADMIN
+  /api/uptime:
+    get:
+      description: |-
+        For an external uptime monitor. Returns 503 without details while a critical alert is firing, the evaluation of the alert rules has stopped, or emails cannot be delivered.
+
+        **Roles:** none; no authentication is required.
+      operationId: alertUptime
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Uptime"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Check that the shop is healthy
+      tags:
+      - Alert
   /api/users:
     get:
       description: |-
@@ -17954,6 +18016,30 @@ components:
       required:
       - deliveryCost
       - withdrawalDays
+    AlertStatus:
+      type: object
+      description: The result of the latest evaluation of the alert rules.
+      properties:
+        alerts:
+          type: array
+          description: "The firing alerts, oldest first."
+          items:
+            $ref: "#/components/schemas/FiringAlert"
+        emailFailing:
+          type: boolean
+          description: Whether emails cannot be delivered.
+        evaluatedAt:
+          type: string
+          format: date-time
+          description: "When the rules were evaluated; absent if the shop does not\
+            \ evaluate them, or has only just started."
+        stalled:
+          type: boolean
+          description: Whether an evaluation is overdue.
+      required:
+      - alerts
+      - emailFailing
+      - stalled
     AllocationItem:
       type: object
       description: One wine in an allocation.
@@ -18486,6 +18572,33 @@ components:
       - redis
       - sold
       - withdrawn
+    BackupStatus:
+      type: object
+      description: The state of the database backups.
+      properties:
+        archivedUntil:
+          type: string
+          format: date-time
+          description: "When changes were last archived, which is the latest time\
+            \ that a restore can reach; absent if none were."
+        diskUsedPercent:
+          type: integer
+          format: int32
+          description: The usage of the fuller of the database's and the backups'
+            disks; absent until it is reported.
+        lastBackupAt:
+          type: string
+          format: date-time
+          description: When the last good base backup ended; absent if there is none.
+        monitored:
+          type: boolean
+          description: Whether this installation reports its backups to the shop.
+        stale:
+          type: boolean
+          description: Whether backups are monitored and out of date.
+      required:
+      - monitored
+      - stale
     BallotForm:
       type: object
       description: A ballot's schedule and rules.
@@ -21891,6 +22004,34 @@ components:
           description: When the audit ran; absent if none has run.
       required:
       - checks
+    FiringAlert:
+      type: object
+      description: An alert that is firing.
+      properties:
+        critical:
+          type: boolean
+          description: Whether the alert fails the uptime check.
+        name:
+          type: string
+          description: "The alert's name in the runbook, such as `BackupStale`."
+        services:
+          type: array
+          description: The services that it concerns.
+          items:
+            type: string
+        since:
+          type: string
+          format: date-time
+          description: When the condition began.
+        summary:
+          $ref: "#/components/schemas/LocalizedText"
+          description: What is wrong.
+      required:
+      - critical
+      - name
+      - services
+      - since
+      - summary
     FoundAddress:
       type: object
       description: An address search result.
@@ -32835,6 +32976,15 @@ components:
       - secondTexts
       - tooOld
       - unmatched
+    Uptime:
+      type: object
+      description: The result of a successful uptime check.
+      properties:
+        status:
+          type: string
+          description: Always `UP`.
+      required:
+      - status
     Vat:
       type: object
       description: The VAT included in all prices. An order has the rate of the day
@@ -34145,3 +34295,5 @@ x-tagGroups:
   - ShopAudit
   - Finding
   - Databases
+  - Backup
+  - Alert

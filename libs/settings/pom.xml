@@ -10,7 +10,7 @@
 
   <artifactId>settings</artifactId>
   <name>settings</name>
-  <description>The shop's settings and languages. Stops an application that is given a setting it cannot use</description>
+  <description>The shop's settings and languages. Stops an application that is given a setting it cannot use, or that is broken</description>
 
   <dependencies>
     <dependency>
@@ -22,8 +22,22 @@
       <artifactId>commons-validator</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-health</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

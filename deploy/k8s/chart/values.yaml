@@ -5,8 +5,8 @@ trial: false
 simulators: false
 
 image:
-  # The name of a service is appended.
-  repository: ghcr.io/winemall
+  # Your registry. The name of a service is appended.
+  repository: localhost/winemall
   # The default is the chart's appVersion.
   tag: ""
   pullSecrets: []
@@ -146,6 +146,10 @@ prometheus:
   namespace: monitoring
   # The labels by which your Prometheus selects PodMonitors and rules.
   labels: {}
+  # Required: the address of docs/operations/runbook.md, to which alerts link. A published chart links to its release.
+  runbookUrl: ""
+  # Adds alerts on the backups, disks, certificates and rollouts of examples/cloudnative-pg.yaml and strimzi.yaml.
+  platformAlerts: false
 
 # Adds instances before a release and under load. It needs `prometheus`.
 keda:
@@ -158,8 +162,8 @@ strimzi:
   cluster: winemall
 
 trialImages:
-  postgres: postgres:18
+  postgres: postgres:18.6
   kafka: apache/kafka:4.4.0
-  valkey: valkey/valkey:9
+  valkey: valkey/valkey:9.1.2
   # The default follows `image`. With an image of their own, an upgrade does not restart the simulators.
   simulators: ""

@@ -17,7 +17,10 @@ redis:
     password: {secret: redis}
 
 strimzi: {enabled: true}
-prometheus: {enabled: true}
+prometheus:
+  enabled: true
+  runbookUrl: https://git.example.com/winemall/blob/main/docs/operations/runbook.md
+  platformAlerts: true
 keda: {enabled: true}
 envoyGateway:
   enabled: true
@@ -38,6 +41,5 @@ settings:
   WINEMALL_EMAIL_FROM: shop@example.com
   WINEMALL_EMAIL_SES_REGION: ap-northeast-2
   WINEMALL_EMAIL_FEEDBACK_TOPICS: arn:aws:sns:ap-northeast-2:000000000000:emails
-  WINEMALL_DEADLETTERDIGEST_OPERATIONSADDRESS: operations@example.com
   WINEMALL_TRACING_SAMPLED: 0.01
   OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: http://collector.monitoring:4318/v1/traces

@@ -24,6 +24,9 @@ WINEMALL_WEB_DRAIN: 35s
 {{- range omit $shop.services "gateway" }}
 WINEMALL_SERVICES_{{ .name | replace "-" "" | upper }}_ADDRESS: http://{{ .name }}:{{ .port }}
 {{- end }}
+{{- if and $shop.prometheus.enabled (eq $service.name "notification-service") }}
+WINEMALL_ALERTS_ENABLED: "false"
+{{- end }}
 {{- range $service.secrets }}
 {{ . }}: {secret: {{ quote $shop.secret }}}
 {{- end }}

@@ -17,5 +17,6 @@ winemall.merchant:
   representative: Jane Roe
   business-number: 000-00-00000
   mail-order-number: 2026-Seoul-0000
-winemall.dead-letter-digest.operations-address: operations@winemall.local
+# Demos and tests stop services and advance the clock on purpose.
+winemall.alerts.enabled: false
 winemall.webhooks.private-networks: ["127.0.0.0/8", "::1/128"]

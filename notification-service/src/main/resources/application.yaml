@@ -7,5 +7,3 @@ winemall:
   email:
     ses:
       region: ap-northeast-2
-  dead-letter-digest:
-    operations-address: operations@winemall.example

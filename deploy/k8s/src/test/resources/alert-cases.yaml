@@ -1,7 +1,30 @@
 # Cases for `promtool test rules`, which AlertRulesTest runs. Each rule of deploy/monitoring/alerts.yaml and of
-# examples/platform-alerts.yaml needs a moment at which it fires, and one at which it does not. Rules are evaluated every minute.
+# chart/files/platform-alerts.yaml needs a moment at which it fires, and one at which it does not. Rules are evaluated every minute.
 #
-# "1x5" is the value 1 six times, and "0+2x3" is 0 2 4 6.
+# "1x5" is the value 1 six times, and "0+2x3" is 0 2 4 6. Quote "0x5", which YAML reads as a hexadecimal number.
+#
+# A case describes one shop, without a namespace. AlertRulesTest also runs it in two namespaces at once, beside this shop,
+# which has whatever could hide another shop's fault.
+healthy_shop:
+  - {series: 'up{job="winemall/gateway"}', values: 1x300}
+  - {series: 'up{job="winemall/user-service"}', values: 1x300}
+  - {series: 'up{job="winemall/product-service"}', values: 1x300}
+  - {series: 'up{job="winemall/order-service"}', values: 1x300}
+  - {series: 'up{job="winemall/coupon-service"}', values: 1x300}
+  - {series: 'up{job="winemall/order-orchestrator"}', values: 1x300}
+  - {series: 'up{job="winemall/notification-service"}', values: 1x300}
+  - {series: 'winemall_dead_letters', values: "0x300"}
+  - {series: 'winemall_audit_holds{rule="HELD_MATCHES_HOLDS"}', values: 1x300}
+  - {series: 'winemall_sagas_open', values: "0x300"}
+  - {series: 'http_server_requests_seconds_count{service="gateway",status="200",backpressure="false"}', values: 0+100000x300}
+  - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{job="orders"}', values: 86400x300}
+  - {series: 'cnpg_pg_stat_archiver_last_archived_time{job="orders"}', values: 86400x300}
+  - {series: 'cnpg_pg_replication_streaming_replicas{job="orders"}', values: 2x300}
+  - {series: 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="orders-1"}', values: 90x300}
+  - {series: 'kube_pod_status_ready{pod="valkey-0",condition="true"}', values: 1x300}
+  - {series: 'kube_job_status_succeeded{job_name="broken"}', values: 1x300}
+  - {series: 'strimzi_certificate_expiration_timestamp_ms{type="cluster_ca"}', values: 31536000000x300}
+
 tests:
   - name: "DeadLettersWaiting: a letter that waits for a minute is counted once, however many instances report it"
     interval: 1m
@@ -19,6 +42,7 @@ tests:
   - name: "DeadLetterMetricsMissing: the last service stops reporting"
     interval: 1m
     input_series:
+      - {series: 'up{job="winemall/order-orchestrator"}', values: 1x7}
       - {series: 'winemall_dead_letters', values: 0 0 stale}
     alert_rule_test:
       - {alertname: DeadLetterMetricsMissing, eval_time: 6m}
@@ -54,7 +78,8 @@ tests:
 
   - name: "AuditMissing: no audit has run for half an hour"
     interval: 1m
-    input_series: []
+    input_series:
+      - {series: 'up{job="winemall/order-orchestrator"}', values: 1x30}
     alert_rule_test:
       - {alertname: AuditMissing, eval_time: 29m}
       - alertname: AuditMissing
@@ -92,7 +117,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'winemall_database_data_loss{service="product-service",instance="a"}', values: 0 1x90 0}
-      - {series: 'winemall_database_data_loss{service="product-service",instance="b"}', values: 0x92}
+      - {series: 'winemall_database_data_loss{service="product-service",instance="b"}', values: "0x92"}
     alert_rule_test:
       - {alertname: DatabaseDataLoss, eval_time: 92m}
       - alertname: DatabaseDataLoss
@@ -114,12 +139,37 @@ tests:
           - exp_labels: {severity: page, service: order-service, instance: a, server: Redis}
             exp_annotations: {summary: "Clock skew between Redis and order-service a is 3m 0s"}
 
+  - name: "BackupStale: one instance reports it"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_backup_stale{instance="a"}', values: 0 1}
+      - {series: 'winemall_backup_stale{instance="b"}', values: 0 0}
+    alert_rule_test:
+      - {alertname: BackupStale, eval_time: 0m}
+      - alertname: BackupStale
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "Backups are out of date; a restore would lose recent orders"}
+
+  - name: "DiskFilling: a disk reaches the limit"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_disk_used_ratio', values: 0.84 0.85}
+    alert_rule_test:
+      - {alertname: DiskFilling, eval_time: 0m}
+      - alertname: DiskFilling
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "The disk of the database or of its backups is 85% full"}
+
   - name: "ServiceDown: a new instance that is still starting is ignored, and one that has responded before is not"
     interval: 1m
     input_series:
       - {series: 'up{job="winemall/gateway",instance="old"}', values: 1x3 0x3}
       - {series: 'up{job="winemall/gateway",instance="well"}', values: 1x7}
-      - {series: 'up{job="winemall/gateway",instance="new"}', values: 0x7}
+      - {series: 'up{job="winemall/gateway",instance="new"}', values: "0x7"}
     alert_rule_test:
       - {alertname: ServiceDown, eval_time: 3m}
       - alertname: ServiceDown
@@ -127,6 +177,18 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, job: winemall/gateway, instance: old}
             exp_annotations: {summary: "winemall/gateway old is not responding"}
+
+  - name: "ServiceDown: the only instance never responds"
+    interval: 1m
+    input_series:
+      - {series: 'up{job="winemall/gateway",instance="new"}', values: "0x2"}
+    alert_rule_test:
+      - {alertname: ServiceDown, eval_time: 0m}
+      - alertname: ServiceDown
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page, job: winemall/gateway, instance: new}
+            exp_annotations: {summary: "winemall/gateway new is not responding"}
 
   - name: "ServiceMissing: one service loses its last instance"
     interval: 1m
@@ -146,6 +208,52 @@ tests:
           - exp_labels: {severity: page, job: winemall/coupon-service}
             exp_annotations: {summary: "Prometheus finds no instance of winemall/coupon-service"}
 
+  - name: "ServiceMissing: one service has never had an instance"
+    interval: 1m
+    input_series:
+      - {series: 'up{job="winemall/gateway"}', values: 1x3}
+      - {series: 'up{job="winemall/user-service"}', values: 1x3}
+      - {series: 'up{job="winemall/product-service"}', values: 1x3}
+      - {series: 'up{job="winemall/coupon-service"}', values: 1x3}
+      - {series: 'up{job="winemall/order-orchestrator"}', values: 1x3}
+      - {series: 'up{job="winemall/notification-service"}', values: 1x3}
+    alert_rule_test:
+      - {alertname: ServiceMissing, eval_time: 1m}
+      - alertname: ServiceMissing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page, job: winemall/order-service}
+            exp_annotations: {summary: "Prometheus finds no instance of winemall/order-service"}
+
+  - name: "ServiceMissing: a shop that loses all services pages once"
+    interval: 1m
+    input_series:
+      - {series: 'up{job="winemall/gateway"}', values: 1 stale}
+      - {series: 'up{job="winemall/user-service"}', values: 1 stale}
+      - {series: 'up{job="winemall/product-service"}', values: 1 stale}
+      - {series: 'up{job="winemall/order-service"}', values: 1 stale}
+      - {series: 'up{job="winemall/coupon-service"}', values: 1 stale}
+      - {series: 'up{job="winemall/order-orchestrator"}', values: 1 stale}
+      - {series: 'up{job="winemall/notification-service"}', values: 1 stale}
+    alert_rule_test:
+      - {alertname: ServiceMissing, eval_time: 2m}
+      - alertname: ServiceMissing
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "Prometheus finds no instance of any service"}
+
+  - name: "ServiceMissing: Prometheus has never found the shop"
+    interval: 1m
+    input_series: []
+    alert_rule_test:
+      - {alertname: ServiceMissing, eval_time: 1m}
+      - alertname: ServiceMissing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "Prometheus finds no instance of any service"}
+
   - name: "GatewayCircuitBreakerOpen: a breaker opens again and again; one that gets no calls is ignored, and that of Redis has an alert of its own"
     interval: 10s
     input_series:
@@ -163,18 +271,28 @@ tests:
           - exp_labels: {severity: page, name: order-service}
             exp_annotations: {summary: "order-service is not responding to the gateway"}
 
-  - name: "GatewayErrors: a tenth of the requests fails"
+  - name: "GatewayErrors: the waiting page of a successful flash sale is no failure"
     interval: 30s
     input_series:
-      - {series: 'http_server_requests_seconds_count{service="gateway",status="200"}', values: 0+90x20}
-      - {series: 'http_server_requests_seconds_count{service="gateway",status="503"}', values: 0+10x20}
+      - {series: 'http_server_requests_seconds_count{service="gateway",status="200",backpressure="false"}', values: 0+987x20}
+      - {series: 'http_server_requests_seconds_count{service="gateway",status="503",backpressure="true"}', values: 0+13x20}
+    alert_rule_test:
+      - {alertname: GatewayErrors, eval_time: 10m}
+
+  - name: "GatewayErrors: a tenth of the admitted requests fails, however many others are rejected"
+    interval: 30s
+    input_series:
+      - {series: 'http_server_requests_seconds_count{service="gateway",status="200",backpressure="false"}', values: 0+90x20}
+      - {series: 'http_server_requests_seconds_count{service="gateway",status="503",backpressure="false"}', values: 0+10x20}
+      - {series: 'http_server_requests_seconds_count{service="gateway",status="503",backpressure="true"}', values: 0+5000x20}
+      - {series: 'http_server_requests_seconds_count{service="gateway",status="429",backpressure="true"}', values: 0+5000x20}
     alert_rule_test:
       - {alertname: GatewayErrors, eval_time: 2m}
       - alertname: GatewayErrors
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: page}
-            exp_annotations: {summary: "10% of gateway requests return 5xx"}
+            exp_annotations: {summary: "10% of admitted gateway requests return 5xx"}
 
   - name: "DatabasePoolExhausted: threads keep waiting"
     interval: 1m
@@ -292,6 +410,7 @@ tests:
   - name: "SagaMetricsMissing: the orchestrator stops reporting"
     interval: 1m
     input_series:
+      - {series: 'up{job="winemall/order-orchestrator"}', values: 1x3}
       - {series: 'winemall_sagas_open', values: 0 stale}
     alert_rule_test:
       - {alertname: SagaMetricsMissing, eval_time: 2m}
@@ -585,9 +704,9 @@ tests:
   - name: "DatabaseBackupMissing: the last backup failed; a replica reports 0"
     interval: 1m
     input_series:
-      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall",job="orders",pod="orders-1"}', values: 100x70}
-      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall",job="orders",pod="orders-2"}', values: 0x70}
-      - {series: 'barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp{namespace="winemall",job="orders"}', values: 0x4 300x65}
+      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{job="orders",pod="orders-1"}', values: 100x70}
+      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{job="orders",pod="orders-2"}', values: "0x70"}
+      - {series: 'barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp{job="orders"}', values: 0x4 300x65}
     alert_rule_test:
       - {alertname: DatabaseBackupMissing, eval_time: 64m}
       - alertname: DatabaseBackupMissing
@@ -599,7 +718,7 @@ tests:
   - name: "DatabaseBackupMissing: no backup was tried for more than a day"
     interval: 1m
     input_series:
-      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall",job="orders"}', values: -90000x130}
+      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{job="orders"}', values: -90000x130}
     alert_rule_test:
       - {alertname: DatabaseBackupMissing, eval_time: 2h}
       - alertname: DatabaseBackupMissing
@@ -611,8 +730,8 @@ tests:
   - name: "DatabaseLogNotArchived: archiving keeps failing"
     interval: 1m
     input_series:
-      - {series: 'cnpg_pg_stat_archiver_last_archived_time{namespace="winemall",job="orders"}', values: 100x20}
-      - {series: 'cnpg_pg_stat_archiver_last_failed_time{namespace="winemall",job="orders"}', values: 0 120+60x19}
+      - {series: 'cnpg_pg_stat_archiver_last_archived_time{job="orders"}', values: 100x20}
+      - {series: 'cnpg_pg_stat_archiver_last_failed_time{job="orders"}', values: 0 120+60x19}
     alert_rule_test:
       - {alertname: DatabaseLogNotArchived, eval_time: 15m}
       - alertname: DatabaseLogNotArchived
@@ -624,8 +743,8 @@ tests:
   - name: "DatabaseReplicaMissing: one replica is gone; a replica reports 0"
     interval: 1m
     input_series:
-      - {series: 'cnpg_pg_replication_streaming_replicas{namespace="winemall",job="orders",pod="orders-1"}', values: 2x10 1x12}
-      - {series: 'cnpg_pg_replication_streaming_replicas{namespace="winemall",job="orders",pod="orders-2"}', values: 0x23}
+      - {series: 'cnpg_pg_replication_streaming_replicas{job="orders",pod="orders-1"}', values: 2x10 1x12}
+      - {series: 'cnpg_pg_replication_streaming_replicas{job="orders",pod="orders-2"}', values: "0x23"}
     alert_rule_test:
       - {alertname: DatabaseReplicaMissing, eval_time: 20m}
       - alertname: DatabaseReplicaMissing
@@ -637,7 +756,7 @@ tests:
   - name: "DatabaseReplicaLagging: a replica stays behind"
     interval: 1m
     input_series:
-      - {series: 'cnpg_pg_replication_lag{namespace="winemall",job="orders",pod="orders-2"}', values: 0 120x7}
+      - {series: 'cnpg_pg_replication_lag{job="orders",pod="orders-2"}', values: 0 120x7}
     alert_rule_test:
       - {alertname: DatabaseReplicaLagging, eval_time: 5m}
       - alertname: DatabaseReplicaLagging
@@ -649,22 +768,22 @@ tests:
   - name: "DiskNearlyFull: a tenth of a disk is left"
     interval: 1m
     input_series:
-      - {series: 'kubelet_volume_stats_available_bytes{namespace="winemall",persistentvolumeclaim="orders-1"}', values: 20 10x7}
-      - {series: 'kubelet_volume_stats_capacity_bytes{namespace="winemall",persistentvolumeclaim="orders-1"}', values: 100x8}
+      - {series: 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="orders-1"}', values: 20 10x7}
+      - {series: 'kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="orders-1"}', values: 100x8}
     alert_rule_test:
       - {alertname: DiskNearlyFull, eval_time: 5m}
       - alertname: DiskNearlyFull
         eval_time: 6m
         exp_alerts:
-          - exp_labels: {severity: page, namespace: winemall, persistentvolumeclaim: orders-1}
+          - exp_labels: {severity: page, persistentvolumeclaim: orders-1}
             exp_annotations: {summary: "Only 10% of volume orders-1 is free"}
 
   - name: "PodNotReady: a pod that is not scheduled reports no readiness"
     interval: 1m
     input_series:
-      - {series: 'kube_pod_info{namespace="winemall",pod="valkey-0"}', values: 1x12}
-      - {series: 'kube_pod_info{namespace="winemall",pod="winemall-brokers-0"}', values: 1x12}
-      - {series: 'kube_pod_status_ready{namespace="winemall",pod="winemall-brokers-0",condition="true"}', values: 1x12}
+      - {series: 'kube_pod_info{pod="valkey-0"}', values: 1x12}
+      - {series: 'kube_pod_info{pod="winemall-brokers-0"}', values: 1x12}
+      - {series: 'kube_pod_status_ready{pod="winemall-brokers-0",condition="true"}', values: 1x12}
     alert_rule_test:
       - {alertname: PodNotReady, eval_time: 9m}
       - alertname: PodNotReady
@@ -676,9 +795,9 @@ tests:
   - name: "JobFailed: a Job that succeeds after a failure is left alone"
     interval: 1m
     input_series:
-      - {series: 'kube_job_status_failed{namespace="winemall",job_name="broken"}', values: 1x12}
-      - {series: 'kube_job_status_failed{namespace="winemall",job_name="retried"}', values: 1x12}
-      - {series: 'kube_job_status_succeeded{namespace="winemall",job_name="retried"}', values: 0 1x11}
+      - {series: 'kube_job_status_failed{job_name="broken"}', values: 1x12}
+      - {series: 'kube_job_status_failed{job_name="retried"}', values: 1x12}
+      - {series: 'kube_job_status_succeeded{job_name="retried"}', values: 0 1x11}
     alert_rule_test:
       - {alertname: JobFailed, eval_time: 9m}
       - alertname: JobFailed
@@ -690,7 +809,7 @@ tests:
   - name: "RolloutStuck: a rollout makes no progress"
     interval: 1m
     input_series:
-      - {series: 'kube_deployment_status_condition{namespace="winemall",deployment="gateway",condition="Progressing",status="false"}', values: 0 1x7}
+      - {series: 'kube_deployment_status_condition{deployment="gateway",condition="Progressing",status="false"}', values: 0 1x7}
     alert_rule_test:
       - {alertname: RolloutStuck, eval_time: 5m}
       - alertname: RolloutStuck
@@ -702,7 +821,7 @@ tests:
   - name: "KafkaCertificateExpiring: a certificate has 24 days left"
     interval: 1m
     input_series:
-      - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall",type="cluster_ca"}', values: 2077200000x62}
+      - {series: 'strimzi_certificate_expiration_timestamp_ms{type="cluster_ca"}', values: 2077200000x62}
     alert_rule_test:
       - {alertname: KafkaCertificateExpiring, eval_time: 59m}
       - alertname: KafkaCertificateExpiring
@@ -714,10 +833,10 @@ tests:
   - name: "KafkaCertificateNotReloaded: one service was not restarted after a renewal; the gateway has no certificate"
     interval: 5m
     input_series:
-      - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall"}', values: 31536100000x300}
-      - {series: 'process_start_time_seconds{namespace="winemall",service="order-service"}', values: 50x300}
-      - {series: 'process_start_time_seconds{namespace="winemall",service="gateway"}', values: 50x300}
-      - {series: 'process_start_time_seconds{namespace="winemall",service="user-service"}', values: 200x300}
+      - {series: 'strimzi_certificate_expiration_timestamp_ms', values: 31536100000x300}
+      - {series: 'process_start_time_seconds{job="winemall/order-service",service="order-service"}', values: 50x300}
+      - {series: 'process_start_time_seconds{job="winemall/gateway",service="gateway"}', values: 50x300}
+      - {series: 'process_start_time_seconds{job="winemall/user-service",service="user-service"}', values: 200x300}
     alert_rule_test:
       - {alertname: KafkaCertificateNotReloaded, eval_time: 23h}
       - alertname: KafkaCertificateNotReloaded
@@ -729,13 +848,13 @@ tests:
   - name: "PlatformMetricsMissing: the metrics of pods are missing"
     interval: 1m
     input_series:
-      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall"}', values: 1x32}
-      - {series: 'kubelet_volume_stats_available_bytes{namespace="winemall"}', values: 1x32}
-      - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall"}', values: 1x32}
+      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp', values: 1x32}
+      - {series: 'kubelet_volume_stats_available_bytes', values: 1x32}
+      - {series: 'strimzi_certificate_expiration_timestamp_ms', values: 1x32}
     alert_rule_test:
       - {alertname: PlatformMetricsMissing, eval_time: 29m}
       - alertname: PlatformMetricsMissing
         eval_time: 30m
         exp_alerts:
-          - exp_labels: {severity: ticket, namespace: winemall}
+          - exp_labels: {severity: ticket}
             exp_annotations: {summary: "Backup, disk, certificate or pod metrics are missing"}

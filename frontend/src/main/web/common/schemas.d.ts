@@ -18,6 +18,9 @@ export interface paths {
     "/api/addresses/{id}": {
         delete: operations["addressRemove"];
     };
+    "/api/alerts": {
+        get: operations["alertList"];
+    };
     "/api/allocations": {
         get: operations["allocationList"];
     };
@@ -227,6 +230,9 @@ export interface paths {
     };
     "/api/databases": {
         get: operations["databasesList"];
+    };
+    "/api/databases/backup": {
+        get: operations["backupStatus"];
     };
     "/api/databases/{service}/data-losses/{id}/resolution": {
         post: operations["databasesResolve"];
@@ -951,6 +957,9 @@ export interface paths {
     "/api/today": {
         get: operations["todayFind"];
     };
+    "/api/uptime": {
+        get: operations["alertUptime"];
+    };
     "/api/users": {
         get: operations["userFind"];
         post: operations["userSignUp"];
@@ -1241,6 +1250,12 @@ export interface components {
             vatPercent?: number;
             withdrawalDays: number;
         };
+        AlertStatus: {
+            alerts: components["schemas"]["FiringAlert"][];
+            emailFailing: boolean;
+            evaluatedAt?: string;
+            stalled: boolean;
+        };
         AllocationItem: {
             available?: number;
             cancellationMessage?: string;
@@ -1355,6 +1370,13 @@ export interface components {
             redis: components["schemas"]["Side"];
             sold: number;
             withdrawn: number;
+        };
+        BackupStatus: {
+            archivedUntil?: string;
+            diskUsedPercent?: number;
+            lastBackupAt?: string;
+            monitored: boolean;
+            stale: boolean;
         };
         BallotForm: {
             drawAt: string;
@@ -2134,6 +2156,13 @@ export interface components {
             checks: components["schemas"]["Check"][];
             percentDone?: number;
             ranAt?: string;
+        };
+        FiringAlert: {
+            critical: boolean;
+            name: string;
+            services: string[];
+            since: string;
+            summary: components["schemas"]["LocalizedText"];
         };
         FoundAddress: {
             landLot?: string;
@@ -4550,6 +4579,9 @@ export interface components {
             tooOld: number;
             unmatched: number;
         };
+        Uptime: {
+            status: string;
+        };
         Vat: {
             changes: components["schemas"]["VatRateChange"][];
             percent?: number;
@@ -4819,6 +4851,16 @@ export interface operations {
         };
         responses: {
             204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    alertList: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AlertStatus"];
+                };
             };
             default: components["responses"]["Problem"];
         };
@@ -6108,6 +6150,16 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["Databases"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    backupStatus: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["BackupStatus"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -10636,6 +10688,16 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["Today"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    alertUptime: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Uptime"];
                 };
             };
             default: components["responses"]["Problem"];

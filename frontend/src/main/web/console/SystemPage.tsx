@@ -4,6 +4,7 @@ import { number, seconds, time } from "../common/format";
 import { Page } from "../common/Page";
 import { localized } from "../common/language";
 import { useLoaded } from "../common/useLoaded";
+import { alertIssues, Alerts, Backups } from "./Alerts";
 import type { Outcome, Summary } from "./api";
 import { Chart } from "./Chart";
 import { useDatabaseIssues } from "./Databases";
@@ -45,6 +46,7 @@ export function useSystem() {
     every(10_000),
   );
   const audit = useLoaded("/api/audit/latest", every(15_000));
+  const alerts = useLoaded("/api/alerts", every(15_000));
 
   const open = sagas.data?.open ?? [];
   const stuck = open.reduce((sum, group) => sum + group.stuck, 0);
@@ -53,10 +55,11 @@ export function useSystem() {
   const silent = new Set(letters.data?.unavailable);
   if (failed.isUnavailable) silent.add("notification-service");
   if (sagas.isUnavailable) silent.add("order-orchestrator");
-  const isLoaded = [sagas, letters, failed, inDoubt, audit].every(
+  const isLoaded = [sagas, letters, failed, inDoubt, audit, alerts].every(
     (it) => it.data || it.isUnavailable,
   );
   const issues = [
+    ...alertIssues(alerts.data),
     ...useDatabaseIssues(),
     ...[...silent].map((service) => text.silent({ service })),
     broken > 0 && text.broken({ rules: broken }),
@@ -64,7 +67,7 @@ export function useSystem() {
     total(letters.data) > 0 && text.letters({ count: total(letters.data) }),
     emails > 0 && text.emailsFailed({ count: emails }),
   ].filter((fault) => fault !== false);
-  return { sagas, letters, audit, open, broken, silent, isLoaded, issues };
+  return { sagas, letters, audit, alerts, open, broken, silent, isLoaded, issues };
 }
 
 /** Returns a sentence that names the issues, or states that there are none. */
@@ -73,7 +76,7 @@ export const verdictOn = (issues: string[]) =>
 
 /** The overview for engineers. The heading says whether everything is all right. */
 export function SystemPage() {
-  const { sagas, letters, audit, open, broken, silent, isLoaded, issues } = useSystem();
+  const { sagas, letters, audit, alerts, open, broken, silent, isLoaded, issues } = useSystem();
   const payments = usePaymentIssues();
   const verdict = isLoaded ? verdictOn([...issues, ...payments]) : text.checking;
 
@@ -86,6 +89,8 @@ export function SystemPage() {
           <PaymentsLink issues={payments} />
           {silent.size > 0 && <Runbook section="service-down" />}
         </header>
+        <Alerts status={alerts.data} />
+        <Backups />
         <Section title={text.perMinute} span={8}>
           {sagas.data && (
             <Chart

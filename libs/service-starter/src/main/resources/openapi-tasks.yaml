@@ -40,4 +40,4 @@
 - name: API keys and webhooks
   tags: [ApiKey, WebhookEndpoint, WebhookReceiver]
 - name: Operations
-  tags: [Saga, OrderDiagnostics, DeadLetters, ShopAudit, Finding, Databases]
+  tags: [Saga, OrderDiagnostics, DeadLetters, ShopAudit, Finding, Databases, Backup, Alert]

@@ -131,7 +131,7 @@ server:
     mbeanregistry.enabled: false
 
 management:
-  endpoints.web.exposure.include: [health, info, prometheus, deadletters]
+  endpoints.web.exposure.include: [health, info, prometheus, alerts]
   endpoint.health.probes.enabled: true
   endpoint.health.group:
     liveness.include: [livenessState, consumers]

@@ -12,3 +12,5 @@ winemall.email:
   from: WineMall <no-reply@winemall.example>
   # Tests that send emails start a server of their own.
   ses.endpoint: http://127.0.0.1:1
+# Tests advance the clock and count emails, so AlertsIT runs each evaluation itself.
+winemall.alerts.enabled: false

@@ -7,7 +7,7 @@ spec:
   securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
   containers:
     - name: customer
-      image: ghcr.io/winemall/gateway:VERSION
+      image: localhost/winemall/gateway:VERSION
       command: [bash, /script/customer.sh]
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
       volumeMounts: [{name: script, mountPath: /script}]

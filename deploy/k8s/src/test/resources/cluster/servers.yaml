@@ -6,7 +6,7 @@ spec:
   securityContext: {runAsUser: 999, runAsGroup: 999, fsGroup: 999}
   containers:
     - name: postgres
-      image: postgres:18
+      image: postgres:18.6
       args: [-c, max_connections=250, -c, ssl=on, -c, ssl_cert_file=/tls/server.crt, -c, ssl_key_file=/tls/server.key]
       env: [{name: POSTGRES_PASSWORD, value: only-for-tests}]
       ports: [{containerPort: 5432}]
@@ -55,7 +55,7 @@ metadata: {name: redis, labels: {server: redis}}
 spec:
   containers:
     - name: valkey
-      image: valkey/valkey:9
+      image: valkey/valkey:9.1.2
       command: [valkey-server, --port, "0", --tls-port, "6379", --tls-auth-clients, "no", --requirepass, only-for-tests]
       args: [--tls-cert-file, /tls/server.crt, --tls-key-file, /tls/server.key, --appendonly, "yes"]
       ports: [{containerPort: 6379}]

@@ -338,17 +338,18 @@ create table announced_sale (
     constraint announced_sale_pk primary key (id)
 );
 
--- Module deadletters
+-- Module alert
 
--- When the next email about dead letters may be written. All instances share the one row.
-create table dead_letter_digest (
-    id     boolean     not null default true,
-    due_at timestamptz not null,
-    constraint dead_letter_digest_pk primary key (id),
-    constraint dead_letter_digest_is_one_row check (id)
+-- An alert rule whose condition holds in a service (ADR 125). The row is deleted when the condition ends.
+create table alert (
+    name         text        not null,
+    service      text        not null,
+    active_since timestamptz not null,
+    last_seen_at timestamptz not null,
+    -- Null while the alert is pending. All firing rows of a rule have the same value.
+    firing_since timestamptz,
+    constraint alert_pk primary key (name, service)
 );
-
-insert into dead_letter_digest (due_at) values (clock_timestamp());
 
 -- Module webhook
 

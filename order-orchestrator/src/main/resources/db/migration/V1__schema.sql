@@ -181,3 +181,18 @@ create table audit_finding (
 
 create unique index audit_finding_unresolved on audit_finding (rule, subject)
     where resolved_at is null;
+
+-- The latest report of the Compose container `backup`, which overwrites this row every minute (ADR 125).
+create table backup_status (
+    id                boolean     not null default true,
+    created_at        timestamptz not null default now(), -- starts the grace period of a new shop
+    reported_at       timestamptz,
+    last_backup_at    timestamptz, -- the end of the newest base backup in the repository that is furthest behind
+    archived_until    timestamptz, -- when the last WAL segment reached all repositories
+    disk_used_percent integer,     -- the fuller of the database's and the backups' file systems
+
+    constraint backup_status_pkey primary key (id),
+    constraint backup_status_is_one_row check (id)
+);
+
+insert into backup_status default values;

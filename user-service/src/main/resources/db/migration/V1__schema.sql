@@ -145,11 +145,31 @@ create table email_token (
     by_staff    boolean     not null,
     constraint email_token_has_a_customer check (customer_id is not null or purpose = 'LOG_IN'),
     constraint email_token_purpose_is_known check (
-        purpose in ('CONFIRM_EMAIL', 'RESET_PASSWORD', 'CLAIM_ACCOUNT', 'LOG_IN'))
+        purpose in ('CONFIRM_EMAIL', 'RESET_PASSWORD', 'CLAIM_ACCOUNT', 'LOG_IN', 'RECOVER_ADMINISTRATOR'))
 );
 
 create index email_token_customer_id on email_token (customer_id);
 create index email_token_expires_at on email_token (expires_at);
+
+-- Returns the path of a link that recovers an administrator's account (ADR 97). Only operators call it.
+-- The account does not change until the link is used.
+create function recover_administrator(address text) returns text language plpgsql strict as $$
+declare
+    token   text := replace(gen_random_uuid()::text || gen_random_uuid()::text, '-', '');
+    account uuid;
+begin
+    insert into email_token (token_hash, customer_id, purpose, email, expires_at, by_staff)
+    select sha256(convert_to(token, 'UTF8')), id, 'RECOVER_ADMINISTRATOR', email, now() + interval '1 hour', true
+    from user_account
+    where email_key = lower(address collate "C") and not unclaimed
+    returning customer_id into account;
+    if account is null then
+        raise exception 'No account has this email address';
+    end if;
+    raise log 'administrator recovery link created: customerId=% databaseUser=%', account, session_user;
+    return '/reset?token=' || token;
+end
+$$;
 
 -- How many links were sent to the unconfirmed addresses of one mailbox, in total and for each client
 -- network. A row does not belong to a user, because deleting an account must not reset it.

@@ -1,6 +1,6 @@
 package com.winemall.coupon;
 
-import org.springframework.boot.SpringApplication;
+import com.winemall.settings.Watchdog;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
@@ -9,6 +9,6 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 public class CouponApplication {
 
     public static void main(String[] arguments) {
-        SpringApplication.run(CouponApplication.class, arguments);
+        Watchdog.run(CouponApplication.class, arguments);
     }
 }

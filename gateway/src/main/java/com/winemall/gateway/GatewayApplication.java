@@ -4,10 +4,10 @@ import com.winemall.settings.Providers;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.TrialMode;
+import com.winemall.settings.Watchdog;
 import com.winemall.tokens.TokenDecoder;
 import com.winemall.tokens.TokenProperties;
 import java.time.Clock;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
 public class GatewayApplication {
 
     public static void main(String[] arguments) {
-        SpringApplication.run(GatewayApplication.class, arguments);
+        Watchdog.run(GatewayApplication.class, arguments);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package com.winemall.gateway;
 
 import com.winemall.embedded.FreePorts;
+import com.winemall.settings.Backpressure;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.Revocation;
@@ -37,6 +38,9 @@ final class FakeService {
 
     /// Responds with this status.
     static final String STATUS = "X-Test-Status";
+
+    /// Marks the response as backpressure if this is `true`.
+    static final String SHED = "X-Test-Shed";
 
     /// Responds after this number of milliseconds.
     static final String DELAY = "X-Test-Delay";
@@ -224,6 +228,9 @@ final class FakeService {
                         "length", body.length(),
                         "padding", "x".repeat(number(request, PADDING)));
         var document = JSON.writeValueAsString(echo).getBytes(StandardCharsets.UTF_8);
+        if (request.requestHeaders().contains(SHED, "true", false)) {
+            Backpressure.HEADERS.forEach(response::header);
+        }
         return response.status(Integer.parseInt(request.requestHeaders().get(STATUS, "200")))
                 .header("Content-Type", "application/json")
                 .header("Content-Length", Integer.toString(document.length))

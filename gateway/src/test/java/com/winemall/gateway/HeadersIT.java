@@ -87,7 +87,7 @@ class HeadersIT {
 
         assertThat(metrics)
                 .containsPattern(
-                        "http_server_requests_seconds_count\\{method=\"GET\",service=\"gateway\","
+                        "http_server_requests_seconds_count\\{backpressure=\"false\",method=\"GET\",service=\"gateway\","
                                 + "status=\"200\",uri=\"/api/products/[*][*]")
                 .containsPattern(
                         "http_server_requests_seconds_count\\{.*status=\"404\",uri=\"none\"")

@@ -50,6 +50,7 @@ class OutageIT {
         assertThat(responses)
                 .allSatisfy(response -> {
                     assertThat(response.status()).isEqualTo(503);
+                    assertThat(response.header("X-Backpressure")).isEmpty();
                     assertThat(response.code()).isEqualTo("SERVICE_UNAVAILABLE");
                     assertThat(response.header("Content-Type"))
                             .isEqualTo("application/problem+json");

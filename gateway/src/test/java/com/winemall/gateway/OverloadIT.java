@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.gateway.overload.LoadMonitor;
 import com.winemall.gateway.overload.Priority;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.UUID;
@@ -14,6 +15,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import reactor.netty.http.HttpResources;
 import reactor.netty.resources.LoopResources;
@@ -57,6 +61,35 @@ class OverloadIT {
                         TestWebSocket.status(
                                 () -> TestWebSocket.ofUser(port, Tokens.of(Client.newCustomer()))))
                 .isEqualTo(101);
+    }
+
+    @Test
+    void a_shed_request_is_counted_as_backpressure(@Autowired MeterRegistry meters) {
+        var count = new RequestCount(meters, 503, true);
+        long before = count.get();
+        enqueueEntries(6_000);
+
+        assertThat(Client.of(port).get("/api/products").status()).isEqualTo(503);
+
+        await().until(() -> count.get() > before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, true, true", "503, false, false", "429, false, true", "500, true, false"})
+    void a_response_of_a_service_is_backpressure_if_it_is_429_or_a_marked_503(
+            int status, String marked, boolean backpressure, @Autowired MeterRegistry meters) {
+        var count = new RequestCount(meters, status, backpressure);
+        long before = count.get();
+
+        Client.of(port)
+                .getAsCustomer(
+                        "/api/orders/1",
+                        FakeService.STATUS,
+                        Integer.toString(status),
+                        FakeService.SHED,
+                        marked);
+
+        await().until(() -> count.get() > before);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.gateway.overload.AdmissionJob;
 import com.winemall.gateway.overload.AdmissionQueue;
 import com.winemall.gateway.overload.LoadMonitor;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import reactor.core.publisher.Mono;
 
@@ -69,6 +71,17 @@ class WaitingRoomIT {
 
         assertThat(page.status()).isEqualTo(200);
         assertThat(page.header("Set-Cookie")).isEmpty();
+    }
+
+    @Test
+    void the_waiting_page_is_counted_as_backpressure(@Autowired MeterRegistry meters) {
+        var count = new RequestCount(meters, 503, true);
+        long before = count.get();
+
+        var page = Client.of(port).get(PAGE);
+
+        assertThat(page.header("X-Backpressure")).isEqualTo("true");
+        await().until(() -> count.get() > before);
     }
 
     @Test

@@ -2,7 +2,7 @@ package com.winemall.notification;
 
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.settings.ShopUrl;
-import org.springframework.boot.SpringApplication;
+import com.winemall.settings.Watchdog;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -13,6 +13,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 public class NotificationApplication {
 
     public static void main(String[] arguments) {
-        SpringApplication.run(NotificationApplication.class, arguments);
+        Watchdog.run(NotificationApplication.class, arguments);
     }
 }

@@ -46,12 +46,11 @@ public class ExternalServices {
                     List.of(
                             "user-service",
                             "product-service",
+                            "coupon-service",
                             "order-orchestrator",
                             "notification-service")) {
                 properties.add(ADDRESS_OF.formatted(service), SERVICES::otherServicesUrl);
             }
-            // No server listens there, so coupon-service is always down.
-            properties.add(ADDRESS_OF.formatted("coupon-service"), () -> "http://127.0.0.1:1");
         };
     }
 }

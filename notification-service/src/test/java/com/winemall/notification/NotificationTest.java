@@ -32,7 +32,6 @@ import org.springframework.test.context.TestPropertySource;
             "winemall.email.ses.secret-key=secret",
             "winemall.email.feedback.topics=" + TestSns.TOPIC,
             "winemall.restock.subscribe-out-of-stock=true",
-            "winemall.webhooks.private-networks=127.0.0.0/8",
-            "winemall.dead-letter-digest.operations-address=ops@example.com"
+            "winemall.webhooks.private-networks=127.0.0.0/8"
         })
 public @interface NotificationTest {}

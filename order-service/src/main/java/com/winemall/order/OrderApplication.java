@@ -9,11 +9,11 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.TrialMode;
+import com.winemall.settings.Watchdog;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.starter.database.pubsub.PostgresPubSub;
 import java.util.function.Supplier;
 import javax.xml.transform.TransformerFactory;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -28,7 +28,7 @@ public class OrderApplication {
 
     public static void main(String[] arguments) {
         useJdkXmlTransformer();
-        SpringApplication.run(OrderApplication.class, arguments);
+        Watchdog.run(OrderApplication.class, arguments);
     }
 
     /// Saxon comes with the library for invoices, and registers itself as the JVM's transformer.

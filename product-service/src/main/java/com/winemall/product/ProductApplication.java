@@ -1,7 +1,7 @@
 package com.winemall.product;
 
+import com.winemall.settings.Watchdog;
 import com.winemall.spreadsheets.ColumnChoiceService;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.context.annotation.Import;
@@ -12,6 +12,6 @@ import org.springframework.context.annotation.Import;
 public class ProductApplication {
 
     public static void main(String[] arguments) {
-        SpringApplication.run(ProductApplication.class, arguments);
+        Watchdog.run(ProductApplication.class, arguments);
     }
 }

@@ -1,9 +1,9 @@
 package com.winemall.user;
 
 import com.winemall.settings.ShopUrl;
+import com.winemall.settings.Watchdog;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.starter.security.AccessRules;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -19,7 +19,7 @@ import org.springframework.security.oauth2.server.resource.web.DefaultBearerToke
 public class UserApplication {
 
     public static void main(String[] arguments) {
-        SpringApplication.run(UserApplication.class, arguments);
+        Watchdog.run(UserApplication.class, arguments);
     }
 
     /// Many clients send their access token with every request. An expired one must not prevent the

@@ -2,6 +2,7 @@ package com.winemall.allinone;
 
 import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.KnownSettings;
+import com.winemall.settings.Watchdog;
 import java.io.IOException;
 import java.util.List;
 
@@ -30,6 +31,7 @@ public final class AllInOne {
         var services = new ServiceLauncher(arguments, _ -> {});
         ControlServer.start(PORT, services.runners());
         Runtime.getRuntime().addShutdownHook(new Thread(services::stop, "stop"));
+        Watchdog.start(() -> services.runners().stream().flatMap(ServiceRunner::context));
         services.start();
     }
 

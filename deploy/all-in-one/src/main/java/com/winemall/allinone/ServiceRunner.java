@@ -5,6 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +74,11 @@ final class ServiceRunner {
     void stop() {
         thread.interrupt();
         last.close();
+    }
+
+    /// The context of the last start, if that succeeded. It is closed during a restart.
+    Stream<ConfigurableApplicationContext> context() {
+        return Stream.ofNullable(last.context());
     }
 
     ServiceState state() {

@@ -47,8 +47,7 @@ class KnownSettingsTest {
                     Providers.PAYMENTS,
                     Providers.IDENTIFICATION,
                     Providers.EMAIL,
-                    ServiceKeys.PROPERTY,
-                    "winemall.reset-password");
+                    ServiceKeys.PROPERTY);
 
     @Test
     void the_list_has_exactly_the_settings_that_the_services_read() {
@@ -97,7 +96,10 @@ class KnownSettingsTest {
                 "deploy/compose/.env.example",
                 "deploy/compose/README.md",
                 "deploy/compose/compose.yaml",
+                "deploy/compose/get-images",
                 "deploy/compose/make-env",
+                "deploy/compose/pgbackrest/backup",
+                "deploy/compose/pgbackrest/pgbackrest",
                 "deploy/compose/restore",
                 "deploy/compose/small.yaml",
                 "deploy/compose/update",

@@ -33,7 +33,7 @@ final class AlertCheck implements Check {
         var expressions = String.join("\n", rule.tree().findValuesAsText("expr"));
         for (var service : shop.services()) {
             var job = manifests.the("PodMonitor", service.name()).tree().findPath("replacement");
-            if (!expressions.contains("absent(up{job=" + job + "})")) {
+            if (!expressions.contains("\"job\", " + job)) {
                 violations.add(rule + " has no absence alert for " + service.name());
             }
         }
@@ -52,7 +52,7 @@ final class AlertCheck implements Check {
 
     private boolean isExplained(String alert, String link) {
         return runbook.stream()
-                .filter(section -> link.equals("docs/operations/runbook.md#" + anchor(section)))
+                .filter(section -> link.matches("https://\\S+/runbook\\.md#" + anchor(section)))
                 .anyMatch(section -> section.contains("`" + alert + "`"));
     }
 

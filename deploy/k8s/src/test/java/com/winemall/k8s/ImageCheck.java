@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /// Every service runs and is migrated, with an image that the build creates and a fixed tag.
 final class ImageCheck implements Check {
 
-    private static final String REPOSITORY = "ghcr.io/winemall/";
+    private static final String REPOSITORY = "localhost/winemall/";
     private static final Pattern VERSIONED = Pattern.compile("([^@]+):(?!latest$)([A-Za-z0-9.-]+)");
 
     private final Shop shop;

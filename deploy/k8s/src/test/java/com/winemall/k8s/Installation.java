@@ -54,8 +54,7 @@ enum Installation {
                             secrets(),
                             read("src/test/resources/secrets-operators.yaml"),
                             read("examples/cloudnative-pg.yaml"),
-                            read("examples/strimzi.yaml"),
-                            read("examples/platform-alerts.yaml"));
+                            read("examples/strimzi.yaml"));
         };
     }
 

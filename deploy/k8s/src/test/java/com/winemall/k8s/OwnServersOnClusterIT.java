@@ -60,6 +60,16 @@ class OwnServersOnClusterIT {
             helm test winemall --logs
             """;
 
+    /// Uses the runbook's functions, and its port forwarding.
+    private static final String CHECK_HEALTH =
+            """
+            status
+            health readiness
+            metrics winemall_outbox
+            logs user-service
+            curl --silent --retry 5 --retry-connrefused "$mall/api/shop"
+            """;
+
     @TempDir private Path directory;
 
     @Test
@@ -96,9 +106,13 @@ class OwnServersOnClusterIT {
 
     /// Runs the commands of the operators' guide and of the runbook that need no operator.
     private static void operate(Terminal terminal) throws IOException {
-        var reset = block(RUNBOOK, "kubectl exec deploy/user-service").lines().findFirst();
-        assertThat(terminal.run(reset.orElseThrow().replace("ADDRESS", ADMINISTRATOR)))
-                .contains("/reset?token=");
+        var setup = block(RUNBOOK, "kubectl port-forward") + block(RUNBOOK, "login()") + TOOLS;
+        var recovery =
+                block(RUNBOOK, "recover_administrator").replace("<email address>", ADMINISTRATOR);
+        assertThat(terminal.run(setup + CHECK_HEALTH + recovery))
+                .containsPattern("notification-service .*\"UP\"")
+                .contains("order-service winemall_outbox", "[pod/user-service-", "/reset?token=")
+                .contains("\"currency\"");
 
         terminal.run(withoutKeda(block(OPERATIONS, "--replicas=0")));
         // The pods do not exist now, so a small node need not restart them.

@@ -252,15 +252,15 @@ class PlantedFaultsTest {
                         TRIAL,
                         it ->
                                 container(it, "StatefulSet", "simulators", "")
-                                        .put("image", "ghcr.io/winemall/inside:1.0.0"),
-                        "StatefulSet/simulators runs ghcr.io/winemall/inside, which is not built here"),
+                                        .put("image", "localhost/winemall/inside:1.0.0"),
+                        "StatefulSet/simulators runs localhost/winemall/inside, which is not built here"),
                 fault(
                         "another service's image",
                         TRIAL,
                         it ->
                                 container(it, "Deployment", "gateway", "")
-                                        .put("image", "ghcr.io/winemall/user-service:1.0.0"),
-                        "Deployment/gateway runs ghcr.io/winemall/user-service"),
+                                        .put("image", "localhost/winemall/user-service:1.0.0"),
+                        "Deployment/gateway runs localhost/winemall/user-service"),
                 fault(
                         "a service without its migration",
                         TRIAL,

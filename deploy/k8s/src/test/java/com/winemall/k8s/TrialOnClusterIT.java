@@ -41,7 +41,7 @@ class TrialOnClusterIT {
             """
             cat >shop.yaml <<YAML
             trial: true
-            trialImages: {simulators: "ghcr.io/winemall/simulators:%s"}
+            trialImages: {simulators: "localhost/winemall/simulators:%s"}
             YAML
             """;
 

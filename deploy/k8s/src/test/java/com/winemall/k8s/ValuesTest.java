@@ -37,6 +37,8 @@ class ValuesTest {
                     kafka.tls=false                          | needs kafka.tls=true
                     redis.mode=standalone                    | Several addresses of Redis
                     prometheus.enabled=false                 | needs prometheus.enabled
+                    prometheus.runbookUrl=                   | Set prometheus.runbookUrl
+                    prometheus.runbookUrl=docs/runbook.md    | /prometheus/runbookUrl
                     kafka.authentication=PLAIN               | With Strimzi
                     settings.WINEMALL_MIGRATIONS=run         | Remove WINEMALL_MIGRATIONS
                     settings.WINEMALL_SHOP_URL=http://shop   | https://HOST

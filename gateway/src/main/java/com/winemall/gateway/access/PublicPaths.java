@@ -35,6 +35,7 @@ public final class PublicPaths {
                     "/api/fulfilment",
                     "/api/holiday",
                     "/api/login-providers",
+                    "/api/uptime",
                     "/.well-known/**",
                     "/docs/**");
 

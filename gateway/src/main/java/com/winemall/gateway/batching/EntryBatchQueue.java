@@ -1,5 +1,6 @@
 package com.winemall.gateway.batching;
 
+import com.winemall.settings.Watchdog;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import java.time.Clock;
 import java.time.Duration;
@@ -73,9 +74,13 @@ final class EntryBatchQueue {
             Thread.ofPlatform()
                     .name("entries")
                     .daemon()
+                    .uncaughtExceptionHandler(Watchdog::onThreadDeath)
                     .unstarted(() -> sendAll(queue, this::watermark));
     private final Thread sideSender =
-            Thread.ofVirtual().name("side-entries").unstarted(() -> sendAll(sideQueue, () -> null));
+            Thread.ofVirtual()
+                    .name("side-entries")
+                    .uncaughtExceptionHandler(Watchdog::onThreadDeath)
+                    .unstarted(() -> sendAll(sideQueue, () -> null));
     private final ExecutorService responder =
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().name("entry-responses").daemon().factory());

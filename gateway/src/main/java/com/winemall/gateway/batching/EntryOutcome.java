@@ -20,6 +20,9 @@ sealed interface EntryOutcome {
     record Rejected(GatewayProblem problem, String detail, @Nullable Duration retryAfter)
             implements EntryOutcome {}
 
+    /// The gateway sheds the entry, because its queue is full.
+    record Shed() implements EntryOutcome {}
+
     /// The entry is retried after this delay.
     record Retry(Duration after, Wait waitsFor) implements EntryOutcome {}
 

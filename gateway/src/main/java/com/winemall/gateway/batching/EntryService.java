@@ -14,11 +14,13 @@ import com.winemall.gateway.server.ProblemWriter;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.QuotaExceededException;
 import com.winemall.gateway.server.QuotaFactory;
+import com.winemall.settings.Backpressure;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -161,7 +163,7 @@ public class EntryService {
         if (failure instanceof QuotaExceededException exceeded) {
             return exceeded.isOwnShare()
                     ? EntryOutcome.tooMany(ProblemWriter.RETRY_AFTER)
-                    : EntryOutcome.unavailable();
+                    : new EntryOutcome.Shed();
         }
         log.error("entry check failed", failure);
         return EntryOutcome.unavailable();
@@ -177,6 +179,12 @@ public class EntryService {
                             retryAfter(ProblemWriter.RETRY_AFTER),
                             response.body());
             case EntryOutcome.Decided(var response) -> response;
+            case EntryOutcome.Shed _ -> {
+                var unavailable = response(source, EntryOutcome.unavailable(), path);
+                var headers = new HashMap<>(unavailable.headers());
+                headers.putAll(Backpressure.HEADERS);
+                yield new EntryResponse(unavailable.status(), headers, unavailable.body());
+            }
             case EntryOutcome.Retry _, EntryOutcome.Pending _ ->
                     response(source, EntryOutcome.unavailable(), path);
             case EntryOutcome.Rejected(var problem, var detail, var retryAfter) ->

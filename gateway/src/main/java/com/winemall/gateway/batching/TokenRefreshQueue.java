@@ -5,6 +5,7 @@ import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
 import com.winemall.gateway.server.Quota;
+import com.winemall.settings.Watchdog;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -52,7 +53,11 @@ class TokenRefreshQueue {
     private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
     private final Semaphore permits = new Semaphore(CONCURRENT_BATCHES_MAX);
     private final Thread sender =
-            Thread.ofPlatform().name("token-refreshes").daemon().unstarted(this::sendAll);
+            Thread.ofPlatform()
+                    .name("token-refreshes")
+                    .daemon()
+                    .uncaughtExceptionHandler(Watchdog::onThreadDeath)
+                    .unstarted(this::sendAll);
     private final ServiceClient serviceClient;
     private final JsonMapper json;
 

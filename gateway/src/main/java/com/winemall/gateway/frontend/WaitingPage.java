@@ -7,6 +7,7 @@ import com.winemall.contracts.Language;
 import com.winemall.gateway.frontend.AvailabilityCache.Availability;
 import com.winemall.gateway.overload.Admission;
 import com.winemall.gateway.server.NettyExchange;
+import com.winemall.settings.Backpressure;
 import com.winemall.settings.Branding;
 import com.winemall.settings.Messages;
 import java.security.MessageDigest;
@@ -86,6 +87,7 @@ final class WaitingPage {
         headers.set(HttpHeaders.CONTENT_TYPE, "text/html;charset=UTF-8");
         headers.set("Content-Security-Policy", policy);
         headers.setCacheControl("no-store");
+        headers.setAll(Backpressure.HEADERS);
         headers.set(HttpHeaders.RETRY_AFTER, Integer.toString(refreshSeconds));
         headers.set("Refresh", refreshSeconds + "; url=" + exchange.path() + query);
         return exchange.send(HttpStatus.SERVICE_UNAVAILABLE.value(), html.getBytes(UTF_8));

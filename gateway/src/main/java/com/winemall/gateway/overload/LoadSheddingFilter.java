@@ -29,9 +29,10 @@ class LoadSheddingFilter implements RequestFilter {
 
     private static final String VISITORS_CONNECTION = "/api/live";
 
-    /// These endpoints are public like the catalogue, but checkout depends on them.
-    private static final Set<String> CHECKOUT_PATHS =
-            Set.of("/api/checkout", "/api/addresses/rules");
+    /// These endpoints are public like the catalogue, but checkout depends on them, or a rejection
+    /// would be reported as an outage.
+    private static final Set<String> ESSENTIAL_PATHS =
+            Set.of("/api/checkout", "/api/addresses/rules", "/api/uptime");
 
     private final LoadMonitor load;
     private final Map<Priority, Counter> shed = new EnumMap<>(Priority.class);
@@ -73,7 +74,7 @@ class LoadSheddingFilter implements RequestFilter {
 
     private Mono<Void> shed(NettyExchange exchange, Priority priority) {
         Objects.requireNonNull(shed.get(priority)).increment();
-        return exchange.unavailable();
+        return exchange.overloaded();
     }
 
     private static Priority priorityOf(NettyExchange exchange) {
@@ -89,7 +90,7 @@ class LoadSheddingFilter implements RequestFilter {
         if (path.startsWith(Branding.PICTURES)) {
             return Priority.WATCHING;
         }
-        if (CHECKOUT_PATHS.contains(path)) {
+        if (ESSENTIAL_PATHS.contains(path)) {
             return Priority.BUYING;
         }
         return isCatalogueRequest(exchange) ? Priority.BROWSING : Priority.BUYING;

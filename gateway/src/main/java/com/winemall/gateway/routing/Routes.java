@@ -102,6 +102,7 @@ class Routes {
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/products/*/restock-subscription");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/restock-subscriptions/**");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/notifications/**", "/api/ses/notifications");
+        add(NOTIFICATION_SERVICE, ORDINARY, "/api/alerts", "/api/uptime");
         add(PRODUCT_SERVICE, EXPORT, Routes::isForFile, "/api/products");
         add(PRODUCT_SERVICE, EXPORT, Routes::isPost, "/api/products/imports/**");
         add(PRODUCT_SERVICE, EXPORT, "/api/products/stock-updates/files/**");

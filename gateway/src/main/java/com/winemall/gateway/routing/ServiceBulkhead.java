@@ -14,6 +14,8 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.pool.InstrumentedPool;
 import reactor.pool.Pool;
+import reactor.pool.PoolAcquirePendingLimitException;
+import reactor.pool.PoolAcquireTimeoutException;
 import reactor.pool.PoolBuilder;
 import reactor.pool.PooledRef;
 
@@ -83,6 +85,12 @@ public class ServiceBulkhead {
                                 WAIT_MAX,
                                 () -> withPermit(pool, until(deadline), timed(upstream, call))),
                 _ -> leaveGroupQueue(group));
+    }
+
+    /// Whether a request failed because its queue was full or its wait timed out.
+    public static boolean isRejection(Throwable failure) {
+        return failure instanceof PoolAcquirePendingLimitException
+                || failure instanceof PoolAcquireTimeoutException;
     }
 
     /// The current wait in the slowest queue. It excludes the wait behind requests of the same

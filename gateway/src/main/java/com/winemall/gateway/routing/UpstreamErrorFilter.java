@@ -59,7 +59,9 @@ class UpstreamErrorFilter implements GlobalFilter, Ordered {
                     .log("no response from service");
         }
         ServerWebExchangeUtils.reset(exchange);
-        return problems.unavailable(exchange);
+        return ServiceBulkhead.isRejection(failure)
+                ? problems.overloaded(exchange)
+                : problems.unavailable(exchange);
     }
 
     /// Reads a short body completely before it writes the status. If the body breaks off, the

@@ -57,7 +57,7 @@ public class ClientAddressResolver {
 
     /// A proxy in a private network is most likely the shop's own.
     private void warnOnceIfPrivateProxy(InetAddress peer, HttpRequest request) {
-        if ((peer.isLoopbackAddress() || peer.isSiteLocalAddress())
+        if (PrivateAddressLog.isPrivate(peer)
                 && request.headers().contains("X-Forwarded-For")
                 && warned.compareAndSet(false, true)) {
             log.atWarn()

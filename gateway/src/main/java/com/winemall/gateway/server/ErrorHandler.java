@@ -40,7 +40,7 @@ class ErrorHandler implements ErrorWebExceptionHandler {
         if (failure instanceof QuotaExceededException rejection) {
             return rejection.isOwnShare()
                     ? problems.tooManyRequests(exchange, ProblemWriter.RETRY_AFTER)
-                    : problems.unavailable(exchange);
+                    : problems.overloaded(exchange);
         }
         if (failure instanceof InvalidMediaTypeException
                 || failure instanceof InvalidMimeTypeException) {

@@ -2,6 +2,7 @@ package com.winemall.gateway.server;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ALREADY_ROUTED_ATTR;
 
+import com.winemall.settings.Backpressure;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpScheme;
 import java.net.InetAddress;
@@ -228,6 +229,12 @@ public final class NettyExchange {
     public Mono<Void> tooManyRequests(Duration wait) {
         responseHeaders.set(HttpHeaders.RETRY_AFTER, ProblemWriter.seconds(wait));
         return reject(GatewayProblem.TOO_MANY_REQUESTS, "Try again later");
+    }
+
+    /// Responds with a deliberate 503. For a failure, use [#unavailable].
+    public Mono<Void> overloaded() {
+        responseHeaders.setAll(Backpressure.HEADERS);
+        return unavailable();
     }
 
     public Mono<Void> unavailable() {

@@ -1,5 +1,6 @@
 package com.winemall.gateway.server;
 
+import com.winemall.settings.Backpressure;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -51,6 +52,12 @@ public class ProblemWriter {
     public Mono<Void> tooManyRequests(ServerWebExchange exchange, Duration wait) {
         retryAfter(exchange, wait);
         return write(exchange, GatewayProblem.TOO_MANY_REQUESTS, "Try again later");
+    }
+
+    /// Responds with a deliberate 503. For a failure, use [#unavailable].
+    public Mono<Void> overloaded(ServerWebExchange exchange) {
+        exchange.getResponse().getHeaders().setAll(Backpressure.HEADERS);
+        return unavailable(exchange);
     }
 
     public Mono<Void> unavailable(ServerWebExchange exchange) {

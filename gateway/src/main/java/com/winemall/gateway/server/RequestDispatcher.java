@@ -90,7 +90,8 @@ class RequestDispatcher implements NettyRouteProvider {
                     if (!exchange.hasFallenThrough() && !exchange.isDelegated()) {
                         var name = route == null ? RequestTracingFilter.NO_ROUTE : route.name();
                         var status = HttpStatusCode.valueOf(response.status().code());
-                        tracing.record(exchange.method(), name, status, start);
+                        tracing.record(
+                                exchange.method(), name, status, exchange.responseHeaders(), start);
                     }
                 });
     }
@@ -110,7 +111,7 @@ class RequestDispatcher implements NettyRouteProvider {
         if (failure instanceof QuotaExceededException rejection) {
             return rejection.isOwnShare()
                     ? exchange.tooManyRequests(ProblemWriter.RETRY_AFTER)
-                    : exchange.unavailable();
+                    : exchange.overloaded();
         }
         log.atError()
                 .addKeyValue(

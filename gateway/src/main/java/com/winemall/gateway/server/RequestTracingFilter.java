@@ -2,6 +2,7 @@ package com.winemall.gateway.server;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR;
 
+import com.winemall.settings.Backpressure;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.tracing.Span;
@@ -18,6 +19,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -80,8 +82,15 @@ public class RequestTracingFilter implements WebFilter, WebHttpHandlerBuilderCus
     }
 
     /// Times a request that has not passed this filter.
-    void record(HttpMethod method, String route, HttpStatusCode status, long startNanos) {
-        record(new Kind(method(method), route, status), startNanos);
+    void record(
+            HttpMethod method,
+            String route,
+            HttpStatusCode status,
+            HttpHeaders responseHeaders,
+            long startNanos) {
+        record(
+                new Kind(method(method), route, status, isBackpressure(status, responseHeaders)),
+                startNanos);
     }
 
     @Override
@@ -94,7 +103,11 @@ public class RequestTracingFilter implements WebFilter, WebHttpHandlerBuilderCus
     private void end(ServerHttpRequest request, ServerHttpResponse response) {
         if (request.getAttributes().get(RequestTrace.ATTRIBUTE) instanceof RequestTrace trace) {
             var kind =
-                    new Kind(method(request.getMethod()), route(request), response.getStatusCode());
+                    new Kind(
+                            method(request.getMethod()),
+                            route(request),
+                            response.getStatusCode(),
+                            isBackpressure(response.getStatusCode(), response.getHeaders()));
             record(kind, trace.startNanos());
             if (!trace.span().isNoop()) {
                 trace.span()
@@ -115,7 +128,15 @@ public class RequestTracingFilter implements WebFilter, WebHttpHandlerBuilderCus
                 .tag("method", kind.method())
                 .tag("uri", kind.route())
                 .tag("status", kind.status())
+                .tag("backpressure", Boolean.toString(kind.backpressure()))
                 .register(meters);
+    }
+
+    /// Every 429 is deliberate, but a 503 only if the gateway or the service has marked it.
+    private static boolean isBackpressure(@Nullable HttpStatusCode status, HttpHeaders headers) {
+        return HttpStatus.TOO_MANY_REQUESTS.equals(status)
+                || (HttpStatus.SERVICE_UNAVAILABLE.equals(status)
+                        && headers.containsHeader(Backpressure.HEADER));
     }
 
     /// Unknown methods share one tag, so that clients cannot inflate metric cardinality.
@@ -134,7 +155,8 @@ public class RequestTracingFilter implements WebFilter, WebHttpHandlerBuilderCus
     }
 
     /// The tags of a timer.
-    private record Kind(String method, String route, @Nullable HttpStatusCode response) {
+    private record Kind(
+            String method, String route, @Nullable HttpStatusCode response, boolean backpressure) {
 
         String status() {
             return response == null ? OTHER : Integer.toString(response.value());

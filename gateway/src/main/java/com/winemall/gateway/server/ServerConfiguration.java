@@ -19,10 +19,20 @@ public class ServerConfiguration {
     /// The web server finds a request's client and origin, so all filters and routes see the same.
     @Bean
     NettyServerCustomizer clientAndOrigin(
-            ClientAddressResolver clientAddressResolver, ShopOrigin shop) {
+            ClientAddressResolver clientAddressResolver,
+            ShopOrigin shop,
+            PrivateAddressLog privateAddresses) {
         return server ->
-                server.forwarded((connection, request) ->
-                        shop.apply(clientAddressResolver.forwarded(connection, request), request));
+                server.forwarded((connection, request) -> {
+                    var resolved =
+                            shop.apply(
+                                    clientAddressResolver.forwarded(connection, request), request);
+                    var client = resolved.getRemoteAddress();
+                    if (client != null) {
+                        privateAddresses.record(resolved.getHostName(), client.getAddress());
+                    }
+                    return resolved;
+                });
     }
 
     /// Closes connections of clients that announce a body and do not send it, even if the gateway

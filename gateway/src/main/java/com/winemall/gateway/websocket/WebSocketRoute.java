@@ -86,7 +86,7 @@ class WebSocketRoute implements DirectRoute {
             return exchange.reject(GatewayProblem.UNAUTHENTICATED, "The access token has expired");
         }
         if (!registry.hasCapacity(token)) {
-            return exchange.unavailable();
+            return exchange.overloaded();
         }
         var client = new Client(token == null ? null : token.getSubject(), exchange.address());
         return registry.hasTooMany(client)

@@ -31,6 +31,17 @@ class ClientAddressResolverTest {
     }
 
     @Test
+    void a_proxy_on_a_dual_stack_network_is_trusted_at_both_addresses() {
+        var resolver = new ClientAddressResolver(settings("172.16.0.0/12", "fd12:3456:789a::/64"));
+
+        assertThat(resolver.isTrusted(InetAddress.ofLiteral("172.18.0.2"))).isTrue();
+        assertThat(resolver.isTrusted(InetAddress.ofLiteral("::ffff:172.18.0.2"))).isTrue();
+        assertThat(resolver.isTrusted(InetAddress.ofLiteral("fd12:3456:789a::2"))).isTrue();
+        assertThat(resolver.isTrusted(InetAddress.ofLiteral("fd12:3456:789a:1::2"))).isFalse();
+        assertThat(resolver.isTrusted(InetAddress.ofLiteral("2001:db8::7"))).isFalse();
+    }
+
+    @Test
     void malformed_addresses_are_ignored() throws Exception {
         assertThat(client("10.0.0.1", "unknown")).isEqualTo("10.0.0.1");
         assertThat(client("10.0.0.1", "203.0.113.7, <script>")).isEqualTo("10.0.0.1");

@@ -12,6 +12,8 @@ public enum SecurityChange {
     ROLE_CHANGED,
     ROLE_REMOVED,
     TWO_FACTOR_RESET,
+    /// An account was given administrator access with a recovery link from the database.
+    ADMINISTRATOR_RECOVERED,
     WEBHOOK_ADDED,
     WEBHOOK_CHANGED,
     WEBHOOK_SECRET_REPLACED,

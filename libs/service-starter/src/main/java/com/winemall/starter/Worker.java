@@ -1,14 +1,19 @@
 package com.winemall.starter;
 
+import com.winemall.settings.Watchdog;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /// A background worker with a dedicated thread. Shutdown is graceful: it waits for the work in
 /// progress.
 public abstract class Worker implements SmartLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(Worker.class);
 
     private final String name;
 
@@ -23,7 +28,8 @@ public abstract class Worker implements SmartLifecycle {
         this.name = name;
     }
 
-    /// Returns soon after [#isRunning] has become false.
+    /// Returns soon after [#isRunning] has become false. It must survive outages, because an
+    /// uncaught exception ends the process (see [Watchdog]).
     protected abstract void work() throws InterruptedException;
 
     /// Waits for the next item without a timeout, so that an idle worker uses no CPU time. Only the
@@ -53,7 +59,12 @@ public abstract class Worker implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        thread = Thread.ofPlatform().name(name).daemon().start(this::workOn);
+        thread =
+                Thread.ofPlatform()
+                        .name(name)
+                        .daemon()
+                        .uncaughtExceptionHandler(this::onDeath)
+                        .start(this::workOn);
     }
 
     @Override
@@ -94,6 +105,17 @@ public abstract class Worker implements SmartLifecycle {
             if (isTaking) {
                 Objects.requireNonNull(thread).interrupt();
             }
+        }
+    }
+
+    private void onDeath(Thread dead, Throwable cause) {
+        if (running) {
+            Watchdog.onThreadDeath(dead, cause);
+        } else {
+            log.atWarn()
+                    .addKeyValue("thread", name)
+                    .setCause(cause)
+                    .log("worker failed while stopping");
         }
     }
 

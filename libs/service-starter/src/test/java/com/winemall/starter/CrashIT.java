@@ -15,6 +15,7 @@ import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.embedded.FreePorts;
+import com.winemall.settings.Watchdog;
 import com.winemall.starter.CrashPoint.When;
 import com.winemall.starter.Http.Response;
 import com.winemall.test.Backends;
@@ -39,6 +40,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -182,6 +185,50 @@ class CrashIT {
         assertThat(again.get("actions")).hasSize(1);
         assertExactlyOnceEffects(List.of(command));
         assertThat(recordsOf(command, replies)).hasSize(1);
+    }
+
+    @Test
+    void a_service_whose_consumer_has_died_exits_and_works_after_its_restart() throws Exception {
+        var first = redeem();
+        commands.send(first.commandId().value(), first);
+        assertExactlyOnceEffects(List.of(first));
+
+        fenceConsumer();
+
+        assertThat(service.process.waitFor(TIMEOUT.multipliedBy(2))).isTrue();
+        assertThat(service.process.exitValue()).isEqualTo(Watchdog.EXIT_CODE);
+        assertThat(Path.of("target", "crash-service.log"))
+                .content(UTF_8)
+                .contains(
+                        "crash-service is not live: consumers DOWN {stopped=[crash-service.notes]}");
+        var second = redeem();
+        commands.send(second.commandId().value(), second);
+        service.restart();
+        assertExactlyOnceEffects(List.of(second));
+    }
+
+    /// Joins the group with the static member ID of the service's consumer, which is fatal for it.
+    private static void fenceConsumer() {
+        Map<String, Object> settings =
+                Map.of(
+                        "bootstrap.servers",
+                        Backends.get().kafkaServers(),
+                        "group.id",
+                        "crash-service.notes",
+                        "group.instance.id",
+                        "crash.notes",
+                        "enable.auto.commit",
+                        false);
+        try (var consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(TOPICS.commands().name()));
+            await().atMost(TIMEOUT)
+                    .pollInSameThread()
+                    .until(() -> {
+                        consumer.poll(Duration.ofMillis(100));
+                        return consumer.groupMetadata().generationId() > 0;
+                    });
+        }
     }
 
     @Test

@@ -317,21 +317,18 @@ class DeadLetterIT {
         long waiting =
                 admin.get("/dead-letters?status=WAITING").json().at("/page/totalElements").asLong();
 
-        var reported = stranger.asService().get("/actuator/deadletters").json().get("waiting");
-        assertThat(reported).hasSize(1);
-        assertThat(reported.get(0).get("topic").asString()).isEqualTo("coupon.commands");
-        assertThat(reported.get(0).get("consumer").asString()).isEqualTo("notes");
-        assertThat(reported.get(0).get("waiting").asLong()).isEqualTo(waiting);
-        assertThat(Instant.parse(reported.get(0).get("oldestAt").asString()))
-                .isBefore(TestClock.now());
         awaitGauge(waiting);
+        assertThat(activeAlerts()).contains("DeadLettersWaiting");
 
         for (var letter : find("status=WAITING&size=100")) {
             discard(letter, "the end of a test");
         }
         awaitGauge(0);
-        assertThat(stranger.asService().get("/actuator/deadletters").json().get("waiting"))
-                .isEmpty();
+        assertThat(activeAlerts()).doesNotContain("DeadLettersWaiting");
+    }
+
+    private String activeAlerts() {
+        return stranger.asService().get("/actuator/alerts").json().get("names").toString();
     }
 
     private void awaitGauge(long waiting) {

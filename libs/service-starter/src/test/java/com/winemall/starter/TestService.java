@@ -9,6 +9,7 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
+import com.winemall.settings.Watchdog;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
@@ -40,7 +41,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -66,7 +66,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 class TestService {
 
     public static void main(String[] arguments) {
-        SpringApplication.run(TestService.class, arguments);
+        Watchdog.run(TestService.class, arguments);
     }
 
     @Bean

@@ -62,7 +62,7 @@ public enum EmailKind {
     TEST_EMAIL(StaffEmail.TestEmail.class),
     SECURITY_NOTICE(StaffEmail.SecurityNotice.class),
     WEBHOOK_FAILING(StaffEmail.WebhookFailing.class),
-    DEAD_LETTERS(StaffEmail.DeadLetters.class),
+    ALERT(StaffEmail.Alert.class),
     NEW_ORDER(StaffEmail.NewOrder.class),
     REFUND_FAILED(StaffEmail.RefundFailed.class),
     PAYMENT_DISPUTED(StaffEmail.PaymentDisputed.class),
@@ -102,6 +102,7 @@ public enum EmailKind {
             Set.of(
                     SECURITY_NOTICE,
                     WEBHOOK_FAILING,
+                    ALERT,
                     OFFLINE_PAYMENT_RECORDED,
                     ORDER_PAID,
                     ORDER_REFUNDED,

@@ -61,18 +61,21 @@ public sealed interface StaffEmail extends EmailContent {
     record AdResumption(ProductId productId, LocalizedText title, Instant backAt)
             implements StaffEmail {}
 
-    /// @param unreachable the services that did not respond
-    record DeadLetters(int total, List<Waiting> waiting, List<String> unreachable)
+    /// Notifies an administrator that an alert has started firing, or is resolved.
+    ///
+    /// @param alertName the rule's name, under which the runbook explains it
+    /// @param since when the condition began
+    record Alert(
+            String alertName,
+            LocalizedText summary,
+            List<String> services,
+            Instant since,
+            boolean resolved)
             implements StaffEmail {
 
-        public DeadLetters {
-            waiting = List.copyOf(waiting);
-            unreachable = List.copyOf(unreachable);
+        public Alert {
+            services = List.copyOf(services);
         }
-
-        /// The dead letters of one consumer.
-        public record Waiting(
-                String service, String topic, String consumer, int letters, Instant oldestAt) {}
     }
 
     /// Notifies an administrator of a change that an intruder would make.

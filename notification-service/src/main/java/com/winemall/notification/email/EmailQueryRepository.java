@@ -186,6 +186,33 @@ public class EmailQueryRepository {
         return waiting().values().stream().mapToLong(Waiting::emails).sum();
     }
 
+    /// Returns whether delivery as a whole is failing: an email has been due for ten minutes and no
+    /// other was sent in the meantime, or the last three have failed. One bad address or a long
+    /// queue of bulk email is no such failure.
+    public boolean isDeliveryFailing() {
+        return jdbc.sql(
+                        """
+                        select exists (select from email
+                                       where status in ('PENDING', 'SENDING')
+                                         and priority in (%s)
+                                         and due_at <= greatest(:now, now()) + interval '5 minutes'
+                                         and (priority = :ordinary or last_error is not null)
+                                         and first_due_at <= :now - interval '10 minutes'
+                                         and first_due_at > coalesce((select sent_at from email
+                                                                      where status = 'SENT'
+                                                                      order by id desc limit 1), '-infinity'))
+                               or (select count(*) filter (where status <> 'SENT') = 3
+                                   from (select status from email
+                                         where status in ('SENT', 'FAILED', 'IN_DOUBT')
+                                         order by id desc limit 3) as latest)
+                        """
+                                .formatted(EmailPriority.RANKS))
+                .param("now", utc(clock.instant()))
+                .param("ordinary", EmailPriority.ORDINARY.rank)
+                .query(Boolean.class)
+                .single();
+    }
+
     /// Counts the emails about one cause.
     public Delivery delivery(String cause) {
         return jdbc.sql(

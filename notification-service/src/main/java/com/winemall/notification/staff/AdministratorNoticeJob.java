@@ -69,6 +69,12 @@ public class AdministratorNoticeJob implements PollingJob {
                 null);
     }
 
+    /// Stores a notice in the transaction that fires or resolves the alert.
+    public void add(StaffEmail.Alert notice) {
+        var state = notice.resolved() ? "/resolved/" : "/firing/";
+        store(notice.alertName() + state + notice.since(), notice, null);
+    }
+
     private void store(String cause, StaffEmail notice, @Nullable CustomerId formerAdministrator) {
         jdbc.sql(
                         """

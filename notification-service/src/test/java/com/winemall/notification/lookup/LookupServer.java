@@ -8,6 +8,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.WineLookup;
+import com.winemall.starter.monitoring.AlertApi.ActiveAlerts;
 import com.winemall.test.TestTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +25,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Stands in for the lookups of the other services, and for their counts of dead letters.
+/// Stands in for the lookups of the other services, and for their active alerts.
 public final class LookupServer {
 
     public final Map<SaleId, SaleLookup> sales = new ConcurrentHashMap<>();
@@ -46,8 +47,11 @@ public final class LookupServer {
     /// Each runs once, after its sale has been read and before the response is sent.
     public final Map<SaleId, Runnable> duringLookup = new ConcurrentHashMap<>();
 
-    /// The topics of which order-service has three dead letters each. The other services have none.
-    public volatile List<String> deadLetterTopics = List.of();
+    /// The active alerts of order-service; null if it does not respond to that request.
+    public volatile @Nullable ActiveAlerts orderServiceAlerts = new ActiveAlerts(List.of());
+
+    /// The active alerts of each other service.
+    public volatile ActiveAlerts otherAlerts = new ActiveAlerts(List.of());
 
     public volatile List<CustomerId> administrators = List.of();
 
@@ -78,8 +82,8 @@ public final class LookupServer {
         server.createContext("/lookups/sales/", this::serveSale);
         server.createContext(
                 "/others/lookups/wines/", it -> respond(it, wines.get(new ProductId(idIn(it)))));
-        server.createContext("/actuator/deadletters", it -> serveDeadLetters(it, deadLetterTopics));
-        server.createContext("/others/actuator/deadletters", it -> serveDeadLetters(it, List.of()));
+        server.createContext("/actuator/alerts", it -> respond(it, orderServiceAlerts));
+        server.createContext("/others/actuator/alerts", it -> respond(it, otherAlerts));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }
@@ -90,23 +94,6 @@ public final class LookupServer {
 
     public String otherServicesUrl() {
         return orderServiceUrl() + "/others";
-    }
-
-    private void serveDeadLetters(HttpExchange exchange, List<String> topics) throws IOException {
-        var waiting =
-                topics.stream()
-                        .map(topic ->
-                                Map.of(
-                                        "topic",
-                                        topic,
-                                        "consumer",
-                                        "orders",
-                                        "waiting",
-                                        3,
-                                        "oldestAt",
-                                        "2026-11-20T10:00:00Z"))
-                        .toList();
-        respond(exchange, Map.of("waiting", waiting));
     }
 
     private static UUID idIn(HttpExchange exchange) {

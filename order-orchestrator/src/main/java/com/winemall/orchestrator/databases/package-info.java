@@ -1,4 +1,4 @@
-/// Aggregates the database status of all services.
+/// Aggregates the database status of all services, and reports the state of the backups.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.orchestrator.databases;

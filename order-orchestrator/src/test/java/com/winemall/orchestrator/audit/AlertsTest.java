@@ -37,7 +37,8 @@ class AlertsTest {
         new AuditMetrics(registry, new TestClock(NOW)).publish(new Findings(NOW, checks, null));
 
         assertThat(expression("AuditInvariantBroken"))
-                .isEqualTo("min by (rule) (winemall_audit_holds) == 0");
+                .isEqualTo(
+                        "min by (namespace, rule) (winemall_audit_holds{namespace=~\".*\"}) == 0");
         for (var rule : OrderRule.ALL) {
             assertThat(registry.scrape())
                     .contains("winemall_audit_holds{rule=\"" + rule.id() + "\"} 1.0");

@@ -476,6 +476,57 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
+    void the_system_page_shows_the_firing_alerts_and_the_last_good_backup() {
+        var at = "2026-12-04T03:00:00Z";
+        var summary = "Backups are out of date";
+        var alert =
+                Map.of(
+                        "name",
+                        "BackupStale",
+                        "summary",
+                        Map.of("en", summary),
+                        "critical",
+                        true,
+                        "services",
+                        List.of("order-orchestrator"),
+                        "since",
+                        at);
+        stubResponse(
+                "/api/alerts",
+                () ->
+                        Map.of(
+                                "evaluatedAt",
+                                at,
+                                "stalled",
+                                false,
+                                "emailFailing",
+                                true,
+                                "alerts",
+                                List.of(alert)));
+        stubResponse(
+                "/api/databases/backup",
+                () ->
+                        Map.of(
+                                "monitored",
+                                true,
+                                "stale",
+                                true,
+                                "lastBackupAt",
+                                at,
+                                "diskUsedPercent",
+                                42));
+
+        openAsAdministrator("/console/system");
+
+        assertThat(page.locator("h1")).containsText("1 alert firing, emails cannot be delivered");
+        assertThat(page.getByText(summary)).isVisible();
+        assertThat(page.getByText("BackupStale in order-orchestrator, since"))
+                .containsText("December");
+        assertThat(page.locator("dt:text('Last good backup') + dd")).containsText("December");
+        assertThat(page.locator("dt:text('Disk usage') + dd")).hasText("42%");
+    }
+
+    @Test
     void new_rows_appear_unless_the_user_is_working_in_the_list() {
         var incidents = new IncidentStubs(this);
         var letters = incidents.deadLetters();

@@ -11,9 +11,9 @@ import org.testcontainers.utility.DockerImageName;
 /// property can name another image.
 final class ContainerBackends implements Backends {
 
-    static final String POSTGRES = "postgres:18";
+    static final String POSTGRES = "postgres:18.6";
     static final String KAFKA = "apache/kafka:4.4.0";
-    static final String VALKEY = "valkey/valkey:9";
+    static final String VALKEY = "valkey/valkey:9.1.2";
 
     private static final int REDIS_PORT = 6379;
 

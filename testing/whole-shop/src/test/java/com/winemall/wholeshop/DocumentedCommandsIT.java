@@ -1,12 +1,13 @@
 package com.winemall.wholeshop;
 
+import static com.winemall.wholeshop.Documents.blockWith;
 import static com.winemall.wholeshop.Documents.blocks;
 import static com.winemall.wholeshop.Documents.commands;
 import static com.winemall.wholeshop.Documents.find;
 import static com.winemall.wholeshop.Documents.inlineCode;
 import static com.winemall.wholeshop.MallExtension.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
@@ -103,8 +104,10 @@ class DocumentedCommandsIT {
 
     private List<String> statusesOf(String call) throws IOException {
         var command = call.replace("<service>", "order-service");
-        var output =
-                bash(blocks("operations/runbook.md", "sh").getFirst() + CURL_WITH_STATUS + command);
+        var setup =
+                blockWith("operations/runbook.md", "login()")
+                        + "mall=http://localhost:8080 token=%s\n".formatted(MALL.admin());
+        var output = bash(setup + CURL_WITH_STATUS + command);
         assertThat(output).contains("HTTP");
         return find("HTTP (\\d+)", output);
     }
@@ -114,23 +117,27 @@ class DocumentedCommandsIT {
         return Stream.concat(
                         commands("operations/runbook.md"),
                         inlineCode("operations/runbook.md").stream())
-                .filter(line -> line.matches("(ask|post|curl) [^|]+"))
+                .filter(line -> line.matches("(ask|post) [^|]+"))
                 .distinct();
     }
 
     @ParameterizedTest
     @MethodSource("statementsOfTheRunbook")
-    void a_database_accepts_a_statement_of_the_runbook(String statement) {
-        var explained = "explain " + statement.replace("%", "%%");
+    void a_database_accepts_a_statement_of_the_runbook(String command) {
+        var database = command.split(" ")[1];
+        var statement = command.split("\"")[1].replace("<id>", UUID.randomUUID().toString());
 
-        assertThat(MallDatabases.ALL)
-                .map(database -> catchThrowable(() -> MallDatabases.run(database, explained)))
-                .containsNull();
+        assertThatNoException()
+                .isThrownBy(() -> MallDatabases.run(database, "explain %s", statement));
     }
 
+    /// Statements about the whole server need a superuser, so only `InstallationIT` runs them.
     static Stream<String> statementsOfTheRunbook() throws IOException {
-        return blocks("operations/runbook.md", "sql").stream()
-                .filter(it -> !it.startsWith("create database"));
+        return Stream.concat(
+                        commands("operations/runbook.md"),
+                        inlineCode("operations/runbook.md").stream())
+                .filter(it ->
+                        it.startsWith("sql ") && MallDatabases.ALL.contains(it.split(" ")[1]));
     }
 
     private static String newOrder() {

@@ -20,6 +20,14 @@ public final class Documents {
         return blocks.stream().map(String::stripIndent).toList();
     }
 
+    /// Returns the first block of shell commands that contains this text.
+    public static String blockWith(String document, String text) throws IOException {
+        return blocks(document, "sh").stream()
+                .filter(block -> block.contains(text))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /// Returns the lines of all blocks of shell commands.
     static Stream<String> commands(String document) throws IOException {
         return blocks(document, "sh").stream().flatMap(String::lines);

@@ -1,5 +1,5 @@
 /// The first administrator, from configuration.
-@ApplicationModule(allowedDependencies = {"email", "domain", "password"})
+@ApplicationModule(allowedDependencies = {"domain", "password"})
 @NullMarked
 package com.winemall.user.admin;
 

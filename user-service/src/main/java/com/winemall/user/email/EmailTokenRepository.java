@@ -177,6 +177,8 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
         CONFIRM_EMAIL(Duration.ofDays(1)),
         LOG_IN(Duration.ofDays(1)),
         RESET_PASSWORD(Duration.ofHours(1)),
+        /// Only the database function `recover_administrator` creates these links.
+        RECOVER_ADMINISTRATOR(Duration.ofHours(1)),
         CLAIM_ACCOUNT(Duration.ofDays(7));
 
         private final Duration lifetime;

@@ -49,6 +49,7 @@ class ResetPasswordController {
     private final AccessLinkSender links;
     private final ClaimAccountHandler claimAccount;
     private final ConfirmEmailHandler confirmEmail;
+    private final RecoverAdministratorHandler recoverAdministrator;
     private final PasswordHasher passwords;
     private final LoginAttemptLimiter attempts;
     private final PasswordChangeService passwordChanges;
@@ -63,6 +64,7 @@ class ResetPasswordController {
             AccessLinkSender links,
             ClaimAccountHandler claimAccount,
             ConfirmEmailHandler confirmEmail,
+            RecoverAdministratorHandler recoverAdministrator,
             PasswordHasher passwords,
             LoginAttemptLimiter attempts,
             PasswordChangeService passwordChanges,
@@ -75,6 +77,7 @@ class ResetPasswordController {
         this.links = links;
         this.claimAccount = claimAccount;
         this.confirmEmail = confirmEmail;
+        this.recoverAdministrator = recoverAdministrator;
         this.passwords = passwords;
         this.attempts = attempts;
         this.passwordChanges = passwordChanges;
@@ -128,9 +131,9 @@ class ResetPasswordController {
     @ProblemCodes({"400 INVALID_LINK", "400 PASSWORD_TOO_COMMON"})
     @PutMapping
     Profile reset(@Valid @RequestBody Reset body, HttpServletRequest request) {
-        var link =
-                tokens.find(body.token(), Purpose.RESET_PASSWORD)
-                        .orElseThrow(InvalidLinkException::new);
+        boolean isRecovery = tokens.find(body.token(), Purpose.RECOVER_ADMINISTRATOR).isPresent();
+        var purpose = isRecovery ? Purpose.RECOVER_ADMINISTRATOR : Purpose.RESET_PASSWORD;
+        var link = tokens.find(body.token(), purpose).orElseThrow(InvalidLinkException::new);
         var hash = passwords.hash(body.password());
         return transaction.execute(_ -> {
             attempts.reset(link.email(), ClientNetwork.of(request));
@@ -138,7 +141,7 @@ class ResetPasswordController {
                     users.findLockedById(link.customerId())
                             .orElseThrow(AccountDeletedException::new);
             // Another request may have used the token before this one got the lock.
-            if (tokens.find(body.token(), Purpose.RESET_PASSWORD).isEmpty()) {
+            if (tokens.find(body.token(), purpose).isEmpty()) {
                 throw new InvalidLinkException();
             }
             passwordChanges.change(user, hash);
@@ -146,6 +149,9 @@ class ResetPasswordController {
                     user.isUnconfirmed() && user.role() == Role.CUSTOMER ? replace(user) : user;
             users.saveAndFlush(account);
             confirmEmail.confirmIfFree(account);
+            if (isRecovery) {
+                recoverAdministrator.handle(account);
+            }
             log.atInfo().addKeyValue("customerId", account.id()).log("password reset");
             return account.profile();
         });

@@ -8,7 +8,8 @@
             "password",
             "secret",
             "session",
-            "staff"
+            "staff",
+            "twofactor"
         })
 @NullMarked
 package com.winemall.user.email;

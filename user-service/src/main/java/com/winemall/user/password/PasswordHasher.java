@@ -1,7 +1,7 @@
 package com.winemall.user.password;
 
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.BackpressureException;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.password.PasswordConfiguration.HashingCosts;
 import com.winemall.user.secret.ServiceSecret;
@@ -105,8 +105,7 @@ public class PasswordHasher implements AutoCloseable {
 
     private <T> T limited(Supplier<T> hashing) {
         if (!acquire()) {
-            throw new ProblemException(
-                    CommonProblem.SERVICE_UNAVAILABLE, "Too many logins at the moment; try again");
+            throw new BackpressureException("Too many logins at the moment; try again");
         }
         try {
             return CompletableFuture.supplyAsync(hashing, threads).join();

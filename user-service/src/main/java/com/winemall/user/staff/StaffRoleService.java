@@ -32,7 +32,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// Invites users to a role, gives it to them, takes it away, and records by whom.
 @Component
 @Transactional
-class StaffRoleService {
+public class StaffRoleService {
 
     private static final Logger log = LoggerFactory.getLogger(StaffRoleService.class);
     private static final Duration INVITED_FOR = Duration.ofDays(7);
@@ -147,6 +147,17 @@ class StaffRoleService {
         invitations.delete(invitation);
         if (user.role() != invitation.role()) {
             change(user, invitation.role(), invitation.invitedBy());
+        }
+    }
+
+    /// Grants the role without an invitation. The history names the user as the author. Adding an
+    /// administrator cannot remove the last one, so this needs no [LastAdministratorGuard#lock()].
+    ///
+    /// @param user the locked user
+    public void makeAdministrator(User user) {
+        invitations.deleteByCustomerId(user.id().value());
+        if (user.role() != Role.ADMIN) {
+            change(user, Role.ADMIN, user.id());
         }
     }
 

@@ -220,6 +220,13 @@ public class TwoFactorService {
         });
     }
 
+    /// Removes two-factor authentication and its lockout after wrong codes. The caller ends the
+    /// user's logins and passkeys.
+    public void reset(User user) {
+        delete(user.id());
+        attempts.reset(user.email(), ANY_CLIENT);
+    }
+
     private boolean delete(CustomerId id) {
         return jdbc.sql("delete from two_factor where customer_id = :customer")
                         .param("customer", id.value())

@@ -6,9 +6,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Serves the [DatabaseState] to administrators.
+/// Serves the [DatabaseState] to administrators, and the [AlertApi] to notification-service.
 @AutoConfiguration
-@Import({ClockSkewMonitor.class, DatabaseController.class})
+@Import({AlertEndpoint.class, ClockSkewMonitor.class, DatabaseController.class})
 public class MonitoringAutoConfiguration {
 
     @Bean

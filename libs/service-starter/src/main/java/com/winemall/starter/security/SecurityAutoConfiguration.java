@@ -83,7 +83,7 @@ public class SecurityAutoConfiguration {
                 .sessionManagement(
                         session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> {
-                    requests.requestMatchers("/actuator/deadletters").access(services);
+                    requests.requestMatchers("/actuator/alerts").access(services);
                     requests.requestMatchers("/actuator/**", "/v3/api-docs/**", "/error")
                             .permitAll();
                     rules.applyTo(requests, services);

@@ -89,11 +89,15 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         log.atWarn()
                 .addKeyValue("reason", cause.toString())
                 .log("request failed: database or Kafka unavailable");
-        var detail =
-                cause instanceof BackOfficeBulkhead.FullException
-                        ? Objects.requireNonNull(cause.getMessage())
-                        : "Try again in a moment";
-        return respond(CommonProblem.SERVICE_UNAVAILABLE, detail, request);
+        return switch (cause) {
+            case BackOfficeBulkhead.FullException full ->
+                    rejected(
+                            new BackpressureException(Objects.requireNonNull(full.getMessage())),
+                            request);
+            case GroupCommit.OverloadedException _ ->
+                    rejected(new BackpressureException("Try again in a moment"), request);
+            default -> respond(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment", request);
+        };
     }
 
     @ExceptionHandler

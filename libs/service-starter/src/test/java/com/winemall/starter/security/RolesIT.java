@@ -41,11 +41,7 @@ class RolesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "/shop-settings?after=1000000, 204",
-        "/actuator/deadletters, 200",
-        "/unlisted, 404"
-    })
+    @CsvSource({"/shop-settings?after=1000000, 204", "/actuator/alerts, 200", "/unlisted, 404"})
     void a_path_between_services_needs_the_service_key(String path, int status) {
         assertThat(stranger.get(path).status()).isEqualTo(401);
         assertThat(stranger.with(ServiceKeys.HEADER, "another").get(path).status()).isEqualTo(401);

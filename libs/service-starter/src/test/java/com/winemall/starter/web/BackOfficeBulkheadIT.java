@@ -53,6 +53,7 @@ class BackOfficeBulkheadIT {
                 .allSatisfy(it -> {
                     assertThat(it.status()).isEqualTo(503);
                     assertThat(it.header("Retry-After")).isNotEmpty();
+                    assertThat(it.header("X-Backpressure")).isEqualTo("true");
                     assertThat(it.body()).contains("Too many back-office queries");
                 });
         assertThat(admin.get("/admin/export").status()).isEqualTo(200);

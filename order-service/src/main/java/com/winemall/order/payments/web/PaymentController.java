@@ -26,8 +26,8 @@ import com.winemall.order.orders.web.PaymentMethodPolicy;
 import com.winemall.order.payments.PayOrderHandler;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.TermsVersionResolver;
+import com.winemall.starter.web.BackpressureException;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
@@ -250,8 +250,7 @@ class PaymentController {
                             Map.of("orderStatus", order.status(), "url", url));
             case Outcome.Rejection rejection -> throw OrderProblem.of(rejection);
             case Outcome.Busy _ ->
-                    throw new ProblemException(
-                            CommonProblem.SERVICE_UNAVAILABLE,
+                    throw new BackpressureException(
                             "Other payments are in progress. Try again in a moment",
                             Map.of("behindOtherPayments", true));
             case Outcome.NotFound _ -> throw OrderProblem.notFound(id);

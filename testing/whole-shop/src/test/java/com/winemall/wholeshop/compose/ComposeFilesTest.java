@@ -11,11 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +112,7 @@ class ComposeFilesTest {
         clients.forEach((name, expected) ->
                 assertThat(having(value(name), containers)).as(name).hasSameElementsAs(expected));
         assertThat(having(value("WINEMALL_SUPERUSER_DATABASE_PASSWORD"), containers(ONE_PROCESS)))
-                .containsExactlyInAnyOrder("postgres", "backup");
+                .containsExactly("postgres");
     }
 
     /// Spring would look for sentinels even if the password were empty.
@@ -167,49 +165,80 @@ class ComposeFilesTest {
                 .allMatch(container -> container.at("/logging/options").has("max-size"));
     }
 
-    @Test
-    void the_shop_runs_the_image_that_the_release_workflow_publishes() throws IOException {
-        append(List.of("WINEMALL_TAG=2.1.0"));
-        var workflow =
-                Files.readString(ComposedMall.project().resolve(".github/workflows/release.yaml"));
+    @ParameterizedTest
+    @ValueSource(strings = {SEPARATE, ONE_PROCESS})
+    void only_the_backups_get_their_secrets(String file) throws IOException {
+        var secrets =
+                List.of(
+                        "WINEMALL_BACKUP_SECRET",
+                        "WINEMALL_BACKUP_S3_ACCESSKEY",
+                        "WINEMALL_BACKUP_S3_SECRETKEY");
+        append(secrets.stream().map(name -> name + "=" + value(name)).toList());
 
-        var image = containers(ONE_PROCESS).at("/shop/image").asString();
+        var containers = containers(file);
 
-        assertThat(workflow)
-                .contains("WINEMALL_REPOSITORY=$(deploy/images/repository)", "- all-in-one");
-        assertThat(image).isEqualTo(script("../images/repository") + "/all-in-one:2.1.0");
+        assertThat(secrets)
+                .allSatisfy(name ->
+                        assertThat(having(value(name), containers))
+                                .containsExactlyInAnyOrder("postgres", "backup"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Asia/Seoul", "Europe/Paris"})
-    void the_next_backup_is_at_four_in_the_morning_in_the_zone_of_the_shop(String zone)
+    @ValueSource(strings = {SEPARATE, ONE_PROCESS})
+    void our_images_are_never_pulled_and_the_others_have_exact_versions(String file)
             throws IOException {
-        append(List.of("WINEMALL_SHOP_ZONE=" + zone));
-        var given = containers(ONE_PROCESS).at("/backup/environment/TZ").asString();
-        var before = Instant.now();
+        append(List.of(Files.readString(DIRECTORY.resolve("simulators.env"))));
+
+        for (var container : containers(file)) {
+            var image = container.path("image").asString();
+            if (image.startsWith("localhost/winemall/")) {
+                assertThat(container.path("pull_policy").asString("")).as(image).isEqualTo("never");
+            } else {
+                assertThat(image).matches("(apache/kafka|valkey/valkey|caddy):\\d+\\.\\d+\\.\\d+");
+            }
+        }
+    }
+
+    /// The stand-ins record the backups that the script requests.
+    @ParameterizedTest
+    @ValueSource(strings = {"Asia/Seoul", "Europe/Paris", "America/Los_Angeles"})
+    void a_backup_is_due_in_each_repository_that_has_none_since_four_in_the_zone_of_the_shop(
+            String zone, @TempDir Path programs) throws IOException {
+        var now = ZonedDateTime.now(ZoneId.of(zone));
+        var four = now.minusDays(now.getHour() < 4 ? 1 : 0).with(LocalTime.of(4, 0));
+        program(programs.resolve("psql"), "echo " + zone);
+        program(programs.resolve("jq"), "cat");
+        program(
+                programs.resolve("pgbackrest"),
+                """
+                case "$1 ${2:-}" in
+                  "info --repo=1") echo %d ;;
+                  "info --repo=2") echo %d ;;
+                  backup*) echo "$@" ;;
+                esac
+                """
+                        .formatted(four.toEpochSecond(), four.toEpochSecond() - 1));
+        var environment =
+                Map.of(
+                        "TZ",
+                        "UTC",
+                        "TMPDIR",
+                        programs.toString(),
+                        "WINEMALL_BACKUP_S3_BUCKET",
+                        "copy",
+                        "PATH",
+                        programs + ":" + System.getenv("PATH"));
 
         var printed =
                 ComposedMall.run(
-                        Map.of("TZ", given), DIRECTORY.resolve("backup").toString(), "next");
+                        environment, DIRECTORY.resolve("pgbackrest/backup").toString(), "due");
 
-        var next = OffsetDateTime.parse(printed.strip()).atZoneSameInstant(ZoneId.of(zone));
-        assertThat(next.toLocalTime()).isEqualTo(LocalTime.of(4, 0));
-        assertThat(next.toInstant()).isBetween(before, before.plus(Duration.ofHours(25)));
+        assertThat(printed.lines()).containsExactly("backup --repo=2 --type=full");
     }
 
-    @Test
-    void the_backup_follows_the_zone_that_was_chosen_in_the_console(@TempDir Path programs)
-            throws IOException {
-        var psql = Files.writeString(programs.resolve("psql"), "#!/bin/sh\necho Europe/Paris\n");
-        assertThat(psql.toFile().setExecutable(true)).isTrue();
-        var environment =
-                Map.of("TZ", "Asia/Seoul", "PATH", programs + ":" + System.getenv("PATH"));
-
-        var printed = ComposedMall.run(environment, DIRECTORY.resolve("backup").toString(), "next");
-
-        var next =
-                OffsetDateTime.parse(printed.strip()).atZoneSameInstant(ZoneId.of("Europe/Paris"));
-        assertThat(next.toLocalTime()).isEqualTo(LocalTime.of(4, 0));
+    private static void program(Path file, String script) throws IOException {
+        Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
     private static String variable(KnownSetting setting) {

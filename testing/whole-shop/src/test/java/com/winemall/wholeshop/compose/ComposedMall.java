@@ -55,7 +55,7 @@ final class ComposedMall {
                         "127.0.0.1:" + paymentsPort,
                         "WINEMALL_ENV_FILE",
                         secrets.toString(),
-                        "WINEMALL_BACKUPS",
+                        "WINEMALL_BACKUP_DIRECTORY",
                         secrets.resolveSibling("composed-backups").toString());
     }
 
@@ -84,6 +84,7 @@ final class ComposedMall {
         }
 
         var mall = new ComposedMall(directory, secrets);
+        mall.compose("build", "postgres");
         for (var image : mall.compose("config", "--images").lines().sorted().distinct().toList()) {
             assumeTrue(
                     succeeds("docker", "image", "inspect", image),
@@ -121,6 +122,18 @@ final class ComposedMall {
     }
 
     void downWithVolumes() {
+        compose("down");
+        // They belong to PostgreSQL's user, and the next databases could not use them.
+        compose(
+                "run",
+                "--rm",
+                "--no-deps",
+                "--entrypoint=find",
+                "postgres",
+                "/backups",
+                "-mindepth",
+                "1",
+                "-delete");
         compose("down", "--volumes");
     }
 

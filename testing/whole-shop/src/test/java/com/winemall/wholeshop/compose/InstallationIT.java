@@ -1,11 +1,12 @@
 package com.winemall.wholeshop.compose;
 
+import static com.winemall.wholeshop.Documents.blockWith;
 import static com.winemall.wholeshop.Documents.blocks;
-import static com.winemall.wholeshop.Documents.commandWith;
 import static com.winemall.wholeshop.Documents.find;
 import static com.winemall.wholeshop.Documents.inlineCode;
 import static com.winemall.wholeshop.compose.ComposedMall.project;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.local.client.MallClient;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +34,10 @@ class InstallationIT {
     private static final String README = "../deploy/compose/README.md";
     private static final String DOMAIN = "shop.localhost";
     private static final int BOTTLES = 12;
+    private static final Duration ALERT_TIME = Duration.ofMinutes(6);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+    private static final String RCLONE = "rclone/rclone:1.73.3";
+    private static final String MAILPIT = "axllent/mailpit:v1.30.1";
 
     @TempDir private Path directory;
     private ServerClone server;
@@ -54,7 +60,7 @@ class InstallationIT {
     }
 
     @Test
-    void the_guide_installs_the_previous_release_updates_it_and_restores_its_backup()
+    void the_guide_installs_the_previous_release_updates_it_and_restores_the_time_before()
             throws Exception {
         assumeTrue(
                 Files.exists(ServerClone.PREVIOUS_RELEASE.resolve("built")),
@@ -63,18 +69,15 @@ class InstallationIT {
         var present = versionOf(project());
         var guide = Guide.read();
 
+        server.publishPrevious(previous);
         var merchant = install(guide, previous);
         merchant.setUpShop();
         var wine = merchant.addWine(BOTTLES);
         var earlier = merchant.buy(wine);
         merchant.awaitStock(wine, BOTTLES - 1);
-        var byHand = backupIn(server.run(guide.backup()));
-        assertThat(server.run("ls backups").lines()).contains(byHand);
-
         server.publishPresent();
-        var backup = backupIn(server.run(guide.update(present)));
+        var undo = find("(\\./restore '.+')", server.run(guide.update(present))).getFirst();
 
-        assertThat(backup).endsWith("-before-" + present);
         assertShopRuns(present);
         merchant.logIn();
         merchant.awaitStatus(earlier, "PREPARING");
@@ -88,7 +91,7 @@ class InstallationIT {
         assertShopRuns(present);
 
         assertNewerDataBlocksRollback(previous);
-        server.run(guide.restore(backup));
+        server.run(undo);
 
         assertShopRuns(previous);
         merchant.logIn();
@@ -106,20 +109,119 @@ class InstallationIT {
         server.useFreePorts();
         var editor = "cat >>.env <<END\n" + Guide.read().emailSettings() + "END\n";
 
-        server.runInRoot("cd deploy/compose\n" + ofProject(inline("../images/build all-in-one")));
         server.runInRoot(withDomain(Readme.read().smallShop()).replace("nano .env", editor));
 
         assertShopRuns(versionOf(project()));
         var merchant = handOver();
+        merchant.setUpShop();
         var wine = merchant.addWine(BOTTLES);
-        merchant.awaitStock(wine, BOTTLES);
+        RunbookCommands.runAll(server, merchant, idOf(merchant.buy(wine)));
 
-        server.run(commandWith("operations/operations.md", "small.yaml down"));
+        server.run(blockWith("operations/operations.md", "COMPOSE_FILE=compose.yaml"));
 
+        // The runbook's commands have cancelled the order.
         merchant.awaitStock(wine, BOTTLES);
-        var reset = commandWith("operations/runbook.md", "docker compose exec user-service");
-        assertThat(server.run(reset.replace("ADDRESS", server.setting("WINEMALL_ADMIN_EMAIL"))))
-                .contains("/reset?token=");
+        RunbookCommands.runAll(server, merchant, idOf(merchant.buy(wine)));
+    }
+
+    @Test
+    void paid_orders_survive_the_loss_of_the_server_in_the_copy_in_a_bucket() throws Exception {
+        var guide = Guide.read();
+        var merchant = install(guide);
+        server.startOutsideService(
+                "s3", RCLONE, "serve s3 --addr=:9000 --auth-key=shop,secret /data");
+        server.run("docker exec \"$COMPOSE_PROJECT_NAME-s3\" mkdir -p /data/shop");
+        server.addToEnv(guide.bucketSettings());
+        server.run(guide.start());
+        merchant.setUpShop();
+        var wine = merchant.addWine(BOTTLES);
+        assertThat(server.run(guide.backup()))
+                .contains("repo1: backup", "repo2: backup", "aes-256-cbc");
+
+        var first = merchant.buy(wine);
+        server.run("docker compose restart postgres && " + guide.start());
+        var second = merchant.buy(wine);
+        merchant.awaitStock(wine, BOTTLES - 2);
+        // This is the documented window, so the test must not wait for a signal instead.
+        Thread.sleep(Duration.ofMinutes(1));
+        assertShopRuns(versionOf(project()));
+        server.run("docker compose kill");
+        server.removeData();
+        server.run(guide.restoreLatest());
+
+        merchant.logIn();
+        merchant.awaitStatus(first, "PREPARING");
+        merchant.awaitStatus(second, "PREPARING");
+        merchant.awaitStock(wine, BOTTLES - 2);
+        merchant.awaitResponse("/api/databases", it -> !it.findValues("lostAfter").isEmpty());
+
+        server.run("! " + guide.restoreTime().replace("2027", "2020"));
+        server.run(guide.start());
+
+        merchant.awaitStatus(second, "PREPARING");
+    }
+
+    @Test
+    void stopped_backups_are_reported_and_a_dead_consumer_is_restarted() throws Exception {
+        var guide = Guide.read();
+        var merchant = install(guide);
+        server.startOutsideService("email", MAILPIT, "");
+        server.addToEnv(
+                """
+                WINEMALL_EMAIL_SMTP_HOST=email
+                WINEMALL_EMAIL_SMTP_PORT=1025
+                WINEMALL_EMAIL_SMTP_SECURITY=NONE
+                WINEMALL_BACKUP_DELAYMAX=150s
+                """);
+        server.run("sed -i '/SMTP_\\(USERNAME\\|PASSWORD\\)/d' .env\n" + guide.start());
+        merchant.setUpShop();
+        var wine = merchant.addWine(BOTTLES);
+        merchant.awaitResponse("/api/uptime", it -> it.path("status").asString("").equals("UP"));
+
+        fenceTheStockConsumer();
+
+        await().atMost(ALERT_TIME)
+                .until(() ->
+                        inspect("shop", "{{.RestartCount}} {{.State.Health.Status}}")
+                                .contains("1 healthy"));
+        merchant.buy(wine);
+
+        server.run("docker compose stop backup");
+
+        await().atMost(ALERT_TIME)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> emailsAbout("BackupStale") == 1);
+        assertThat(new MallClient(server.gateway()).get("/api/uptime", null).status())
+                .isEqualTo(503);
+
+        server.run(guide.start());
+
+        await().atMost(ALERT_TIME)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> emailsAbout("BackupStale") == 2);
+        merchant.awaitResponse("/api/uptime", it -> it.path("status").asString("").equals("UP"));
+    }
+
+    /// A second consumer with the same instance ID ends the first. It commits nothing.
+    private void fenceTheStockConsumer() {
+        server.run(
+                """
+                docker compose run --rm --no-deps --no-TTY --env=KAFKA_HEAP_OPTS=-Xmx96m \\
+                  --entrypoint=/opt/kafka/bin/kafka-console-consumer.sh kafka --bootstrap-server kafka:9092 \\
+                  --topic product.commands --group product-service.stock --timeout-ms 10000 \\
+                  --command-property group.instance.id=product-service.stock \\
+                  --command-property enable.auto.commit=false
+                """);
+    }
+
+    private int emailsAbout(String alert) {
+        var search =
+                """
+                printf 'GET /api/v1/search?query=to:%s+%s HTTP/1.0\\r\\n\\r\\n' |
+                  docker compose exec --no-TTY postgres bash -c 'exec 3<>/dev/tcp/email/8025; cat >&3; cat <&3'
+                """
+                        .formatted(server.setting("WINEMALL_ADMIN_EMAIL"), alert);
+        return Integer.parseInt(find("\"messages_count\":(\\d+)", server.run(search)).getFirst());
     }
 
     /// This needs the ports of the local mall, because the demo calls them.
@@ -135,15 +237,18 @@ class InstallationIT {
         assertThat(demo).contains("All checks passed.");
     }
 
+    private Merchant install(Guide guide) throws IOException, GeneralSecurityException {
+        server.publishPresent();
+        return install(guide, versionOf(project()));
+    }
+
     private Merchant install(Guide guide, String version)
             throws IOException, GeneralSecurityException {
-        server.publishPrevious(version);
         server.cloneRepository();
         server.useFreePorts();
         server.runInRoot(withDomain(guide.secrets()));
         server.addToEnv(guide.emailSettings());
-        assertThat(server.setting("WINEMALL_TAG")).isEqualTo(version);
-        server.run(guide.start());
+        server.run(guide.images() + guide.start());
         assertShopRuns(version);
         return handOver();
     }
@@ -169,7 +274,7 @@ class InstallationIT {
     private void assertNewerDataBlocksRollback(String previous) throws IOException {
         server.run(
                 """
-                docker compose -f small.yaml exec --no-TTY postgres psql --username=postgres --dbname=orders \
+                docker compose exec --no-TTY postgres psql --username=postgres --dbname=orders \
                   --command="insert into version_guard (migration, description, query)
                     values ('V1000__planted.sql', 'planted data', 'select')"
                 """);
@@ -205,8 +310,7 @@ class InstallationIT {
 
     /// @param service the service name; empty for all containers
     private List<String> inspect(String service, String format) {
-        var command =
-                "docker inspect --format '%s' $(docker compose -f small.yaml ps --all --quiet %s)";
+        var command = "docker inspect --format '%s' $(docker compose ps --all --quiet %s)";
         return server.run(command.formatted(format, service)).lines().toList();
     }
 
@@ -222,33 +326,42 @@ class InstallationIT {
 
     /// The clone has no jars, so the two scripts that need them are those of this project.
     private static String ofProject(String commands) {
-        return commands.replaceAll(
-                        "(deploy|\\.\\.)/images/build", "\"\\$PROJECT\"/deploy/images/build")
+        return commands.replaceAll("deploy/images/build", "\"\\$PROJECT\"/deploy/images/build")
                 .replace("../../mall", "\"$PROJECT\"/mall");
     }
 
-    private static String backupIn(String output) {
-        var names = find("copied all databases to (\\S+)", output);
-        assertThat(names).as(output).hasSize(1);
-        return names.getFirst();
+    private static String idOf(String orderPath) {
+        return orderPath.substring(orderPath.lastIndexOf('/') + 1);
     }
 
     private static String versionOf(Path project) {
         return ComposedMall.run(Map.of(), project.resolve("tools/version").toString()).strip();
     }
 
-    /// The blocks of the guide. Those with the keys of payment providers need real accounts.
+    /// The blocks of the guide. Those with the keys of payment providers need real accounts, and
+    /// the last one a second machine.
     private record Guide(
-            String secrets, String email, String start, String backups, String updates) {
+            String secrets,
+            String email,
+            String images,
+            String start,
+            String bucket,
+            String backup,
+            String restoreLatest,
+            String restoreTime,
+            String updates) {
 
         static Guide read() throws IOException {
             var blocks =
                     blocks(GUIDE, "sh").stream()
-                            .filter(it -> !it.startsWith("WINEMALL_PAYMENTS_"))
+                            .filter(it ->
+                                    !it.startsWith("WINEMALL_PAYMENTS_") && !it.contains("ssh "))
                             .toList();
-            assertThat(blocks).as("the blocks that this test runs").hasSize(5);
+            assertThat(blocks).as("the blocks that this test runs").hasSize(9);
+            var it = blocks.iterator();
             return new Guide(
-                    blocks.get(0), blocks.get(1), blocks.get(2), blocks.get(3), blocks.get(4));
+                    it.next(), it.next(), it.next(), it.next(), it.next(), it.next(), it.next(),
+                    it.next(), it.next());
         }
 
         /// The email server does not exist, so the shop's emails wait.
@@ -256,12 +369,10 @@ class InstallationIT {
             return withDomain(email).replace("=\n", "=email.invalid\n");
         }
 
-        String backup() {
-            return backups.lines().findFirst().orElseThrow();
-        }
-
-        String restore(String name) {
-            return backups.substring(backup().length()).replaceFirst("\\d{4}-\\S+", name);
+        String bucketSettings() {
+            return bucket.replaceFirst("s3\\.\\S+", "http://s3:9000")
+                    .replace("SECRETKEY=", "SECRETKEY=secret")
+                    .replace("=\n", "=shop\n");
         }
 
         String update(String version) {

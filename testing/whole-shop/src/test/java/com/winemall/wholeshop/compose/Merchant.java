@@ -28,8 +28,8 @@ final class Merchant {
 
     private final MallClient shop;
     private final String email;
-    private final String password;
-    private final Iterator<JsonNode> recoveryCodes;
+    private String password;
+    private Iterator<JsonNode> recoveryCodes;
     private String token;
 
     /// Logs in for the first time, and sets up two-factor authentication.
@@ -38,6 +38,35 @@ final class Merchant {
         this.email = email;
         this.password = password;
         this.token = this.shop.login(email, password);
+        setUpTwoFactor();
+    }
+
+    /// Opens a recovery link, using neither the old password nor the second factor, and sets up
+    /// both anew.
+    void recover(String linkToken) throws GeneralSecurityException {
+        password = UUID.randomUUID().toString();
+        var reset = Map.of("token", linkToken, "password", password);
+        shop.put("/api/auth/password-resets", null, reset).expect(200);
+        // The gateway may not know a new signing key yet.
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(3))
+                .until(() -> {
+                    token = shop.login(email, password);
+                    return get("/api/users/me").status() == 200;
+                });
+        setUpTwoFactor();
+    }
+
+    String email() {
+        return email;
+    }
+
+    /// Returns the lines that the merchant types at a login prompt. They work once.
+    String typedCredentials() {
+        return String.join("\n", email, password, recoveryCodes.next().asString());
+    }
+
+    private void setUpTwoFactor() throws GeneralSecurityException {
         var path = "/api/users/me/two-factor";
         var secret = post(path, Map.of("password", password)).expect(201).body().get("secret");
         var confirmed = post(path + "/confirmation", Map.of("code", totp(secret.asString())));

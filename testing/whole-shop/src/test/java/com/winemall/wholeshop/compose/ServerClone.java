@@ -20,7 +20,7 @@ final class ServerClone implements AutoCloseable {
 
     private static final String PRELUDE =
             """
-            unset WINEMALL_ENV_FILE WINEMALL_BACKUPS WINEMALL_TAG COMPOSE_FILE COMPOSE_PROFILES
+            unset WINEMALL_ENV_FILE WINEMALL_BACKUP_DIRECTORY WINEMALL_TAG COMPOSE_FILE COMPOSE_PROFILES
             cd "$1"
             """;
 
@@ -95,6 +95,28 @@ final class ServerClone implements AutoCloseable {
         return run("sed -n 's/^" + name + "=//p' .env").strip();
     }
 
+    /// Starts a container that stands for an outside service, under this host name. Compose does
+    /// not know it, so it outlives the shop's containers and volumes.
+    void startOutsideService(String host, String image, String arguments) {
+        run(
+                """
+                docker run --detach --name="$COMPOSE_PROJECT_NAME-%1$s" --label="$COMPOSE_PROJECT_NAME" \\
+                  --network="$COMPOSE_PROJECT_NAME"_mall --network-alias=%1$s %2$s %3$s
+                """
+                        .formatted(host, image, arguments));
+    }
+
+    /// Leaves only the clone and `.env`. The backups belong to PostgreSQL's user, so only a
+    /// container can delete them.
+    void removeData() {
+        run(
+                """
+                docker compose down
+                docker compose run --rm --no-deps --no-TTY --user=root --entrypoint=rm --volume="$PWD:/compose" redis -rf /compose/backups
+                docker compose down --volumes
+                """);
+    }
+
     URI gateway() {
         return URI.create("http://127.0.0.1:" + gatewayPort);
     }
@@ -104,7 +126,7 @@ final class ServerClone implements AutoCloseable {
     String getByHttps(String path, String token) {
         return run(
                 """
-                docker compose -f small.yaml exec --no-TTY https cat /data/caddy/pki/authorities/local/root.crt >root.crt
+                docker compose exec --no-TTY https cat /data/caddy/pki/authorities/local/root.crt >root.crt
                 curl --silent --show-error --fail --noproxy '*' --cacert root.crt --connect-to ::127.0.0.1:%d \
                   --header 'Authorization: Bearer %s' '%s%s'
                 """
@@ -116,14 +138,8 @@ final class ServerClone implements AutoCloseable {
         try {
             var logs = "docker compose --project-name \"$COMPOSE_PROJECT_NAME\" logs --no-color";
             Files.writeString(log, bash(origin, logs));
-            // The backups belong to root, so only a container can delete them.
-            if (Files.exists(envFile().resolveSibling("backups"))) {
-                run(
-                        """
-                        docker compose -f small.yaml stop backup
-                        docker compose -f small.yaml run --rm --no-deps --no-TTY --entrypoint=rm \
-                          --volume="$PWD:/compose" postgres -r /compose/backups
-                        """);
+            if (Files.exists(envFile())) {
+                removeData();
             }
         } finally {
             removeContainersAndVolumes();
@@ -131,7 +147,12 @@ final class ServerClone implements AutoCloseable {
     }
 
     private void removeContainersAndVolumes() {
-        bash(origin, "docker compose --project-name \"$COMPOSE_PROJECT_NAME\" down --volumes");
+        bash(
+                origin,
+                """
+                docker ps --all --quiet --filter="label=$COMPOSE_PROJECT_NAME" | xargs --no-run-if-empty docker rm --force --volumes
+                docker compose --project-name "$COMPOSE_PROJECT_NAME" down --volumes
+                """);
     }
 
     private void commit() {

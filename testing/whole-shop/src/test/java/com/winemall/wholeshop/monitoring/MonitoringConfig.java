@@ -26,8 +26,12 @@ public record MonitoringConfig(
     /// Metrics that Prometheus itself adds to each target.
     private static final Set<String> OF_PROMETHEUS = Set.of("up");
 
+    /// Metrics that need the backup container of Docker Compose, which a local mall lacks.
+    private static final Set<String> OF_BACKUPS =
+            Set.of("winemall_backup_stale", "winemall_disk_used_ratio");
+
     private static final Set<String> SEVERITIES = Set.of("page", "warning", "ticket");
-    private static final String RUNBOOK = "docs/operations/runbook.md#";
+    private static final String RUNBOOK = "https://docs.example.com/runbook#";
 
     /// @param severity the severity: `page`, `warning` or `ticket`
     public record Alert(String name, String expression, String severity, String runbookUrl) {}
@@ -57,6 +61,7 @@ public record MonitoringConfig(
                         .map(line -> line.split("[{ ]", 2)[0])
                         .collect(Collectors.toSet());
         reported.addAll(OF_PROMETHEUS);
+        reported.addAll(OF_BACKUPS);
         List<String> unknown = new ArrayList<>();
         expressions()
                 .forEach((where, metrics) ->

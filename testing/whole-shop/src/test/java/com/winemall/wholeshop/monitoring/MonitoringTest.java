@@ -30,23 +30,44 @@ class MonitoringTest {
     }
 
     @Test
+    void every_panel_shows_only_the_selected_shop() {
+        for (var panel : MonitoringConfig.in(PROJECT).panels()) {
+            for (var metric : Expression.metrics(panel.expression())) {
+                assertThat(panel.expression())
+                        .as(panel.where())
+                        .doesNotContainPattern(
+                                "\\b" + metric + "\\b(?!\\{namespace=\"\\$namespace\")");
+            }
+        }
+    }
+
+    @Test
+    void panels_tell_the_backpressure_of_the_gateway_from_its_other_responses() {
+        assertThat(MonitoringConfig.in(PROJECT).panels())
+                .map(Panel::expression)
+                .filteredOn(it -> it.matches(".*http_server_requests\\w+\\{[^}]*\"gateway\".*"))
+                .isNotEmpty()
+                .allMatch(it -> it.contains("backpressure"));
+    }
+
+    @Test
     void an_alert_without_its_section_is_found() {
         var planted =
                 config(
-                        alert("NoSection", "docs/operations/runbook.md#nowhere"),
-                        alert("NotNamed", "docs/operations/runbook.md#service-down"),
+                        alert("NoSection", "https://docs.example.com/runbook#nowhere"),
+                        alert("NotNamed", "https://docs.example.com/runbook#service-down"),
                         alert("NoRunbook", "null"),
-                        alert("Fine", "docs/operations/runbook.md#service-down"),
+                        alert("Fine", "https://docs.example.com/runbook#service-down"),
                         new Alert(
                                 "Unclear",
                                 "up",
                                 "shrug",
-                                "docs/operations/runbook.md#service-down"));
+                                "https://docs.example.com/runbook#service-down"));
 
         assertThat(planted.invalidAlerts())
                 .containsExactly(
-                        "NoSection: there is no docs/operations/runbook.md#nowhere",
-                        "NotNamed: docs/operations/runbook.md#service-down does not name it",
+                        "NoSection: there is no https://docs.example.com/runbook#nowhere",
+                        "NotNamed: https://docs.example.com/runbook#service-down does not name it",
                         "NoRunbook: there is no null",
                         "Unclear: severity shrug");
     }

@@ -12,7 +12,6 @@ import org.springframework.context.annotation.Import;
     DeadLetterGauges.class,
     DeadLetterHandler.class,
     DeadLetterRepository.class,
-    DeadLetterWriter.class,
-    DeadLetterCountEndpoint.class
+    DeadLetterWriter.class
 })
 public class DeadLetterAutoConfiguration {}

@@ -13,7 +13,6 @@ import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.messaging.DeadRecord;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Action;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Status;
-import com.winemall.starter.messaging.deadletter.DeadLetterCountApi.DeadLetterCount;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -177,7 +176,7 @@ and not exists (select from dead_letter_action
     List<DeadLetterCount> waiting() {
         return jdbc.sql(
                         """
-                        select topic, consumer, count(*) as waiting, min(dead_lettered_at) as oldest_at
+                        select topic, consumer, count(*) as waiting
                         from dead_letter
                         where status = 'WAITING'
                         group by topic, consumer
@@ -236,4 +235,7 @@ and not exists (select from dead_letter_action
             q = q == null || q.isBlank() ? null : q;
         }
     }
+
+    /// The waiting letters of one consumer.
+    record DeadLetterCount(String topic, String consumer, long waiting) {}
 }
