@@ -123,16 +123,16 @@ services:
       context: pgbackrest
       args:
         BASE_IMAGE: ${WINEMALL_POSTGRES_IMAGE:-postgres:18.6}
-    # Each commit is in the backups within a minute.
     command:
       - postgres
       - --max_connections=200
       - --archive_mode=on
       - --archive_command=pgbackrest archive-push %p
-      - --archive_timeout=45
+      # This applies only while the container `backup` is not running.
+      - --archive_timeout=60
     environment:
       <<: *repositories
-      # Each archive_timeout ends a segment, and segments pile up while a repository is unreachable.
+      # A segment ends every 45 seconds, and segments pile up while a repository is unreachable.
       POSTGRES_INITDB_ARGS: --wal-segsize=4
       POSTGRES_PASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env}
       USERS_PASSWORD: ${WINEMALL_USERS_DATABASE_PASSWORD:?see README.md}
