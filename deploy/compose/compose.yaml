@@ -97,8 +97,6 @@ x-pgbackrest: &pgbackrest
   pull_policy: never
   restart: unless-stopped
   logging: *logging
-  # pgBackRest archives in a process that outlives its parent. As process 1, PostgreSQL would take its failure for a crash.
-  init: true
   volumes:
     - postgres:/var/lib/postgresql
     - postgres-socket:/run/postgresql
@@ -157,6 +155,8 @@ services:
     depends_on:
       postgres: {condition: service_healthy}
     entrypoint: [backup, schedule]
+    # As process 1, the script would ignore the signal.
+    init: true
     stop_signal: SIGTERM
     environment:
       <<: *repositories
