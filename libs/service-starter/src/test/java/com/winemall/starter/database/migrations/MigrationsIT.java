@@ -89,7 +89,7 @@ class MigrationsIT {
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(1);
         assertThat(ended.output())
                 .contains("cannot handle: a holiday (migration V1000)")
-                .contains("restore the last backup from before 2026-03-05T04:00:12Z");
+                .contains("restore a time before 2026-03-05T04:00:12Z");
     }
 
     @Test
