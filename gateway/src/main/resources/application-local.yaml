@@ -9,3 +9,5 @@ winemall.merchant:
   mail-order-number: 2026-Seoul-0000
 # Records the requests whose traceparent ends in 01.
 management.opentelemetry.tracing.sampler: parent-based-trace-id-ratio
+# Demos and tests stop services on purpose.
+winemall.alerts.enabled: false

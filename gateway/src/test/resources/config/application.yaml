@@ -7,3 +7,5 @@ winemall.merchant:
   email: shop@winemall.test
   business-number: 123-45-67890
   mail-order-number: 2026-Seoul-0001
+# Tests cause errors on purpose, and count the requests that services receive.
+winemall.alerts.enabled: false

@@ -32,6 +32,9 @@ import org.springframework.web.server.ServerWebExchange;
 @Configuration(proxyBeanMethods = false)
 class Routes {
 
+    /// A route of its own, so that the metrics tell its responses apart.
+    static final String UPTIME = "/api/uptime";
+
     private static final String SALE = "/api/sales/*";
 
     /// Only the routes under this path get the browser's cookies.
@@ -102,7 +105,8 @@ class Routes {
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/products/*/restock-subscription");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/restock-subscriptions/**");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/notifications/**", "/api/ses/notifications");
-        add(NOTIFICATION_SERVICE, ORDINARY, "/api/alerts", "/api/uptime");
+        add(NOTIFICATION_SERVICE, ORDINARY, "/api/alerts");
+        add(NOTIFICATION_SERVICE, ORDINARY, UPTIME);
         add(PRODUCT_SERVICE, EXPORT, Routes::isForFile, "/api/products");
         add(PRODUCT_SERVICE, EXPORT, Routes::isPost, "/api/products/imports/**");
         add(PRODUCT_SERVICE, EXPORT, "/api/products/stock-updates/files/**");

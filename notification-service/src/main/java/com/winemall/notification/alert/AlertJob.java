@@ -45,6 +45,11 @@ class AlertJob {
 
     private static final Duration STALLED_AFTER = Duration.ofMinutes(2);
 
+    private static final String GATEWAY = "gateway";
+
+    /// A gateway reports every 15 seconds, so a longer gap means that its errors have paused.
+    private static final Duration GATEWAY_REPORT_GAP_MAX = Duration.ofSeconds(40);
+
     private final ServiceClientFactory clients;
     private final AlertRepository alerts;
     private final AdministratorNoticeJob notices;
@@ -102,6 +107,13 @@ class AlertJob {
         latest = new AlertStatus(now, false, emails.isDeliveryFailing(), firing);
     }
 
+    /// Stores a gateway's report of a high error rate for the next evaluation of any instance.
+    void observeGatewayErrors() {
+        var now = clock.instant();
+        alerts.dropPendingUnseenSince(GATEWAY, now.minus(GATEWAY_REPORT_GAP_MAX));
+        alerts.observe(GATEWAY, List.of(AlertRule.GATEWAY_ERRORS), now);
+    }
+
     private Optional<List<AlertRule>> fetch(ShopService service) {
         try {
             var names = clients.withServiceKey(AlertApi.class, service).active().names();
@@ -122,15 +134,16 @@ class AlertJob {
         for (var service : ShopService.values()) {
             var active = responses.get(service);
             if (active == null) {
-                alerts.keepFiring(service, now);
+                alerts.keepFiring(service.id(), now);
                 active = isStarting(service, now) ? List.of() : List.of(AlertRule.SERVICE_DOWN);
             }
-            alerts.observe(service, active, now);
+            alerts.observe(service.id(), active, now);
             if (isWarm) {
-                active.forEach(rule -> alerts.fireIfDue(rule, service, now));
+                active.forEach(rule -> alerts.fireIfDue(rule, service.id()));
             }
         }
         if (isWarm) {
+            alerts.fireIfDue(AlertRule.GATEWAY_ERRORS, GATEWAY);
             alerts.resolveUnseenSince(now.minus(KEEP_FIRING_FOR));
         }
         var after = alerts.firing();

@@ -4,7 +4,6 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.monitoring.AlertRule;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +27,7 @@ class AlertRepository {
     }
 
     /// Stores the rules whose conditions hold in a service, and drops its other pending alerts.
-    void observe(ShopService service, List<AlertRule> active, Instant now) {
+    void observe(String service, List<AlertRule> active, Instant now) {
         jdbc.sql(
                         """
                         with ended as (
@@ -38,33 +37,44 @@ class AlertRepository {
                         select name, :service, :now, :now from unnest(:names::text[]) as active (name)
                         on conflict (name, service) do update set last_seen_at = excluded.last_seen_at
                         """)
-                .param("service", service.id())
+                .param("service", service)
                 .param("names", texts(active, AlertRule::name))
                 .param("now", utc(now))
                 .update();
     }
 
     /// Keeps the alerts of a service from being resolved while its state is unknown.
-    void keepFiring(ShopService service, Instant now) {
+    void keepFiring(String service, Instant now) {
         jdbc.sql("update alert set last_seen_at = :now where service = :service")
-                .param("service", service.id())
+                .param("service", service)
                 .param("now", utc(now))
                 .update();
     }
 
-    /// Fires the rule in a service if it has been pending for long enough.
-    void fireIfDue(AlertRule rule, ShopService service, Instant now) {
+    /// Fires the rule in a service if its condition has been observed for long enough.
+    void fireIfDue(AlertRule rule, String service) {
         jdbc.sql(
                         """
                         update alert
                         set firing_since = coalesce((select min(firing_since) from alert where name = :name),
                                                     active_since)
                         where name = :name and service = :service
-                          and firing_since is null and active_since <= :due
+                          and firing_since is null and active_since + :pendingFor::interval <= last_seen_at
                         """)
                 .param("name", rule.name())
-                .param("service", service.id())
-                .param("due", utc(now.minus(rule.pendingFor())))
+                .param("service", service)
+                .param("pendingFor", rule.pendingFor().toString())
+                .update();
+    }
+
+    void dropPendingUnseenSince(String service, Instant time) {
+        jdbc.sql(
+                        """
+                        delete from alert
+                        where service = :service and firing_since is null and last_seen_at <= :time
+                        """)
+                .param("service", service)
+                .param("time", utc(time))
                 .update();
     }
 

@@ -15,6 +15,7 @@ import com.winemall.notification.email.EmailQueryRepository;
 import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.sending.EmailSending;
 import com.winemall.notification.staff.AdministratorNoticeJob;
+import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.monitoring.AlertApi.ActiveAlerts;
 import com.winemall.starter.monitoring.AlertRule;
@@ -36,6 +37,7 @@ import org.springframework.transaction.support.TransactionOperations;
 class AlertsIT {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final String GATEWAY_ERRORS = "/alerts/gateway-errors";
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
@@ -118,6 +120,31 @@ class AlertsIT {
 
         report("RedisUnavailable");
         evaluateAfter(MINUTE);
+
+        assertThat(firing()).isEmpty();
+    }
+
+    @Test
+    void gateway_errors_fire_after_two_minutes_of_reports_and_end_with_them() {
+        http.post().uri(GATEWAY_ERRORS).exchange().expectStatus().isUnauthorized();
+        reportGatewayErrors(4);
+        assertThat(firing()).isEmpty();
+
+        reportGatewayErrors(1);
+        assertThat(awaitSubjects(1))
+                .containsExactly(
+                        "[Test Cellar] Alert: Requests to the shop are failing with server errors");
+        assertUptime(503);
+
+        evaluateAfter(MINUTE);
+        assertThat(awaitSubjects(2).getLast()).contains("Resolved");
+    }
+
+    @Test
+    void gateway_errors_before_and_after_a_downtime_do_not_add_up() {
+        reportGatewayErrors(1);
+        TestClock.RUNNING.advance(Duration.ofMinutes(5));
+        reportGatewayErrors(1);
 
         assertThat(firing()).isEmpty();
     }
@@ -236,6 +263,19 @@ class AlertsIT {
 
     private static void report(String... names) {
         SERVICES.orderServiceAlerts = new ActiveAlerts(List.of(names));
+    }
+
+    private void reportGatewayErrors(int halfMinutes) {
+        for (int i = 0; i < halfMinutes; i++) {
+            TestClock.RUNNING.advance(Duration.ofSeconds(30));
+            http.post()
+                    .uri(GATEWAY_ERRORS)
+                    .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+                    .exchange()
+                    .expectStatus()
+                    .isNoContent();
+            job.evaluate();
+        }
     }
 
     private void evaluateAfter(Duration duration) {

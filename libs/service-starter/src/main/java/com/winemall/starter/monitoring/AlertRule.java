@@ -17,16 +17,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param pages whether Prometheus would page an operator
 /// @param pendingFor the rule's `for`: how long the condition must hold before the alert fires
-/// @param condition null for [#SERVICE_DOWN], which only a caller can observe
+/// @param condition null if no meter of a service shows it
 public record AlertRule(
         String name, boolean pages, Duration pendingFor, @Nullable Condition condition) {
 
     public static final AlertRule SERVICE_DOWN =
             new AlertRule("ServiceDown", true, ofMinutes(1), null);
 
+    public static final AlertRule GATEWAY_ERRORS =
+            new AlertRule("GatewayErrors", true, ofMinutes(2), null);
+
     public static final List<AlertRule> ALL =
             List.of(
                     SERVICE_DOWN,
+                    GATEWAY_ERRORS,
                     page("AuditInvariantBroken", ofMinutes(2), equal("winemall.audit.holds", 0)),
                     page("PoolDrift", ofSeconds(10), above("winemall.pool.drift", 0)),
                     page("DatabaseDataLoss", ZERO, above("winemall.database.data.loss", 0)),

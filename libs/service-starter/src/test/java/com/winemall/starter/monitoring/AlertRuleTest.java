@@ -38,9 +38,7 @@ class AlertRuleTest {
                     "ServiceMissing",
                     "only meaningful with the service discovery of Prometheus",
                     "GatewayCircuitBreakerOpen",
-                    "ServiceDown reports a silent service, and the uptime URL a silent gateway",
-                    "GatewayErrors",
-                    "only meaningful with Prometheus, which adds up the requests of all gateways");
+                    "ServiceDown reports a silent service, and the uptime URL a silent gateway");
 
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final TestClock clock = new TestClock(Instant.parse("2027-01-04T10:00:00Z"));
