@@ -69,11 +69,14 @@ class ScheduledAuditJob {
     void runIfDue() {
         if (token.isAvailable() && !auditLeaseRepository.isLeased()) {
             var timing = audit.timing();
-            auditLeaseRepository.claim(settings.isOn(), timing).ifPresent(job -> {
-                // Without gauges, a long first audit after a restart would resolve a firing alert.
-                metrics.publish(results.latest());
-                run(job, timing);
-            });
+            auditLeaseRepository
+                    .claim(settings.isOn(), timing)
+                    .ifPresent(job -> {
+                        // Without gauges, a long first audit after a restart would resolve a firing
+                        // alert.
+                        metrics.publish(results.latest());
+                        run(job, timing);
+                    });
         }
         metrics.publish(results.latest());
     }

@@ -56,7 +56,8 @@ final class RunbookCommands {
                     new Expectation("pgbackrest info", "status: ok"),
                     new Expectation(" df", "(?i)size"),
                     // These report a failure by their exit code.
-                    new Expectation("^docker compose (logs|up) |pgbackrest check|backup now|rm -rf", ""));
+                    new Expectation(
+                            "^docker compose (logs|up) |pgbackrest check|backup now|rm -rf", ""));
 
     /// Prints the status of each request past any pipe, and merges both streams into the output.
     private static final String WITH_STATUSES =
