@@ -120,7 +120,11 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
 function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   const pollInterval = every(15_000);
   const withdrawals = useLoaded(
-    apiPath("/api/withdrawals", { awaited: true, size: 1 }),
+    apiPath("/api/withdrawals", { awaited: true, dispatched: true, size: 1 }),
+    pollInterval,
+  );
+  const withdrawalsInShop = useLoaded(
+    apiPath("/api/withdrawals", { awaited: true, dispatched: false, size: 1 }),
     pollInterval,
   );
   const shortages = useLoaded("/api/products/shortages", pollInterval);
@@ -150,6 +154,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   if (payments.length > 0) items.push([paths.payments, payments.join(", ")]);
   count(differences, paths.audit, words.differences);
   count(withdrawals, paths.withdrawals, words.withdrawals);
+  count(withdrawalsInShop, paths.withdrawals, words.withdrawalsInShop);
   if (shortages.data?.length) {
     items.push([paths.pos, text.pos.winesShort({ count: shortages.data.length })]);
   }
@@ -179,7 +184,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     ]);
   }
 
-  const isUnavailable = [withdrawals, shortages, differences, emails, allocations, webhooks].some(
+  const isUnavailable = [withdrawals, withdrawalsInShop, shortages, differences, emails, allocations, webhooks].some(
     (it) => it.isUnavailable,
   );
   // A link keeps its target and its focus while other tasks appear and its own count changes.

@@ -7,7 +7,6 @@ import { Field } from "../../common/Field";
 import { money } from "../../common/format";
 import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { call } from "../../common/session";
-import { useLoaded } from "../../common/useLoaded";
 import { useQuote } from "../../common/useQuote";
 import { CustomerMessage, Head, Table } from "../Board";
 import { amountOf, MoneyField } from "../MoneyField";
@@ -16,8 +15,7 @@ import { Since } from "../Since";
 import { may } from "../staff";
 import { text } from "../text";
 import { lineTitleOf } from "./lineTitles";
-import { GONE_OUT } from "./OrderActions";
-import { OrderLink, winesOf } from "./OrdersPage";
+import { winesOf } from "./OrdersPage";
 import { RejectWithdrawal } from "./RejectWithdrawal";
 import { RestockChoice } from "./RestockChoice";
 
@@ -108,11 +106,6 @@ function ReceiptButton({ of: it, onDone }: Props) {
   const [isOpen, setOpen] = useState(false);
   const [input, setInput] = useState("");
   const [reason, setReason] = useState(it.reason);
-  // The list of all returns does not know which orders are still in the shop.
-  const order = useLoaded(
-    isOpen ? apiPath("/api/orders/{id}", { id: it.orderId }) : undefined,
-  ).data;
-  const isInShop = !!order && !GONE_OUT.includes(order.status);
   const toggle = (opens: boolean) => {
     setOpen(opens);
     setInput(String(it.quantity));
@@ -136,16 +129,9 @@ function ReceiptButton({ of: it, onDone }: Props) {
       title={text.receiveReturnTitle({ count: it.quantity, wine: lineTitleOf(it) })}
       cancelLabel={text.keep}
       onToggle={toggle}
-      isBlocked={isInShop}
       action={receive}
     >
-      {isInShop ? (
-        <p class="notice warning" role="alert">
-          {text.withdrawnInShop} <OrderLink id={it.orderId} />
-        </p>
-      ) : (
-        <p>{it.refundedInAdvance ? text.notRefundedAgain : text.receiveReturnDetail}</p>
-      )}
+      <p>{it.refundedInAdvance ? text.notRefundedAgain : text.receiveReturnDetail}</p>
       {it.quantity > 1 && (
         <Field
           name="quantity"

@@ -68,10 +68,13 @@ create table customer_order (
     cancel_reason        text,       -- of a cancellation that waits for the saga, or has a staff note or message
     cancel_note          text,       -- for staff
     cancel_message       text,       -- for the customer
-    hold                 text,       -- why it must not be sent
+    hold                 text,       -- why its payment blocks fulfilment; other holds have their own columns
+    held_for_review      boolean     not null default false,
+    held_for_blocked_mailbox boolean not null default false,
     is_short             boolean     not null default false, -- a row of shortage names it
-    in_doubt             boolean     not null default false, -- possible beside any other hold
-    held_for_withdrawal  boolean     not null default false, -- likewise
+    in_doubt             boolean     not null default false,
+    held_for_withdrawal  boolean     not null default false,
+    claimed_at           timestamptz, -- when an account claimed it from a guest
     due_at               timestamptz, -- when its timer fires
     saga_version         bigint      not null default 0, -- of the last outcome that it has applied
     version              bigint      not null,

@@ -84,7 +84,7 @@ class EmailAudit {
 
     /// The emails about each paid order and each allocation, sent or not. They are named as
     /// order-service names the emails that are due, with a suffix that distinguishes two emails of
-    /// a kind.
+    /// a kind. `ORDER_CLAIMED` names the account that gets the emails about a claimed order.
     @Bean
     AuditFacts writtenEmails() {
         return new AuditFacts(
@@ -103,7 +103,11 @@ class EmailAudit {
                                when 'ALLOCATION_OFFERED' then customer_id::text end)
                            from email
                            where cause between requested.id::text and requested.id || '/z'
-                             and kind in (%1$s)) as items
+                             and kind in (%1$s)
+                           union all
+                           select 'ORDER_CLAIMED ' || customer_id
+                           from order_recipient
+                           where order_id = requested.id::text and customer_version is null) as items
                 from (select unnest(:ids::uuid[])
                       union
                       select left(cause, 36)::uuid

@@ -138,10 +138,11 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     }
 
     /// Enqueues the customers' emails for events that never arrived, and applies these events to
-    /// the reminders.
+    /// the recipients and the reminders.
     void enqueueMissing(List<RepublishedEvent> republished) {
         var events = republished.stream().map(RepublishedEvent::event).toList();
         lockOrdersOf(events.stream());
+        only(OrderEvent.OrderClaimed.class, events).forEach(orderRecipients::reassign);
         cancelObsoleteReminders(events);
         emails.enqueue(
                 republished.stream()

@@ -1,4 +1,5 @@
 package com.winemall.orchestrator.saga;
+import com.winemall.contracts.order.OrderEvent;
 
 import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.contracts.OrderId;
@@ -53,7 +54,8 @@ public class MessageRecoveryService {
     }
 
     /// Backfills events missing from the saga log. Events cannot be matched individually, so if the
-    /// log has too few of a type, the newest are assumed missing.
+    /// log has too few of a type, the newest are assumed missing. A claim also changes the
+    /// saga's customer, who may read the timeline.
     ///
     /// @param events all events that order-service can republish, oldest first
     public void completeTimeline(OrderId order, List<RepublishedEvent> events) {
@@ -70,6 +72,9 @@ public class MessageRecoveryService {
         List<Logged> missing = new ArrayList<>();
         for (var republished : events) {
             var event = republished.event();
+            if (event instanceof OrderEvent.OrderClaimed claim) {
+                sagas.changeCustomer(order, claim.customerId());
+            }
             if (!logged.remove(event.getClass())) {
                 missing.add(new Logged(order, LogEntry.republished(saga, event, republished.at())));
             }

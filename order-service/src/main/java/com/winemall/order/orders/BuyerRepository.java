@@ -32,9 +32,10 @@ public interface BuyerRepository {
     /// behind [#among] by some seconds.
     List<CustomerId> top(Ranking ranking, int max);
 
-    /// Recalculates the read model of [#top] for a guest whose order was claimed. The change feed
-    /// leads only to the order's new owner. Call it in a transaction.
-    void updateSpendingOf(CustomerId guest);
+    /// Runs a claim of a guest's orders, and recalculates the guest in the read model of [#top]. The
+    /// change feed leads only to the orders' new owner. Call it in a transaction that has not
+    /// locked an order yet.
+    void updateSpendingAfter(CustomerId guest, Runnable claim);
 
     /// Deletes what the read model of [#top] stores about deleted accounts.
     void deleteSpendingOfFormerCustomers();

@@ -13,11 +13,13 @@ public interface WithdrawalRepository extends OrderChildRepository<Withdrawal> {
 
     /// Lists the withdrawals of all customers, the oldest first.
     ///
-    /// @param status the status filter, or null for all returns awaiting receipt, refunded or not
     /// @param after the id of the withdrawal before the first one; null for the start
-    List<Withdrawal> page(
-            Withdrawal.@Nullable Status status, @Nullable UUID after, long offset, int size);
+    List<Withdrawal> page(Filter filter, @Nullable UUID after, long offset, int size);
 
     /// @param limit the number at which counting stops
-    long count(Withdrawal.@Nullable Status status, long limit);
+    long count(Filter filter, long limit);
+
+    /// @param status the status, or null for all returns awaiting receipt, refunded or not
+    /// @param dispatched whether the order has left the shop, or null for all orders
+    record Filter(Withdrawal.@Nullable Status status, @Nullable Boolean dispatched) {}
 }

@@ -312,8 +312,8 @@ class PackingPagesIT extends ConsoleTest {
         customer.awaitEmails("WITHDRAWAL_CONFIRMED");
 
         openAs("SUPPORT", "/console/withdrawals");
-        button(row(numberOf(order)), "Mark as received").click();
-        assertThat(dialog()).containsText("This order has not left the shop.");
+        assertThat(row(numberOf(order))).containsText("This order has not left the shop.");
+        assertThat(button(row(numberOf(order)), "Mark as received")).hasCount(0);
         saveScreenshot("withdrawal/2-returns");
 
         open("/console/orders/" + order.id());

@@ -336,9 +336,9 @@ final class StaffActions {
     }
 
     private static void holdForReview(ActionContext context) {
-        var before = context.order().hold();
+        boolean wasHeld = context.order().isHeldForReview();
         context.change(it -> it.holds().holdForReview());
-        if (context.order().hold() != before) {
+        if (context.order().isHeldForReview() != wasHeld) {
             context.log("The office holds %s for a review.", context.notes());
         }
     }

@@ -12,7 +12,8 @@ class PublishedFacts {
 
     /// The emails that the customer of each paid order must have. An email about something that
     /// happened more than 30 days ago would come too late, and is not expected. `RepublishRules`
-    /// makes the event for each of these items.
+    /// makes the event for each of these items. `ORDER_CLAIMED` names the account that gets the
+    /// emails about a claimed order.
     @Bean
     AuditFacts dueEmails() {
         return new AuditFacts(
@@ -28,6 +29,8 @@ class PublishedFacts {
                                       || floor(extract(epoch from (pickup ->> 'collectBy')::timestamptz)),
                                       customer_order.updated_at
                                where customer_order.status = 'READY'
+                               union all
+                               select 'ORDER_CLAIMED ' || customer_order.customer_id, claimed_at
                                union all
                                select 'ORDER_COLLECTED', received_at
                                where customer_order.status = 'COLLECTED'

@@ -26,13 +26,13 @@ class WorkloadRepository {
                                count(*) filter (where not is_held and in_shop.status = 'READY')
                                    as ready,
                                count(*) filter (where is_held) as on_hold
-                        from (select id as order_id, status,
-                                     hold is not null or in_doubt or is_short or held_for_withdrawal
-                                         or money_balance < 0 as is_held,
-                                     hold is null and not in_doubt and not is_short and not held_for_withdrawal
-                                         and status = 'PREPARING'
-                                         and money_balance >= 0 and packed_at is null as is_to_pack
+                        from (select id as order_id, status, is_held,
+                                     not is_held and status = 'PREPARING' and packed_at is null as is_to_pack
                               from customer_order
+                              cross join lateral (
+                                  select hold is not null or held_for_review or held_for_blocked_mailbox
+                                             or in_doubt or is_short or held_for_withdrawal
+                                             or money_balance < 0 as is_held) as holds
                               where status in ('PREPARING', 'READY')) as in_shop
                         -- The limit forces a lookup per order. A hash join would read all payments.
                         left join lateral (select captured_at from payment

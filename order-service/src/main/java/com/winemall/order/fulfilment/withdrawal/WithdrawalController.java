@@ -139,6 +139,7 @@ class WithdrawalController {
     /// @param status the return status to filter by
     /// @param awaited true to list all returns not yet received, regardless of status, including
     ///   those refunded in advance
+    /// @param dispatched true for orders that have left the shop, false for those that have not
     @Operation(
             summary = "List returns",
             description = "Lists all customers' returns, oldest first.")
@@ -147,10 +148,11 @@ class WithdrawalController {
     PageOf<Withdrawal> list(
             @RequestParam(defaultValue = "REQUESTED") Status status,
             @RequestParam(defaultValue = "false") boolean awaited,
+            @RequestParam(required = false) @Nullable Boolean dispatched,
             @Valid Paging paging) {
-        var statusFilter = awaited ? null : status;
-        var page = withdrawals.page(statusFilter, paging.after(), paging.offset(), paging.size());
-        return PageOf.of(page, paging, withdrawals.count(statusFilter, paging.countLimit()));
+        var filter = new WithdrawalRepository.Filter(awaited ? null : status, dispatched);
+        var page = withdrawals.page(filter, paging.after(), paging.offset(), paging.size());
+        return PageOf.of(page, paging, withdrawals.count(filter, paging.countLimit()));
     }
 
     /// @param id the return ID

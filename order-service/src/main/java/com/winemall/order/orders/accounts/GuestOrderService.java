@@ -68,16 +68,14 @@ class GuestOrderService {
     }
 
     private void transfer(OrderId id, CustomerId guest, CustomerId account) {
-        transaction.executeWithoutResult(_ ->
-                changeOrdersOf(
-                        guest,
-                        it -> {
-                            if (it.order().id().equals(id)) {
-                                it.guest().claimFor(account);
-                            }
-                        }));
-        // This may wait for the projection job, so it runs after the order locks are released.
-        transaction.executeWithoutResult(_ -> buyers.updateSpendingOf(guest));
+        Consumer<LockedOrder> claim =
+                it -> {
+                    if (it.order().id().equals(id)) {
+                        it.guest().claimFor(account);
+                    }
+                };
+        transaction.executeWithoutResult(
+                _ -> buyers.updateSpendingAfter(guest, () -> changeOrdersOf(guest, claim)));
     }
 
     /// Stops offering an order to the account. The guest keeps it.

@@ -40,6 +40,12 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
                             column("late", "boolean", Withdrawal::late)));
 
     private static final String SELECT = "select " + TABLE.names() + " from withdrawal ";
+    private static final String DISPATCHED =
+            """
+            exists (select from customer_order
+                    where customer_order.id = withdrawal.order_id
+                      and customer_order.status in ('SHIPPING', 'DELIVERED', 'COLLECTED'))
+            """;
     private static final RowMapper<Withdrawal> ROW = RecordMapper.of(Withdrawal.class);
 
     private final JdbcClient jdbc;
@@ -69,10 +75,10 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
 
     @Override
     public List<Withdrawal> page(
-            Withdrawal.@Nullable Status status, @Nullable UUID after, long offset, int size) {
+            Filter filter, @Nullable UUID after, long offset, int size) {
         return jdbc.sql(
                         SELECT
-                                + where(status)
+                                + where(filter)
                                 + " and (:after::uuid is null or id > :after::uuid) order by id offset :offset limit :size")
                 .param("after", after)
                 .param("offset", offset)
@@ -82,16 +88,19 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
     }
 
     @Override
-    public long count(Withdrawal.@Nullable Status status, long limit) {
-        var rows = "select from withdrawal " + where(status) + " limit " + limit;
+    public long count(Filter filter, long limit) {
+        var rows = "select from withdrawal " + where(filter) + " limit " + limit;
         return jdbc.sql("select count(*) from (" + rows + ") as counted")
                 .query(Long.class)
                 .single();
     }
 
-    private static String where(Withdrawal.@Nullable Status status) {
-        return status == null
-                ? "where (status = 'REQUESTED' or refunded_in_advance)"
-                : "where status = '" + status + "'";
+    private static String where(Filter filter) {
+        var where =
+                filter.status() == null
+                        ? "where (status = 'REQUESTED' or refunded_in_advance)"
+                        : "where status = '" + filter.status() + "'";
+        var dispatched = filter.dispatched();
+        return dispatched == null ? where : where + (dispatched ? " and " : " and not ") + DISPATCHED;
     }
 }

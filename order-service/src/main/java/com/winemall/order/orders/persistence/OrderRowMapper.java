@@ -65,8 +65,8 @@ final class OrderRowMapper {
                                             it.checkout().pricing() == null
                                                     ? null
                                                     : json(it.checkout().pricing())),
-                            column("hold", "text", Order::storedHold),
-                            column("minimum_bottles", "integer", Order::minimumBottles),
+                            column("held_for_blocked_mailbox", "boolean", Order::isHeldForBlockedMailbox),
+ column("minimum_bottles", "integer", Order::minimumBottles),
                             column("when_out_of_stock", "text", Order::whenOutOfStock),
                             column(
                                     "placed_by",
@@ -198,7 +198,10 @@ final class OrderRowMapper {
                             column("units_kept", "jsonb", it -> json(it.billing().unitsKept())),
                             column("pickup", "jsonb", it -> json(it.handover().pickup())),
                             column("received_at", "timestamptz", it -> it.handover().receivedAt()),
-                            column("hold", "text", Order::storedHold),
+                            column("hold", "text", Order::paymentHold),
+                            column("held_for_review", "boolean", Order::isHeldForReview),
+                            column("held_for_blocked_mailbox", "boolean", Order::isHeldForBlockedMailbox),
+                            column("claimed_at", "timestamptz", Order::claimedAt),
                             column("is_short", "boolean", Order::isShort),
                             column("held_for_withdrawal", "boolean", Order::isHeldForWithdrawal),
                             column("in_doubt", "boolean", Order::isInDoubt),
@@ -281,6 +284,9 @@ final class OrderRowMapper {
                 .pickup(convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class)))
                 .receivedAt(instantOrNull(row, "received_at"))
                 .hold(convert(row.getString("hold"), FulfilmentHold::valueOf))
+                .heldForReview(row.getBoolean("held_for_review"))
+                .heldForBlockedMailbox(row.getBoolean("held_for_blocked_mailbox"))
+                .claimedAt(instantOrNull(row, "claimed_at"))
                 .isShort(row.getBoolean("is_short"))
                 .heldForWithdrawal(row.getBoolean("held_for_withdrawal"))
                 .inDoubt(row.getBoolean("in_doubt"))

@@ -9,7 +9,6 @@ import com.winemall.order.orders.BlockedMailboxLookup;
 import com.winemall.order.orders.PackSizeRepository;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;
-import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.OrderSettings;
@@ -137,7 +136,7 @@ class NewOrderService {
                 caller.emailConfirmed() || caller.isStaff() ? null : ClientNetwork.of(request);
         var mailbox = caller.mailbox();
         if (network != null && mailbox != null && blocks.isMailboxBlocked(mailbox)) {
-            order.holdFromStart(FulfilmentHold.BLOCKED_MAILBOX);
+            order.holdForBlockedMailboxFromStart();
         }
         var key = idempotency.keyOf(caller, request);
         var response =

@@ -111,10 +111,10 @@ class ReviewController {
             summary = "Approve an order held for review",
             description =
                     """
-                    Releases a `REVIEW`, `BLOCKED_MAILBOX` or `WITHDRAWAL` hold; other holds
-                    remain. The request is
-                    idempotent. The order is checked again only if its address or phone number changes. Staff cannot
-                    approve their own orders.
+                    Releases the order's `hold` if it is `REVIEW`, `BLOCKED_MAILBOX` or `WITHDRAWAL`.
+                    Other holds remain, and the next one becomes the order's `hold`. The order is
+                    checked again only if its address or phone number changes. Staff cannot approve
+                    their own orders.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "403 OWN_ORDER", "404 ORDER_NOT_FOUND"})

@@ -72,6 +72,8 @@ class TodayIT {
             status.setRollbackOnly();
             var before = controller.find().inShop();
             change(paid(10_000, "2001-02-01T00:00:00Z"), "hold = 'DISPUTE'");
+            change(paid(10_000, "2001-02-01T01:00:00Z"), "held_for_review = true");
+            change(paid(10_000, "2001-02-01T02:00:00Z"), "held_for_blocked_mailbox = true");
             change(paid(10_000, "2001-02-02T00:00:00Z"), "packed_at = now()");
             change(paid(10_000, "2001-02-03T00:00:00Z"), "status = 'READY', pickup = '{}'");
             paid(10_000, "2001-02-04T00:00:00Z");
@@ -84,7 +86,7 @@ class TodayIT {
                                     Instant.parse("2001-02-04T00:00:00Z"),
                                     before.packed() + 1,
                                     before.ready() + 1,
-                                    before.onHold() + 1));
+                                    before.onHold() + 3));
         });
     }
 

@@ -290,9 +290,23 @@ class WithdrawalIT {
         rejected.expect(404);
     }
 
+    @Test
+    void the_list_separates_withdrawals_of_orders_that_have_not_left_the_shop() {
+        var inShop = request(shop.paid(), BAROLO, 1).text("id");
+        var returned = request(shop.delivered(), BAROLO, 1).text("id");
+
+        assertThat(awaited()).contains(inShop, returned);
+        assertThat(awaited("&dispatched=true")).contains(returned).doesNotContain(inShop);
+        assertThat(awaited("&dispatched=false")).contains(inShop).doesNotContain(returned);
+    }
+
     private List<String> awaited() {
+        return awaited("");
+    }
+
+    private List<String> awaited(String filter) {
         return shop.admin
-                .get("/api/withdrawals?awaited=true&size=100")
+                .get("/api/withdrawals?awaited=true&size=100" + filter)
                 .at("/content")
                 .valueStream()
                 .map(it -> it.get("id").asString())

@@ -15,16 +15,18 @@ import org.springframework.transaction.support.TransactionOperations;
 class GuestSpendingIT {
 
     @Test
-    void a_guest_without_orders_leaves_the_ranking_of_buyers(
+    void a_guest_without_orders_leaves_the_ranking_of_buyers_in_the_transaction_of_the_claim(
             @Autowired JdbcClient jdbc,
             @Autowired BuyerRepository buyers,
             @Autowired TransactionOperations transaction) {
         var guest = new CustomerId(UUID.randomUUID());
-        jdbc.sql("insert into customer_spending values (?, false, 1, now())")
-                .param(guest.value())
-                .update();
+        Runnable claim =
+                () ->
+                        jdbc.sql("insert into customer_spending values (?, false, 1, now())")
+                                .param(guest.value())
+                                .update();
 
-        transaction.executeWithoutResult(_ -> buyers.updateSpendingOf(guest));
+        transaction.executeWithoutResult(_ -> buyers.updateSpendingAfter(guest, claim));
 
         assertThat(
                         jdbc.sql("select spent from customer_spending where customer_id = ?")

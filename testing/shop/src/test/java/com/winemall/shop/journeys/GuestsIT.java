@@ -1,4 +1,6 @@
 package com.winemall.shop.journeys;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import java.util.Objects;
 
 import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Wine.PRICE;
@@ -112,6 +114,44 @@ class GuestsIT extends Journey {
                                                 .body()
                                                 .findValuesAsString("kind"))
                                 .contains("ORDER_PAID", "ORDER_REFUNDED"));
+    }
+
+    @Test
+    void the_audit_finds_and_repairs_a_lost_claim() {
+        var order = guest(email).buy(wine, 1);
+        order.customer().awaitEmails("ORDER_PAID");
+        var owner = shop.signUpWithLink(email);
+        var id = order.id().toString();
+        var timeline = order.path() + "/timeline";
+        claim(owner, order).expect(200);
+        eventually().until(() -> owner.login().get(timeline).status() == 200);
+        var deletion =
+                database("notification-service")
+                        .sql("delete from order_recipient where order_id = ?")
+                        .param(id);
+        eventually().until(() -> deletion.update() == 1);
+        database("order-orchestrator")
+                .sql(
+                        """
+                        update saga_order set order_placed = jsonb_set(order_placed, '{customerId}', to_jsonb(?::text))
+                        where order_id = ?::uuid
+                        """)
+                .params(UUID.randomUUID().toString(), id)
+                .update();
+        owner.login().get(timeline).expect(404);
+        shop.advanceClock(Duration.ofMinutes(1));
+
+        var repairs = eventually().until(() -> repairsPathsOf(id), it -> !it.isEmpty()).getFirst();
+        var repair = merchant.read(repairs).at("/repairs/0");
+        merchant.post(
+                repairs,
+                Map.of(
+                        "service", repair.get("service").asString(),
+                        "name", repair.get("name").asString(),
+                        "version", repair.get("version").asString()));
+
+        owner.login().get(timeline).expect(200);
+        shop.assertAuditHolds();
     }
 
     @Test
@@ -376,6 +416,20 @@ class GuestsIT extends Journey {
                         "usesMax",
                         uses));
         return code;
+    }
+
+    private JdbcClient database(String service) {
+        return Objects.requireNonNull(shop.services().get(service)).getBean(JdbcClient.class);
+    }
+
+    private List<String> repairsPathsOf(String subject) {
+        merchant.read("/api/audit");
+        return merchant.read("/api/audit/findings?size=100")
+                .get("content")
+                .valueStream()
+                .filter(it -> it.get("subject").asString().equals(subject))
+                .map(it -> "/api/audit/findings/" + it.get("id").asString() + "/repairs")
+                .toList();
     }
 
     private void orderAndCancel(Shopper shopper) {

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core.fulfilment;
 
-/// Why a paid order must not be sent or handed over.
+/// Why a paid order must not be sent or handed over. An order can have several holds. It shows the
+/// first in this list, and ending one never ends another.
 public enum FulfilmentHold {
     /// The order was paid with a test payment, while the shop was in trial mode.
     TEST_PAYMENT,

@@ -199,7 +199,7 @@ public final class Handover {
 
     private boolean isLeftOutOfBox() {
         return state.status == OrderStatus.PREPARING
-                && state.hold != null
+                && order.holdInAnyStatus() != null
                 && state.packedAt == null;
     }
 

@@ -147,18 +147,23 @@ public final class Order {
     }
 
     /// Puts an order on hold before it is placed.
-    public void holdFromStart(FulfilmentHold hold) {
+    public void holdForBlockedMailboxFromStart() {
         if (isPlaced()) {
             throw new IllegalStateException("order " + id() + " is already placed");
         }
-        state.hold = hold;
+        state.heldForBlockedMailbox = true;
     }
 
     /// Gives a guest's order to the account that has claimed it.
     @Internal
     public void transferTo(CustomerId account) {
-        revision.touch();
+        revision.edit().claimedAt = revision.now();
         placement = placement.withCustomer(account);
+    }
+
+    /// Returns null unless an account has claimed the order from a guest.
+    public @Nullable Instant claimedAt() {
+        return state.claimedAt;
     }
 
     // The saga's outcomes.
@@ -297,8 +302,18 @@ public final class Order {
     }
 
     @Internal
-    public void setHold(@Nullable FulfilmentHold hold) {
+    public void setPaymentHold(@Nullable FulfilmentHold hold) {
         revision.edit().hold = hold;
+    }
+
+    @Internal
+    public void setHeldForReview(boolean isHeld) {
+        revision.edit().heldForReview = isHeld;
+    }
+
+    @Internal
+    public void setHeldForBlockedMailbox(boolean isHeld) {
+        revision.edit().heldForBlockedMailbox = isHeld;
     }
 
     @Internal
@@ -524,9 +539,11 @@ public final class Order {
         return state.offlinePayment;
     }
 
+    /// Returns the hold that takes precedence. Others may remain when it ends.
     public @Nullable FulfilmentHold hold() {
-        if (state.hold != null || !state.status.isPaid()) {
-            return state.hold;
+        var inAnyStatus = holdInAnyStatus();
+        if (inAnyStatus != null || !state.status.isPaid()) {
+            return inAnyStatus;
         }
         if (state.inDoubt) {
             return FulfilmentHold.IN_DOUBT;
@@ -540,9 +557,28 @@ public final class Order {
         return offline().moneyMissing() > 0 ? FulfilmentHold.UNPAID : null;
     }
 
-    /// Returns the stored hold, which excludes those that [#hold] derives from other fields.
-    public @Nullable FulfilmentHold storedHold() {
+    /// Like [#hold], but without the holds that apply only while the order is paid.
+    public @Nullable FulfilmentHold holdInAnyStatus() {
+        if (state.hold != null) {
+            return state.hold;
+        }
+        if (state.heldForReview) {
+            return FulfilmentHold.REVIEW;
+        }
+        return state.heldForBlockedMailbox ? FulfilmentHold.BLOCKED_MAILBOX : null;
+    }
+
+    /// Returns `TEST_PAYMENT`, `DISPUTE`, `CHARGEBACK` or null.
+    public @Nullable FulfilmentHold paymentHold() {
         return state.hold;
+    }
+
+    public boolean isHeldForReview() {
+        return state.heldForReview;
+    }
+
+    public boolean isHeldForBlockedMailbox() {
+        return state.heldForBlockedMailbox;
     }
 
     public boolean isHeldForWithdrawal() {

@@ -133,6 +133,21 @@ public final class OrderBuilder {
         return this;
     }
 
+    public OrderBuilder heldForReview(boolean isHeld) {
+        state().heldForReview = isHeld;
+        return this;
+    }
+
+    public OrderBuilder heldForBlockedMailbox(boolean isHeld) {
+        state().heldForBlockedMailbox = isHeld;
+        return this;
+    }
+
+    public OrderBuilder claimedAt(@Nullable Instant claimedAt) {
+        state().claimedAt = claimedAt;
+        return this;
+    }
+
     public OrderBuilder inDoubt(boolean inDoubt) {
         state().inDoubt = inDoubt;
         return this;

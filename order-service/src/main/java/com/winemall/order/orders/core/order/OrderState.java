@@ -82,16 +82,23 @@ final class OrderState {
     /// When the order was delivered or collected.
     @Nullable Instant receivedAt;
 
-    /// This is null unless the order is on hold.
+    /// The hold that follows from the payment: `TEST_PAYMENT`, `DISPUTE` or `CHARGEBACK`. Every
+    /// other cause has a field of its own, so that ending one hold never ends another.
     @Nullable FulfilmentHold hold;
 
-    /// See [FulfilmentHold#IN_DOUBT], which is never stored in [#hold].
+    /// See [FulfilmentHold#REVIEW].
+    boolean heldForReview;
+
+    /// See [FulfilmentHold#BLOCKED_MAILBOX].
+    boolean heldForBlockedMailbox;
+
+    /// See [FulfilmentHold#IN_DOUBT].
     boolean inDoubt;
 
-    /// See [FulfilmentHold#SHORT], which is never stored in [#hold].
+    /// See [FulfilmentHold#SHORT].
     boolean isShort;
 
-    /// See [FulfilmentHold#WITHDRAWAL], which is never stored in [#hold].
+    /// See [FulfilmentHold#WITHDRAWAL].
     boolean heldForWithdrawal;
 
     /// This is null if the order still has the address with which it was paid.
@@ -131,6 +138,9 @@ final class OrderState {
     @Nullable OrderId reinstates;
 
     @Nullable OrderId reinstatedAs;
+
+    /// When an account claimed the order from a guest.
+    @Nullable Instant claimedAt;
 
     OrderState(Checkout checkout, Bill bill, OrderStatus status, long version, Instant updatedAt) {
         this.checkout = checkout;

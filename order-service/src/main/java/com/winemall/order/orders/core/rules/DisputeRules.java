@@ -80,10 +80,10 @@ public record DisputeRules(Order order, OrderBatch batch) {
     }
 
     /// Returns whether the order has an open dispute or a reversed transfer. An order without a
-    /// hold has neither, which saves the query. The hold need not be `DISPUTE`, because a test
+    /// payment hold has neither, which saves the query. The hold need not be `DISPUTE`, because a test
     /// order keeps `TEST_PAYMENT`.
     boolean isOpen() {
-        return order.hold() != null && isUndecided();
+        return order.paymentHold() != null && isUndecided();
     }
 
     /// Returns whether the bank may have reversed money that staff have recorded.
@@ -97,7 +97,7 @@ public record DisputeRules(Order order, OrderBatch batch) {
     }
 
     void updateHold() {
-        new HoldRules(order, batch).set(hold());
+        new HoldRules(order, batch).setPaymentHold(hold());
     }
 
     private List<Dispute> with(DisputeStatus status) {

@@ -11,31 +11,30 @@ import org.jspecify.annotations.Nullable;
 public record HoldRules(Order order, OrderBatch batch) {
 
     /// Puts an order on hold for review that is paid and in the shop, or awaits an offline payment.
-    /// If the order is already on hold for another reason, that reason takes precedence.
     public Outcome holdForReview() {
-        if (order.storedHold() == null
+        if (!order.isHeldForReview()
                 && (order.status().isInShop() || order.offline().isAwaited())) {
-            set(FulfilmentHold.REVIEW);
+            change(() -> order.setHeldForReview(true));
         }
         return new Outcome.Done(order);
     }
 
-    /// Puts an order on hold that can still leave the shop. Any other stored hold takes precedence.
+    /// Puts an order on hold that can still leave the shop.
     public void holdForBlockedMailbox() {
-        if (order.storedHold() == null
+        if (!order.isHeldForBlockedMailbox()
                 && !order.status().isEnded()
                 && !order.status().isDispatched()) {
-            set(FulfilmentHold.BLOCKED_MAILBOX);
+            change(() -> order.setHeldForBlockedMailbox(true));
         }
     }
 
-    /// Ends a hold that waits for a decision of staff. A hold for any other reason stays.
+    /// Ends the hold that staff see, if it waits for their decision. Every other hold stays.
     public Outcome endReview() {
-        if (order.hold() == FulfilmentHold.REVIEW
-                || order.hold() == FulfilmentHold.BLOCKED_MAILBOX) {
-            set(null);
-        } else if (order.hold() == FulfilmentHold.WITHDRAWAL) {
-            setHeldForWithdrawal(false);
+        switch (order.hold()) {
+            case REVIEW -> change(() -> order.setHeldForReview(false));
+            case BLOCKED_MAILBOX -> change(() -> order.setHeldForBlockedMailbox(false));
+            case WITHDRAWAL -> setHeldForWithdrawal(false);
+            case null, default -> {}
         }
         return new Outcome.Done(order);
     }
@@ -61,13 +60,13 @@ public record HoldRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Sets or clears the stored hold. An order that was paid with a test payment always keeps that
-    /// hold.
+    /// Sets or clears [Order#paymentHold]. An order that was paid with a test payment always keeps
+    /// that hold.
     ///
     /// @param hold the hold; null to clear it
-    void set(@Nullable FulfilmentHold hold) {
-        var next = order.storedHold() == FulfilmentHold.TEST_PAYMENT ? order.storedHold() : hold;
-        change(() -> order.setHold(next));
+    void setPaymentHold(@Nullable FulfilmentHold hold) {
+        var next = order.paymentHold() == FulfilmentHold.TEST_PAYMENT ? order.paymentHold() : hold;
+        change(() -> order.setPaymentHold(next));
     }
 
     private void change(Runnable ofHold) {

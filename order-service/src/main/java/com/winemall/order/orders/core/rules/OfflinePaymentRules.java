@@ -252,7 +252,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     private void endHoldIfDecided() {
-        if (order.storedHold() == FulfilmentHold.DISPUTE) {
+        if (order.paymentHold() == FulfilmentHold.DISPUTE) {
             new DisputeRules(order, batch).updateHold();
         }
     }

@@ -142,7 +142,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         if (order.dueAt() != null) {
             return "Its bottles and its coupon are not released yet. Try again in a moment";
         }
-        return order.storedHold() != null || order.isInDoubt()
+        return order.holdInAnyStatus() != null || order.isInDoubt()
                 ? "The order is on hold for a review or a finding of the audit"
                 : null;
     }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// Reconstructs the events that trigger an order's emails, in case they were lost. Nothing is
+/// Reconstructs the events that trigger or redirect an order's emails, in case they were lost. Nothing is
 /// changed or published.
 public record RepublishRules(Order order, OrderBatch batch) {
 
@@ -35,6 +35,15 @@ public record RepublishRules(Order order, OrderBatch batch) {
         if (order.status().isPaid()) {
             var paidAt = Objects.requireNonNullElse(payment.capturedAt(), payment.updatedAt());
             events.add(new Republished("ORDER_PAID", paidAt, paid(payment, paidAt)));
+        }
+        var claimedAt = order.claimedAt();
+        if (claimedAt != null) {
+            events.add(
+                    new Republished(
+                            "ORDER_CLAIMED " + order.customerId().value(),
+                            claimedAt,
+                            new OrderEvent.OrderClaimed(
+                                    order.id(), order.version(), order.customerId(), claimedAt)));
         }
         addFulfilment(events);
         addRefunds(events);

@@ -706,6 +706,17 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
+    void releasing_a_reversal_hold_does_not_end_a_review() {
+        var entry = paid();
+        stored.then(it -> it.holds().holdForReview());
+        stored.then(it -> it.offlinePayment().holdForReversal(entry.id(), LocalDate.EPOCH));
+
+        stored.then(it -> it.offlinePayment().releaseReversalHold());
+
+        assertThat(collect()).isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
+    }
+
+    @Test
     void a_surplus_that_may_be_reversed_is_repaid_only_after_its_hold_is_released() {
         paid();
         var extra = receive(1_000);

@@ -1,4 +1,7 @@
 package com.winemall.order.orders.core.rules;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.order.OrderEvent;
+import java.util.UUID;
 
 import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
 import static com.winemall.order.orders.core.StoredOrder.BAROLO;
@@ -46,6 +49,16 @@ class RepublishRulesTest {
         var sent = it.paid().event(OrderPaid.class);
 
         assertThat(republished(it)).map(Republished::event).containsExactly(sent);
+    }
+
+    @Test
+    void a_claim_is_republished_with_its_time_and_the_account() {
+        var account = new CustomerId(new UUID(7, 7));
+        var it = anOrder().paid().at(day(1)).then(order -> order.guest().claimFor(account));
+        var sent = it.event(OrderEvent.OrderClaimed.class);
+
+        assertThat(items(it)).containsExactly("ORDER_PAID", "ORDER_CLAIMED " + account.value());
+        assertThat(republished(it).getLast().event()).isEqualTo(sent);
     }
 
     @Test
