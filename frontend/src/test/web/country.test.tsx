@@ -88,3 +88,19 @@ test.each([
 
   expect(missingFoodInformation(wine as Wine)).toEqual(missing);
 });
+
+test.each([
+  ["KR", "ko", "광고성 정보 이메일 수신에 동의합니다 (선택)"],
+  ["KR", "en", "Email me with news and offers (advertising, optional)"],
+  ["KR", "fr", "Recevoir les actualités et les offres par e-mail (publicité, facultatif)"],
+  ["FR", "en", "Email me with news and offers"],
+  ["FR", "fr", "Recevoir les actualités et les offres par e-mail"],
+])("the marketing consent of a shop in %s, shown in %s", async (country, language, label) => {
+  openPage({ country }, language);
+  const { MarketingConsent } = await import("../../main/web/storefront/account/Marketing");
+  const root = document.createElement("div");
+
+  render(<MarketingConsent />, root);
+
+  expect(root.querySelector("label")!.textContent).toBe(label);
+});

@@ -1,6 +1,6 @@
 import { render } from "preact";
 import { act } from "preact/test-utils";
-import { expect, test, vi } from "vitest";
+import { expect, test, vi, type Mock } from "vitest";
 
 import { call } from "../../main/web/common/session";
 import { SettingField, settingsIn } from "../../main/web/console/settings/SettingField";
@@ -36,3 +36,44 @@ test("a setting has the bounds of the API, and its form sends it in the unit of 
     body: { basedOn: 3, value: { bottlesMax: 24, pause: "PT5400S" } },
   });
 });
+
+test("text that is typed during a save stays in the form, and the next save sends it", async () => {
+  const page = document.body.appendChild(document.createElement("div"));
+  const show = (view: View) =>
+    render(
+      <SettingsForm latest={{ view, reload: () => Promise.resolve() }} section="LIMITS">
+        {() => <SettingField {...settingsIn("LIMITS", { bottlesMax: 24 })("bottlesMax")} />}
+      </SettingsForm>,
+      page,
+    );
+  const input = () => page.querySelector("input")!;
+  const status = () => page.querySelector("[role=status]")!.textContent;
+  const isBusy = () => page.querySelector("form button")!.getAttribute("aria-disabled");
+  const submit = () => act(() => void input().form!.dispatchEvent(new Event("submit")));
+  let respond: (view: View) => void;
+  const response = new Promise<View>((resolve) => (respond = resolve));
+  (call as unknown as Mock<() => Promise<View>>).mockReturnValueOnce(response);
+  show(viewAt(3));
+  await submit();
+
+  input().value = "36";
+  await act(() => void input().dispatchEvent(new Event("input", { bubbles: true })));
+  show(viewAt(4));
+  respond!(viewAt(4));
+
+  await expect.poll(isBusy).toBe("false");
+  expect([input().value, status()]).toEqual(["36", ""]);
+  expect(page.querySelector("[role=alert]")).toBeNull();
+
+  await submit();
+
+  expect(call).toHaveBeenLastCalledWith("PUT", "/api/settings/limits", {
+    body: { basedOn: 4, value: { bottlesMax: 36 } },
+  });
+  await expect.poll(status).not.toBe("");
+});
+
+function viewAt(version: number) {
+  const change = { section: "LIMITS", version, changedByName: "Kim", at: "2027-01-04T10:00:00Z" };
+  return { settings: { version }, lastChanges: [change] } as unknown as View;
+}

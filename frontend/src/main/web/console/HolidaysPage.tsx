@@ -15,6 +15,7 @@ import { Section } from "./Section";
 import { text } from "./text";
 import { textOf } from "./textOf";
 import { instantOf, minuteOf } from "./timeInput";
+import { useDraft } from "./useDraft";
 
 const PATH = "/api/holiday";
 const DAY = 86_400_000;
@@ -57,13 +58,14 @@ export function HolidaysPage() {
         <Failure of={problem} />
       </Section>
       <Section title={holiday ? text.changeHolidays : text.closeShop} span={6}>
-        <HolidaysForm key={JSON.stringify(holiday)} holiday={holiday} />
+        <HolidaysForm saved={holiday} />
       </Section>
     </Board>
   );
 }
 
-function HolidaysForm({ holiday }: { holiday: Holiday | undefined }) {
+function HolidaysForm({ saved }: { saved: Holiday | undefined }) {
+  const { base: holiday, key, onInput, save } = useDraft(saved, JSON.stringify(saved ?? null));
   const { isBusy, problem, run } = useAction();
   const today = dayOf(now());
   const message: ByLanguage = holiday?.message ?? {};
@@ -76,10 +78,16 @@ function HolidaysForm({ holiday }: { holiday: Holiday | undefined }) {
       until: instantOf(`${dayAfter}T00:00`),
       message: textOf(fields, "message") ?? {},
     };
-    void run(async () => holidays.set(await call("PUT", PATH, { body })));
+    void run(() =>
+      save(async () => {
+        const view = await call("PUT", PATH, { body });
+        holidays.set(view);
+        return view.holiday;
+      }),
+    );
   };
   return (
-    <form class="stack" onSubmit={submit}>
+    <form key={key} class="stack" onSubmit={submit} onInput={onInput}>
       <p>{text.closingDetail}</p>
       <div class="row">
         <Field

@@ -10,6 +10,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
+import { useDraft } from "../useDraft";
 import { Differences, labelOf } from "./Differences";
 import { settingsInForm } from "./SettingField";
 import { lastChangeOf, type SectionName, type Settings, type View } from "./values";
@@ -68,6 +69,7 @@ type Props<S extends SectionName> = {
   button?: string;
   /** Makes the parts of the section's value that are more than one input, such as lists. */
   partsOf?: (fields: Fields) => Partial<Values[S]>;
+  /** May reload the page, so the fields take no input while the form is saving. */
   onSaved?: (saved: Settings) => Promise<void>;
   children: (settings: Settings) => ComponentChildren;
 };
@@ -80,17 +82,18 @@ type Props<S extends SectionName> = {
 export function SettingsForm<S extends SectionName>(props: Props<S>) {
   const { latest, section, span = 6, button = words.save, partsOf, onSaved, children } = props;
   const { isBusy, problem, run } = useAction();
-  const [edited, setEdited] = useState<View>();
-  const [isSaved, setSaved] = useState(false);
-  const currentView = edited ?? latest.view;
-  const last = lastChangeOf(currentView, section);
   const changesIn = (view: View) => [section, props.also].map((it) => it && lastChangeOf(view, it));
+  const versions = changesIn(latest.view).map((it) => it?.version);
+  const draft = useDraft(latest.view, versions.join());
+  const [isSaved, setSaved] = useState(false);
+  const currentView = draft.base;
+  const last = lastChangeOf(currentView, section);
   const newer = changesIn(latest.view).find(
     (it) => it && it.version > currentView.settings.version,
   );
 
-  const edit = () => {
-    setEdited(currentView);
+  const discard = () => {
+    draft.discard();
     setSaved(false);
   };
   const submit = (event: SubmitEvent) => {
@@ -101,10 +104,8 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
       value: { ...partsOf?.(fields), ...entered },
     } as Edit<SectionName>;
     const path = PATHS[section as SectionName];
-    edit();
     void run(async () => {
-      const saved = await call("PUT", path, { body }).finally(latest.reload);
-      setEdited(undefined);
+      const saved = await draft.save(() => call("PUT", path, { body }).finally(latest.reload));
       setSaved(true);
       await onSaved?.(saved.settings);
     });
@@ -112,13 +113,8 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
 
   return (
     <Section title={words.sections[section]} span={span}>
-      <form class="stack" onSubmit={submit} onInput={edit}>
-        <div
-          class="stack"
-          key={changesIn(currentView)
-            .map((it) => it?.version)
-            .join()}
-        >
+      <form class="stack" onSubmit={submit} onInput={draft.onInput}>
+        <div class="stack" key={draft.key} inert={isBusy && !!onSaved}>
           {children(currentView.settings)}
         </div>
         {newer && !isBusy ? (
@@ -126,7 +122,7 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
             <p>{words.changedMeanwhile({ name: newer.changedByName })}</p>
             <Differences of={newer} />
             <div class="row">
-              <button class="button" type="button" onClick={() => setEdited(undefined)}>
+              <button class="button" type="button" onClick={discard}>
                 {words.loadTheirs}
               </button>
             </div>
@@ -135,10 +131,10 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
           problem?.code !== "SETTINGS_CHANGED" && <Rejection of={problem} section={section} />
         )}
         <div class="row">
-          <button class={edited ? "button primary" : "button"} aria-disabled={isBusy}>
+          <button class={draft.isDirty ? "button primary" : "button"} aria-disabled={isBusy}>
             {button}
           </button>
-          <p role="status">{isSaved && text.saved}</p>
+          <p role="status">{isSaved && !draft.isDirty && text.saved}</p>
           {last && (
             <p class="soft push">
               {words.lastChange({ name: last.changedByName, when: deadline(last.at) })}

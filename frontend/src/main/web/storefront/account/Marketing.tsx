@@ -16,7 +16,7 @@ export function MarketingConsent({ isGiven = false }: { isGiven?: boolean }) {
     <div class="field">
       <label class="check">
         <input type="checkbox" name="marketing" defaultChecked={isGiven} aria-describedby={id} />
-        <span>{text.consent}</span>
+        <span>{text.consent({ country: shop.country })}</span>
       </label>
       <p class="hint" id={id}>
         {text.consentHint({ country: shop.country })}

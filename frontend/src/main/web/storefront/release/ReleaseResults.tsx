@@ -10,7 +10,7 @@ type Props = { sale: Sale; data: Statistics; pack: number };
 /** The results of an ended sale, with the check of its admission log. */
 export function ReleaseResults({ sale, data, pack }: Props) {
   const text = releaseResultsTexts;
-  const { requests = 0, admitted = 0, paid = 0 } = data;
+  const { requests = 0, admitted = 0, unitsSold = 0 } = data;
   // A lottery that was cancelled has lots, but no admissions.
   const check = (admitted > 0 || isDrawn(sale)) && <ReceiptCheck sale={sale} />;
   if (requests === 0) return <>{check}</>;
@@ -34,7 +34,7 @@ export function ReleaseResults({ sale, data, pack }: Props) {
           )}
           <div>
             <dt>{text.paid}</dt>
-            <dd>{messages.units({ count: Math.min(paid, sale.quantity), pack })}</dd>
+            <dd>{messages.units({ count: unitsSold, pack })}</dd>
           </div>
         </dl>
       </section>

@@ -112,6 +112,8 @@ create index email_dropped on email (status, id) where status in ('SUPPRESSED', 
 create index email_customer on email (customer_id, created_at);
 create index email_address on email (lower(address)) where address is not null;
 create index email_awaited on email (id) where awaited;
+-- The uptime check reads when the last email was sent.
+create index email_sent_at on email (sent_at) where status = 'SENT';
 -- The audit reads these two indexes instead of the table.
 create index email_sent_again on email (id) where sent_count > 1;
 create index email_without_reason on email (id)

@@ -129,6 +129,10 @@ public enum EmailKind {
                     BALLOT_ENTRY_READMITTED,
                     CONSENT_RENEWAL);
 
+    /// The kinds that warn the administrators. They keep their priority however many emails the
+    /// recipient has had.
+    public static final Set<EmailKind> WARNINGS = Set.of(ALERT, SECURITY_NOTICE, WEBHOOK_FAILING);
+
     /// The kinds that are written even if a later event about their cause was reported first,
     /// because no later email takes their place. The confirmation of a payment has the terms of the
     /// contract.

@@ -25,8 +25,6 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
 
     /// @param paymentDueAt the last moment to pay
     /// @param reservedAfterWait whether the order had to wait for stock
-    /// @param timeToPay the time that was left when the email was written; absent if the customer
-    ///   has just ordered
     /// @param won true if the order was won in a ballot, and otherwise absent
     record PaymentRequest(
             OrderId orderId,
@@ -37,7 +35,6 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             Amount total,
             Instant paymentDueAt,
             boolean reservedAfterWait,
-            @Nullable Duration timeToPay,
             @Nullable Boolean won)
             implements OrderEmail {
 
@@ -50,23 +47,14 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             return reservedAfterWait ? EmailKind.RESERVED_AFTER_WAIT : EmailKind.PAYMENT_REQUEST;
         }
 
-        /// Adds the time that is left to pay if the customer may be away, because the order was
-        /// backordered or the payment window is long.
-        public PaymentRequest writtenAt(Instant now) {
+        /// Returns the time that is left to pay if the customer may be away, because the order was
+        /// backordered or the payment window is long. It is never stored, because the email may be
+        /// delayed or retried.
+        public @Nullable Duration timeToPayAt(Instant now) {
             var remaining = Duration.between(now, paymentDueAt);
             return remaining.isPositive() && (reservedAfterWait || QuietHours.isLong(remaining))
-                    ? new PaymentRequest(
-                            orderId,
-                            lines,
-                            promoCode,
-                            subtotal,
-                            discount,
-                            total,
-                            paymentDueAt,
-                            reservedAfterWait,
-                            remaining,
-                            won)
-                    : this;
+                    ? remaining
+                    : null;
         }
 
         /// Whether the promo code could no longer be used when stock was reserved for the order, so

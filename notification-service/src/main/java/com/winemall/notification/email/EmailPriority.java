@@ -6,7 +6,7 @@ import com.winemall.notification.content.EmailKind;
 import java.util.stream.Stream;
 
 /// The order in which due emails are sent. An email gets the last priority that applies to it when
-/// it is written.
+/// it is written, except that [EmailKind#WARNINGS] are always [#ORDINARY].
 public enum EmailPriority {
     ORDINARY(0),
     RELEASE_REMINDER(1),

@@ -186,25 +186,27 @@ public class EmailQueryRepository {
         return waiting().values().stream().mapToLong(Waiting::emails).sum();
     }
 
-    /// Returns whether delivery as a whole is failing: an email has been due for ten minutes and no
-    /// other was sent in the meantime, or the last three have failed. One bad address or a long
-    /// queue of bulk email is no such failure.
+    /// Returns whether delivery as a whole is failing: an email has been due for ten minutes, or
+    /// the newest three have failed, and no other was sent since they became due. One bad address
+    /// or a long queue of bulk email is no such failure. IDs do not show which email was sent last,
+    /// because reminders are written long before they are due.
     public boolean isDeliveryFailing() {
         return jdbc.sql(
                         """
+                        with last_sent as materialized (
+                            select coalesce(max(sent_at), '-infinity') as at from email where status = 'SENT')
                         select exists (select from email
                                        where status in ('PENDING', 'SENDING')
                                          and priority in (%s)
                                          and due_at <= greatest(:now, now()) + interval '5 minutes'
                                          and (priority = :ordinary or last_error is not null)
                                          and first_due_at <= :now - interval '10 minutes'
-                                         and first_due_at > coalesce((select sent_at from email
-                                                                      where status = 'SENT'
-                                                                      order by id desc limit 1), '-infinity'))
-                               or (select count(*) filter (where status <> 'SENT') = 3
-                                   from (select status from email
+                                         and first_due_at > (select at from last_sent))
+                               or (select count(*) = 3
+                                   from (select status, first_due_at from email
                                          where status in ('SENT', 'FAILED', 'IN_DOUBT')
-                                         order by id desc limit 3) as latest)
+                                         order by id desc limit 3) as newest
+                                   where status <> 'SENT' and first_due_at > (select at from last_sent))
                         """
                                 .formatted(EmailPriority.RANKS))
                 .param("now", utc(clock.instant()))

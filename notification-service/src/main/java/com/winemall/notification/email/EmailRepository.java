@@ -71,7 +71,8 @@ public class EmailRepository {
                                end,
                                coalesce(incoming.due_at, :now + row_number() over written * interval '1 microsecond'),
                                coalesce(incoming.due_at, :now), incoming.expires_at, :now,
-                               case when incoming.customer_id is null then incoming.priority
+                               case when incoming.customer_id is null or incoming.kind = any(:warnings::text[])
+                                        then incoming.priority
                                     when recent.emails + row_number() over (
                                              partition by incoming.customer_id order by incoming.id)
                                          > :hourlyQuota then :overQuota
@@ -133,6 +134,7 @@ public class EmailRepository {
                 .param("expiries", ofSchedule(emails, Email.Schedule::expiresAt))
                 .param("priorities", texts(emails, email -> EmailPriority.of(email).rank))
                 .param("neverOutdated", texts(EmailKind.NEVER_OUTDATED, EmailKind::name))
+                .param("warnings", texts(EmailKind.WARNINGS, EmailKind::name))
                 .param("hourlyQuota", EmailPriority.SHARE_PER_HOUR)
                 .param("overQuota", EmailPriority.BEYOND_SHARE.rank)
                 .param("unconfirmed", EmailPriority.UNCONFIRMED.rank)

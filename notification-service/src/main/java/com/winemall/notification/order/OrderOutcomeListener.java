@@ -101,13 +101,7 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
             if (content == null) {
                 continue;
             }
-            var email =
-                    email(
-                            outcome,
-                            content instanceof OrderEmail.PaymentRequest it
-                                    ? it.writtenAt(clock.instant())
-                                    : content,
-                            scheduleOf(outcome));
+            var email = email(outcome, content, scheduleOf(outcome));
             toEnqueue.add(email);
             if (outcome instanceof OrderCompleted completed) {
                 paymentRequests.put(email.id(), completed.orderId());

@@ -54,7 +54,6 @@ final class OutcomeEmailFactory {
                 new Amount(completed.total()),
                 completed.paymentDueAt(),
                 completed.reservedAfterWait(),
-                null,
                 completed.won());
     }
 

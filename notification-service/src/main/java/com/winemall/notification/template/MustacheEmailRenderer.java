@@ -1,4 +1,7 @@
 package com.winemall.notification.template;
+import com.winemall.notification.content.OrderEmail;
+import java.time.Duration;
+import java.time.Clock;
 
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
@@ -57,8 +60,9 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
     private final URI shop;
     private final CurrentSettings settings;
     private final UnsubscribeLinkService links;
+    private final Clock clock;
 
-    MustacheEmailRenderer(ShopUrl url, CurrentSettings settings, UnsubscribeLinkService links) {
+    MustacheEmailRenderer(ShopUrl url, CurrentSettings settings, UnsubscribeLinkService links, Clock clock) {
         this.templates = settings.derive(MustacheEmailRenderer::compile);
         this.shop = url.base();
         this.settings = settings;
@@ -67,6 +71,7 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
         for (var language : settings.get().offeredLanguages()) {
             var _ = templates.get().apply(language);
         }
+        this.clock = clock;
     }
 
     private static Function<Language, EmailTemplateRenderer> compile(ShopSettings settings) {
@@ -187,6 +192,9 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
                         .map(LegalNotice::content)
                         .toList(),
                 Transfer.requestedBy(content, now),
+                content instanceof OrderEmail.PaymentRequest request
+                        ? request.timeToPayAt(clock.instant())
+                        : null,
                 now.paymentMethods().offers(PaymentMethod.AT_PICKUP)
                         || now.paymentMethods().offers(PaymentMethod.TRANSFER),
                 now.age().adultCheck() != AdultsOnly.ACCESS,
@@ -209,6 +217,7 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
     /// @param logo its path; null if the shop has none
     /// @param prescribedTexts the notices that the layout shows below the seller
     /// @param transfer the bank transfer details, if the email requests one
+    /// @param timeToPay the time that is left at this attempt, if a payment request states it
     /// @param showsWines false if only adults may see the wines. An email client cannot log in to
     ///   load their images
     /// @param claim the link to claim an imported account, shown by the layout
@@ -225,6 +234,7 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
             ConsumerLaw law,
             List<LocalizedText> prescribedTexts,
             @Nullable Transfer transfer,
+            @Nullable Duration timeToPay,
             boolean offersOfflinePayment,
             boolean showsWines,
             @Nullable URI unsubscribe,

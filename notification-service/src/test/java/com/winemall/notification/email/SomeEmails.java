@@ -50,7 +50,6 @@ public final class SomeEmails {
                     new Amount(2_862_000),
                     DUE,
                     false,
-                    null,
                     null);
 
     public static final CustomerId CUSTOMER =

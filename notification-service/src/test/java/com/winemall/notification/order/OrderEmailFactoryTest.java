@@ -124,7 +124,6 @@ class OrderEmailFactoryTest {
                                 new Amount(170_000),
                                 NOW,
                                 false,
-                                null,
                                 null));
     }
 
@@ -203,7 +202,6 @@ class OrderEmailFactoryTest {
                                 new Amount(180_000),
                                 NOW,
                                 true,
-                                null,
                                 null));
     }
 

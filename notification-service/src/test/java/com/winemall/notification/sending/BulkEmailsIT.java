@@ -1,4 +1,6 @@
 package com.winemall.notification.sending;
+import com.winemall.notification.content.StaffEmail;
+import java.time.Instant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -235,6 +237,60 @@ class BulkEmailsIT {
                 .contains(EmailKind.RELEASE_REMINDER, EmailKind.ANNOUNCEMENT);
         assertThat(claim(50)).extracting(ClaimedEmail::customer).containsExactly(busy, busy);
         assertThat(database.count(EmailStatus.WITHDRAWN)).isEqualTo(3);
+    }
+
+    @Test
+    void an_alert_goes_before_bulk_email_even_beyond_the_share_of_its_administrator() {
+        var administrator = database.customer("en");
+        writeEmails(administrator, EmailPriority.SHARE_PER_HOUR);
+        markSent("true", TestClock.now());
+        announceTo(5);
+
+        var alert = new StaffEmail.Alert("SagasStuck", TEXT, List.of(), TestClock.now(), false);
+        database.write(List.of(email(administrator, alert)));
+
+        assertThat(claim(1)).extracting(ClaimedEmail::kind).containsExactly(EmailKind.ALERT);
+    }
+
+    @Test
+    void a_backlog_is_no_delivery_failure_while_its_emails_are_being_sent() {
+        var sentLast = database.customer("en");
+        var newest = database.customer("en");
+        List.of(sentLast, database.customer("en"), newest).forEach(it -> writeEmails(it, 1));
+        markSent("customer_id = '" + newest + "'", TestClock.now().minusSeconds(3_600));
+        database.jdbc
+                .sql("update email set first_due_at = first_due_at - interval '15 minutes'")
+                .update();
+        assertThat(database.queries.isDeliveryFailing()).isTrue();
+
+        markSent("customer_id = '" + sentLast + "'", TestClock.now());
+
+        assertThat(database.queries.isDeliveryFailing()).isFalse();
+    }
+
+    @Test
+    void three_failed_emails_are_a_delivery_failure_until_an_older_one_is_sent() {
+        var older = database.customer("en");
+        writeEmails(older, 1);
+        writeEmails(database.customer("en"), 3);
+        database.jdbc
+                .sql("update email set status = 'FAILED' where customer_id <> ?")
+                .param(older.value())
+                .update();
+        assertThat(database.queries.isDeliveryFailing()).isTrue();
+
+        markSent("status = 'PENDING'", TestClock.now());
+
+        assertThat(database.queries.isDeliveryFailing()).isFalse();
+    }
+
+    private void markSent(String condition, Instant at) {
+        database.jdbc
+                .sql(
+                        "update email set status = 'SENT', message_id = id::text, sent_at = ?::timestamptz where "
+                                + condition)
+                .param(at.toString())
+                .update();
     }
 
     private CustomerId unconfirmed(String email) {

@@ -1,4 +1,5 @@
 package com.winemall.notification.template;
+import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.DUE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,7 +81,7 @@ class AnnouncementEmailsTest {
     private ShopSettings settings = TestSettings.KOREAN_SHOP;
     private final MustacheEmailRenderer renderer =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())));
+                    TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})

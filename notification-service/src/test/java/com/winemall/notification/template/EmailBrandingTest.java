@@ -1,4 +1,5 @@
 package com.winemall.notification.template;
+import com.winemall.test.TestClock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +30,7 @@ class EmailBrandingTest {
 
     private final MustacheEmailRenderer renderer =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())));
+                    TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})

@@ -1,4 +1,5 @@
 package com.winemall.notification.template;
+import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.claimed;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,7 +60,7 @@ class EmailsAbroadTest {
             new MustacheEmailRenderer(
                     TestSettings.SHOP,
                     () -> FRENCH_SHOP,
-                    TestLinks.of(TestSettings.with(Map.of())));
+                    TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
 
     @ParameterizedTest
     @EnumSource

@@ -1,4 +1,5 @@
 package com.winemall.notification.template;
+import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.DUE;
 import static com.winemall.notification.email.SomeEmails.ORDER;
@@ -68,7 +69,7 @@ class MustacheEmailRendererTest {
 
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS));
+                    TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS), new TestClock(DUE));
 
     @Test
     void a_withdrawal_is_confirmed_with_its_wine_and_time_and_a_rejection_has_its_reason() {
@@ -279,13 +280,31 @@ class MustacheEmailRendererTest {
     }
 
     @Test
-    void a_customer_who_may_be_away_reads_the_time_to_pay_in_words_and_as_a_clock_time() {
-        var content = PAYMENT_REQUEST.writtenAt(DUE.minus(Duration.ofHours(24)).plusSeconds(2));
+    void a_customer_who_may_be_away_reads_the_deadline_and_the_time_that_is_left_at_each_attempt() {
+        var clock = new TestClock(DUE.minus(Duration.ofHours(24)).plusSeconds(2));
+        var renderer =
+                new MustacheEmailRenderer(
+                        TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS), clock);
+        var email = claimed(PAYMENT_REQUEST, JANE);
 
-        assertThat(write(content, JANE).text())
+        assertThat(renderer.render(email).text())
                 .contains("14:05 (Korean Standard Time)\nYou have 24 hours to pay.\n");
-        assertThat(write(content, HANEUL).html()).contains("14:05", "24시간 안에 결제해 주세요.");
-        assertThat(PAYMENT_REQUEST.writtenAt(DUE.minusSeconds(300))).isEqualTo(PAYMENT_REQUEST);
+        assertThat(renderer.render(claimed(PAYMENT_REQUEST, HANEUL)).html())
+                .contains("14:05", "24시간 안에 결제해 주세요.");
+
+        clock.advance(Duration.ofHours(4));
+        assertThat(renderer.render(email).text()).contains("You have 20 hours to pay.");
+
+        clock.advance(Duration.ofHours(20).minusMinutes(5));
+        assertThat(renderer.render(email).text()).contains("14:05").doesNotContain("You have");
+    }
+
+    @Test
+    void a_link_states_its_lifetime_from_the_request_because_its_email_may_be_delayed() {
+        var reset = new AccountEmail.PasswordReset("token", false);
+
+        assertThat(RENDERER.render(claimed(reset, JANE)).text())
+                .contains("This link expires one hour after it was requested.");
     }
 
     @Test
@@ -300,7 +319,6 @@ class MustacheEmailRendererTest {
                         new Amount(5_000),
                         DUE,
                         false,
-                        null,
                         null);
 
         var email = write(content, JANE);
@@ -391,7 +409,6 @@ class MustacheEmailRendererTest {
                         PAYMENT_REQUEST.subtotal(),
                         DUE,
                         true,
-                        null,
                         null);
 
         assertThat(write(served, JANE).text())
@@ -563,7 +580,6 @@ class MustacheEmailRendererTest {
                         PAYMENT_REQUEST.total(),
                         DUE,
                         true,
-                        null,
                         null);
 
         assertThat(write(content, HANEUL).subject()).contains("기다리시던 와인이 준비되었습니다");
@@ -762,7 +778,6 @@ class MustacheEmailRendererTest {
                         total,
                         DUE,
                         false,
-                        null,
                         null);
         var contract =
                 new OrderEmail.OrderPaid.Contract(
@@ -1032,7 +1047,6 @@ class MustacheEmailRendererTest {
                         new Amount(1),
                         DUE,
                         false,
-                        null,
                         null);
 
         var email = write(content, mallory);

@@ -1,4 +1,5 @@
 package com.winemall.notification.template;
+import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.DUE;
 import static com.winemall.notification.email.SomeEmails.ORDER;
@@ -42,7 +43,7 @@ class OfflinePaymentEmailsTest {
                             new BankAccount("Hana", "987-654", "Cellar Ltd")));
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())));
+                    TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
 
     @Test
     void the_emails_about_a_transfer_name_the_account_and_the_deadline_in_each_language() {

@@ -1,4 +1,5 @@
 package com.winemall.notification.template;
+import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.DUE;
 import static com.winemall.notification.email.SomeEmails.ORDER;
@@ -63,7 +64,7 @@ class PaymentQrCodeTest {
                                     new BankAccount("La Banque", IBAN, "Cœur de Léon")));
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())));
+                    TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
 
     @Test
     void the_instructions_show_the_reference_and_the_code_in_each_language() throws Exception {

@@ -1,4 +1,5 @@
 package com.winemall.notification.template;
+import com.winemall.test.TestClock;
 
 import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.sending.EmailRenderer;
@@ -11,7 +12,7 @@ public final class TestEmails {
             new MustacheEmailRenderer(
                     TestSettings.SHOP,
                     () -> TestSettings.KOREAN_SHOP,
-                    TestLinks.of(TestSettings.with(Map.of())));
+                    TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
 
     private TestEmails() {}
 }

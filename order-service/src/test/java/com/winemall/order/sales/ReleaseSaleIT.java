@@ -428,6 +428,25 @@ class ReleaseSaleIT {
         assertThat(statistic(sale, "cancelled")).isEqualTo(1);
     }
 
+    @Test
+    void a_unit_that_is_refunded_and_resold_is_counted_once() {
+        var sale = merchant.opened(plan().quantity(5));
+        var first = newGuest();
+        var refunded = enter(sale, first);
+        shop.pay(toPay(refunded.orderId(), first), first);
+        await().until(() -> statistic(sale, "unitsSold") == 1);
+
+        first.post(refunded.orderId(), "cancellation");
+        saga.cancel(refunded.orderId(), CancelReason.CUSTOMER_REQUEST);
+        await().until(() -> merchant.view(sale).number("remaining") == 5);
+        assertThat(statistic(sale, "unitsSold")).isZero();
+
+        var second = newGuest();
+        shop.pay(toPay(enter(sale, second).orderId(), second), second);
+        assertUnits(sale, 5, 4, 0, 1, 0);
+        assertThat(statistic(sale, "unitsSold")).isEqualTo(1);
+    }
+
     // The entry queue.
 
     @Test

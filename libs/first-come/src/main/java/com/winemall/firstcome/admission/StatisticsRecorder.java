@@ -1,4 +1,5 @@
 package com.winemall.firstcome.admission;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -48,10 +49,12 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
                     .maximumSize(POOLS_CACHED_MAX)
                     .expireAfterAccess(CACHE_TTL)
                     .build();
+    private final JdbcAdmissionRepository admissions;
 
-    StatisticsRecorder(PoolScriptClient scripts, JdbcPoolRepository pools) {
+    StatisticsRecorder(PoolScriptClient scripts, JdbcPoolRepository pools, JdbcAdmissionRepository admissions) {
         this.scripts = scripts;
         this.pools = pools;
+        this.admissions = admissions;
     }
 
     /// Returns the pool's statistics. If Redis does not respond, the last few seconds are missing.
@@ -76,6 +79,12 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
             series.add(new PoolSecond(at, codes));
         });
         return new PoolStatistics(totals, series);
+    }
+
+    /// Returns the units that are sold now. The counters cannot tell, because they count events and
+    /// never fall.
+    public long soldUnits(UUID poolId) {
+        return admissions.soldUnits(poolId);
     }
 
     /// Counts the admissions again from the rows in PostgreSQL. Before it lost the pool, Redis may

@@ -348,6 +348,19 @@ public class JdbcAdmissionRepository {
                 .update();
     }
 
+    /// Returns the pool's units that are sold and have not been released since. The condition on
+    /// `number` lets the index skip the waitlist.
+    public long soldUnits(UUID poolId) {
+        return jdbc.sql(
+                        """
+                        select coalesce(sum(quantity - released_units), 0) from admission
+                        where pool_id = :id and number is not null and state = 'SOLD'
+                        """)
+                .param("id", poolId)
+                .query(Long.class)
+                .single();
+    }
+
     /// Reads all admissions of these pools. Items without admissions are missing in the result.
     public Map<ItemKey, Sums> sums(Collection<UUID> poolIds) {
         Map<ItemKey, Sums> sums = new HashMap<>();

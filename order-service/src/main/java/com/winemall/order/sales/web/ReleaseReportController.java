@@ -80,7 +80,9 @@ class ReleaseReportController {
             description =
                     """
                     Returns the totals for `requests`, `admitted`, `soldOut`, `duplicates`,
-                    `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`. Each
+                    `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`, which
+                    count events and never fall. `unitsSold` is the current number of paid units,
+                    excluding those that a cancellation or a refund has returned to stock. Each
                     `series` element covers one second and omits zero counts. After the sale ends,
                     `series` retains only the last 90 days.
                     """)
@@ -89,7 +91,7 @@ class ReleaseReportController {
     @GetMapping("/{id}/statistics")
     StatisticsView statistics(@PathVariable UUID id) {
         saleFinder.release(id);
-        return StatisticsView.of(statistics.of(id));
+        return StatisticsView.of(statistics.of(id), statistics.soldUnits(id));
     }
 
     /// @param id the sale ID

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /// A release's statistics. Each counter's total is an additional property.
 ///
-/// @param totals the totals by counter name, including zeros
+/// @param totals the totals by counter name, including zeros, and `unitsSold`
 /// @param series the time series, with one element for each second with activity
 record StatisticsView(@JsonAnyGetter Map<String, Long> totals, List<Second> series) {
 
@@ -26,10 +26,11 @@ record StatisticsView(@JsonAnyGetter Map<String, Long> totals, List<Second> seri
                     "timedOut",
                     "cancelled");
 
-    static StatisticsView of(PoolStatistics counted) {
+    static StatisticsView of(PoolStatistics counted, long unitsSold) {
         Map<String, Long> totals = new LinkedHashMap<>();
         NAMES.forEach(name -> totals.put(name, 0L));
         totals.putAll(counted.totals());
+        totals.put("unitsSold", unitsSold);
         return new StatisticsView(
                 totals,
                 counted.series().stream()
