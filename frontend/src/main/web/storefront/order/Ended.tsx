@@ -41,11 +41,14 @@ export function Ended({ order, entries, refunds }: Props) {
     !codes.includes("MONEY_RECEIVED") && refunds.every(({ state }) => state === "REFUNDED");
   // An immediate payment method may have taken an earlier total, and that is what is refunded.
   const onlyRefund = refunds.length === 1 ? refunds.find(({ id }) => id === order.id) : undefined;
+  // The order's total is not what was paid then, so only the finished refund has the amount.
+  const isAmountKnown = order.reason !== "AMOUNT_MISMATCH" || codes.includes("PAYMENT_REFUNDED");
   return (
     <StatusPanel title={title} settled>
       <p>
         {detail}{" "}
         {isPlain &&
+          isAmountKnown &&
           fill(text.money[moneyOf(codes)], {
             amount: money(onlyRefund?.amount ?? order.total - (order.keptForBox ?? 0)),
           })}{" "}

@@ -1,4 +1,7 @@
 package com.winemall.product;
+import com.winemall.test.TestTopic;
+import com.winemall.contracts.topic.Topics;
+import com.winemall.contracts.reply.SagaReply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.http.HttpMethod.GET;
@@ -305,6 +308,33 @@ class DiscountsIT {
                                 List.of(new PriceTerms.Wine(red, "RED", false)),
                                 List.of(),
                                 List.of()));
+    }
+
+    @Test
+    void a_served_backorder_gets_no_rules_but_its_wine_for_a_limited_promo_code() {
+        addRule(Map.of("minimumBottles", 1));
+        var order = new OrderId(UUID.randomUUID());
+        var command =
+                StockCommands.reserveOrBackorder(
+                        order, null, TestClock.now().plusSeconds(3_600), new OrderLine(white, 8));
+        handler.handle(List.of(command));
+
+        try (TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES)) {
+            wines.receive(white, 8, order.toString()).expectStatus().is2xxSuccessful();
+
+            var served =
+                    (StockReserved)
+                            replies.await(
+                                    it -> it instanceof StockReserved && it.orderId().equals(order));
+            assertThat(served.priceTerms())
+                    .isEqualTo(
+                            new PriceTerms(
+                                    List.of(new PriceTerms.Wine(white, "WHITE", false)),
+                                    List.of(),
+                                    List.of()));
+            var resent = (StockReserved) handler.handle(List.of(command)).getFirst().message();
+            assertThat(resent.priceTerms()).isEqualTo(served.priceTerms());
+        }
     }
 
     private PriceTerms termsOf(@Nullable PriceRequest pricing, OrderLine... lines) {

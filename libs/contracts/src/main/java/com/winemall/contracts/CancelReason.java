@@ -12,5 +12,6 @@ public enum CancelReason {
     OVERDUE,
     STOCK_LOST,
     WAIT_EXPIRED,
-    SOLD_AT_POS
+    SOLD_AT_POS,
+    AMOUNT_MISMATCH
 }

@@ -78,6 +78,7 @@ final class OutcomeEmailFactory {
                     INELIGIBLE,
                     OVERDUE,
                     STOCK_LOST,
+                    AMOUNT_MISMATCH,
                     SOLD_AT_POS,
                     WAIT_EXPIRED ->
                     new OrderEmail.OrderCanceled(

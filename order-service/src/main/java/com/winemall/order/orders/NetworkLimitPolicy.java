@@ -88,7 +88,7 @@ class NetworkLimitPolicy {
         var codes = new ArrayList<>(unpaidOrders.unpaidCodesOfNetwork(network));
         List<Order> admitted = new ArrayList<>();
         for (var order : orders) {
-            var withOrder = bottles.plus(packSizes.bottlesIn(order));
+            var withOrder = bottles.plus(packSizes.countedTowardsLimit(order));
             var code = order.checkout().promoCode();
             boolean hasTooManyBottles = limits.bottlesMax() > 0 && withOrder.exceeds(bottlesMax);
             if (!hasTooManyBottles

@@ -93,7 +93,7 @@ public class OrderLimitPolicy {
             var key = new CustomerAndProduct(order.customerId(), line.productId());
             int units = backordered.getOrDefault(key, 0);
             var before = unpaid.getOrDefault(order.customerId(), Unpaid.NOTHING);
-            var bottles = before.bottles().plus(packSizes.bottlesIn(order));
+            var bottles = before.bottles().plus(packSizes.countedTowardsLimit(order));
             var lapsedAt = before.lapsedAt();
             var exceeded =
                     isByStaff.test(order)
@@ -141,7 +141,7 @@ public class OrderLimitPolicy {
         if (GRANTED.contains(order.origin())) {
             return Optional.empty();
         }
-        return limitExceededBy(before.bottles().plus(order.bottles()), customer)
+        return limitExceededBy(before.bottles().plus(packSizes.countedTowardsLimit(order)), customer)
                 .map(limit -> new Outcome.TooManyUnpaid(before.bottles(), limit));
     }
 

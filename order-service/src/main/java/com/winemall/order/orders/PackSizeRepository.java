@@ -21,8 +21,9 @@ public interface PackSizeRepository {
     /// Stores the sizes that are newer than the stored ones, in the caller's transaction.
     void store(List<PackSizeChanged> events);
 
-    /// Counts the bottles of a new order, whose lines have no pack sizes yet.
-    default Bottles bottlesIn(Order order) {
-        return Bottles.sum(order.lines(), line -> line.units().toBottles(of(line.productId())));
+    /// Counts an order for the limits on unpaid bottles. An item of goods counts as one bottle, or
+    /// a customer could hold all of them without paying.
+    default Bottles countedTowardsLimit(Order order) {
+        return Bottles.sum(order.lines(), line -> line.units().toBottles(Math.max(1, of(line.productId()))));
     }
 }

@@ -42,7 +42,7 @@ public interface UnpaidOrderRepository {
     /// @return the units in the waiting and undecided backorders of these customers
     Map<CustomerAndProduct, Integer> backorderedBy(Set<CustomerId> customers);
 
-    /// @param bottles the bottles in pending or payable orders
+    /// @param bottles the bottles and items of goods in pending or payable orders
     /// @param lapsedAt when the first of the last `lapsedMax` unpaid orders ended; absent if there
     ///   were fewer
     record Unpaid(Bottles bottles, @Nullable Instant lapsedAt) {

@@ -125,6 +125,25 @@ class UnpaidOrdersIT {
                 .containsPattern("166 × Margaux\"?,\"?996");
     }
 
+    @Test
+    void an_item_of_goods_counts_as_one_bottle(@Autowired PackSizeRepository sizes) {
+        var giftBox = new ProductId(UUID.randomUUID());
+        try (TestTopic<ProductEvent> products = TestTopic.open(Topics.PRODUCT_EVENTS)) {
+            products.send(new ProductEvent.PackSizeChanged(giftBox, 1, 0));
+        }
+        await().until(() -> sizes.isGoods(giftBox));
+        var wine = new OrderLine(ALMAVIVA, 2);
+
+        shop.customer
+                .post("/api/orders", Shop.linesOf(wine, new OrderLine(giftBox, 999)))
+                .assertProblem(409, "UNPAID_LIMIT_REACHED");
+        shop.customer
+                .post("/api/orders", Shop.linesOf(wine, new OrderLine(giftBox, 998)))
+                .expect(202);
+
+        assertThat(order(1).expect(409).number("unpaid")).isEqualTo(1000);
+    }
+
     private TestResponse order(int bottles) {
         return shop.customer.order(ALMAVIVA, bottles);
     }

@@ -74,6 +74,11 @@ class PriceTermsService implements PriceTermsSource {
         return Map.copyOf(termsByCommand);
     }
 
+    @Override
+    public List<PriceTerms.Wine> winesOf(Collection<ProductId> ids, Instant now) {
+        return products.priceFacts(ids, now);
+    }
+
     /// Returns the terms that an order of these lines would get now.
     PriceTerms termsOf(
             List<OrderLine> lines,

@@ -1,4 +1,6 @@
 package com.winemall.product.stock;
+import com.winemall.contracts.ProductId;
+import java.util.Collection;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.PriceTerms;
@@ -13,4 +15,7 @@ public interface PriceTermsSource {
     /// Returns the terms of each command that has any, with the same few queries for any number of
     /// commands.
     Map<CommandId, PriceTerms> termsOf(List<ReserveStock> commands, Instant now);
+
+    /// Returns the facts about these wines, with one query. Unknown IDs are left out.
+    List<PriceTerms.Wine> winesOf(Collection<ProductId> ids, Instant now);
 }

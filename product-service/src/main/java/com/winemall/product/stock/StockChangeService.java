@@ -1,4 +1,5 @@
 package com.winemall.product.stock;
+import java.util.Map;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -23,13 +24,15 @@ class StockChangeService {
     private final Outbox outbox;
     private final List<StockWatcher> watchers;
     private final Clock clock;
+    private final ReplyPricer pricer;
 
     StockChangeService(
-            StockRepository stocks, Outbox outbox, List<StockWatcher> watchers, Clock clock) {
+            StockRepository stocks, Outbox outbox, List<StockWatcher> watchers, Clock clock, ReplyPricer pricer) {
         this.stocks = stocks;
         this.outbox = outbox;
         this.watchers = watchers;
         this.clock = clock;
+        this.pricer = pricer;
     }
 
     /// Changes the stock of one product.
@@ -71,9 +74,10 @@ class StockChangeService {
     }
 
     private void publish(StockBatch batch) {
+        var announcements = batch.announcements().stream().map(StockReplies::outgoing).toList();
         outbox.add(
                 Stream.concat(
-                                batch.announcements().stream().map(StockReplies::outgoing),
+                                pricer.withTerms(announcements, Map.of(), clock.instant()).stream(),
                                 batch.events().stream().map(ProductEvents::outgoing))
                         .toList());
         outbox.add(

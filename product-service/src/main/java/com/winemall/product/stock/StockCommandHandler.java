@@ -1,9 +1,7 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PriceTerms;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand;
@@ -17,14 +15,12 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
-import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.starter.messaging.Outgoing;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,18 +38,20 @@ public class StockCommandHandler {
     private final OfferItemRepository items;
     private final Clock clock;
     private final PriceTermsSource priceTerms;
+    private final ReplyPricer pricer;
 
     StockCommandHandler(
             StockRepository stocks,
             StockChangeService changes,
             OfferItemRepository items,
             Clock clock,
-            PriceTermsSource priceTerms) {
+            PriceTermsSource priceTerms, ReplyPricer pricer) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;
         this.clock = clock;
         this.priceTerms = priceTerms;
+        this.pricer = pricer;
     }
 
     /// @return one reply for each command, in the same order
@@ -71,28 +69,7 @@ public class StockCommandHandler {
         var replies =
                 handleOptimistically(commands, scope, now)
                         .orElseGet(() -> handleLocked(commands, scope, now));
-        return replies.stream().map(reply -> withTerms(reply, terms)).toList();
-    }
-
-    /// The saga keeps the reply that it accepts, so the terms are not stored with the holds. A
-    /// served backorder gets neither discounts nor mixed cases.
-    private static Outgoing withTerms(Outgoing reply, Map<CommandId, PriceTerms> termsByCommand) {
-        if (!(reply.message()
-                instanceof
-                StockReserved(
-                        var commandId,
-                        var orderId,
-                        var lines,
-                        var isBackorder,
-                        var heldUntil,
-                        _))) {
-            return reply;
-        }
-        var terms = termsByCommand.get(commandId);
-        return terms == null || isBackorder
-                ? reply
-                : StockReplies.outgoing(
-                        new StockReserved(commandId, orderId, lines, false, heldUntil, terms));
+        return pricer.withTerms(replies, terms, now);
     }
 
     private Optional<List<Outgoing>> handleOptimistically(

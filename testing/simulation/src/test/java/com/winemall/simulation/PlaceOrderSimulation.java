@@ -32,6 +32,10 @@ class PlaceOrderSimulation {
                     "PREPARING, approved during the grace period, tab closed",
                     "TIMEOUT, approved after the grace period",
                     "TIMEOUT, approved after the grace period, tab closed",
+                    "PREPARING after processing",
+                    "TIMEOUT after processing",
+                    // The total changed while the customer was at the bank.
+                    "AMOUNT_MISMATCH, refunded",
                     "PAYMENT_TIMEOUT with cash",
                     "CUSTOMER_REQUEST with cash",
                     "SHIPPING",

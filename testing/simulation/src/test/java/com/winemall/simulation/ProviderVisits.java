@@ -1,4 +1,5 @@
 package com.winemall.simulation;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 
 import static com.winemall.simulation.World.require;
 
@@ -9,9 +10,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.product.stock.Hold.State;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Tracks the customers who leave for 3-D Secure or a payment window, and checks the invariants of
@@ -22,7 +21,7 @@ final class ProviderVisits {
     private final SimulatedOrders orders;
     private final SimulatedProvider provider;
     private final SimulatedStock stock;
-    private final Set<OrderId> left = new HashSet<>();
+    private final Map<OrderId, Long> totalsAtLeaving = new HashMap<>();
     private final Map<OrderId, Instant> graceEnds = new HashMap<>();
     private final Map<OrderId, Approval> approvals = new HashMap<>();
 
@@ -39,23 +38,37 @@ final class ProviderVisits {
 
     /// @return false if the customer has left before
     boolean leaves(Order order) {
-        return left.add(order.id());
+        return totalsAtLeaving.putIfAbsent(order.id(), order.total()) == null;
     }
 
     boolean hasLeft(OrderId id) {
-        return left.contains(id);
+        return totalsAtLeaving.containsKey(id);
     }
 
-    void approves(Order order, boolean returns) {
+    /// @param prefersImmediate whether the customer has chosen an immediate method, which takes the
+    ///   total that the order had when the customer left
+    void approves(Order order, boolean returns, boolean prefersImmediate) {
+        boolean isUnpaid = order.status() == OrderStatus.NOTPAYED;
+        long totalAtLeaving = totalsAtLeaving.get(order.id());
+        boolean isImmediate =
+                prefersImmediate
+                        && isUnpaid
+                        && order.offlinePayment() == null
+                        && totalAtLeaving > 0
+                        && order.total() > 0
+                        && provider.approveImmediate(order.id(), totalAtLeaving);
         var approval =
                 new Approval(
                         timingOf(order),
-                        order.total(),
+                        isImmediate ? totalAtLeaving : order.total(),
                         returns,
-                        order.status() == OrderStatus.NOTPAYED);
+                        isUnpaid,
+                        isImmediate);
         network.log("customer approves", order.id(), approval);
         approvals.put(order.id(), approval);
-        provider.approve(order.id(), order.total());
+        if (!isImmediate) {
+            provider.approve(order.id(), order.total());
+        }
     }
 
     private String timingOf(Order order) {
@@ -100,8 +113,9 @@ final class ProviderVisits {
                     id,
                     "expired while its customer was at the provider");
         } else if (approval.wasUnpaid && approval.amount == order.total()) {
+            var error = orders.paymentOf(id).lastError();
             require(
-                    SimulatedProvider.isOutage(orders.paymentOf(id).lastError()),
+                    SimulatedProvider.isOutage(error) || Unknown.PROCESSING.reason().equals(error),
                     id,
                     "expired although the provider had its money");
         }
@@ -113,9 +127,12 @@ final class ProviderVisits {
     }
 
     /// @param wasUnpaid whether the order was NOTPAYED, so that its final lookup was still to come
-    private record Approval(String timing, long amount, boolean returns, boolean wasUnpaid) {
+    private record Approval(String timing, long amount, boolean returns, boolean wasUnpaid, boolean isImmediate) {
 
         String ending(Order order) {
+            if (isImmediate) {
+                return order.status() + " after processing";
+            }
             return "%s, approved %s the grace period%s"
                     .formatted(order.status(), timing, returns ? "" : ", tab closed");
         }

@@ -126,6 +126,10 @@ final class SimulatedProvider {
         if (card == Card.CHALLENGE) {
             return new ActionRequired(URI.create("/3ds"));
         }
+        var known = accounts.get(charge.orderId());
+        if (known != null && known.isProcessing) {
+            return Unknown.PROCESSING;
+        }
         if (card == Card.RETURN && find(charge) instanceof Intent intent) {
             return intent.authorizationFor(charge, WON).orElse(new Declined("not approved"));
         }
@@ -175,6 +179,9 @@ final class SimulatedProvider {
 
     VoidResponse release(Charge charge) {
         var account = accountOf(charge.orderId());
+        if (account.isProcessing) {
+            return Unknown.PROCESSING;
+        }
         if (account.captured > 0) {
             return new AlreadyCaptured();
         }
@@ -208,6 +215,9 @@ final class SimulatedProvider {
 
     IntentLookup find(Charge charge) {
         var it = accounts.get(charge.orderId());
+        if (it != null && it.isProcessing) {
+            return Unknown.PROCESSING;
+        }
         return it == null
                 ? new IntentNotFound()
                 : new Intent(
@@ -246,6 +256,25 @@ final class SimulatedProvider {
         }
     }
 
+    /// The customer approves an immediate method such as iDEAL. While the bank is processing it,
+    /// the intent can be neither paid nor cancelled. No webhook follows.
+    ///
+    /// @return false if this provider has no such methods, or the intent is not open
+    boolean approveImmediate(OrderId order, long amount) {
+        var account = accountOf(order);
+        if (chargesAtOnce || account.money != IntentStatus.NONE) {
+            return false;
+        }
+        account.isProcessing = true;
+        network.after(
+                network.some(120_000),
+                () -> {
+                    account.isProcessing = false;
+                    account.capture(amount);
+                });
+        return true;
+    }
+
     /// Returns whether a payment's error says that the provider could not be reached.
     static boolean isOutage(String error) {
         return TIMEOUT.reason().equals(error) || UNAVAILABLE.reason().equals(error);
@@ -282,6 +311,7 @@ final class SimulatedProvider {
         private final Map<String, RefundResponse> refunds = new HashMap<>();
         private long amount;
         private int attempt;
+        private boolean isProcessing;
 
         private void capture(long taken) {
             money = IntentStatus.CAPTURED;

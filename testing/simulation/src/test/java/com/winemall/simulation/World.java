@@ -388,7 +388,7 @@ final class World {
         if (order.status().isEnded()) {
             paysInAnOpenWindow(order);
         }
-        visits.approves(order, returns);
+        visits.approves(order, returns, random.nextBoolean());
         if (returns) {
             network.act(() -> orders.pay(id, Card.RETURN));
         }
@@ -650,6 +650,10 @@ final class World {
                 account.captured == account.refunded && account.money != IntentStatus.AUTHORIZED,
                 id,
                 "keeps money it has no right to: " + account);
+        require(
+                order.reason() != CancelReason.AMOUNT_MISMATCH || account.refunded > 0,
+                id,
+                "ended for a payment that was never made");
         require(cash.getOrDefault(id, 0L) == 0, id, "ended and keeps cash: " + cash.get(id));
         var payment = orders.paymentOf(id);
         require(
@@ -659,7 +663,7 @@ final class World {
         // An unpaid order can end here while the POS ends its saga. Both reasons are true then.
         boolean crossedThePos =
                 outcomes.reasonsOf(id).equals(Set.of(CancelReason.SOLD_AT_POS))
-                        && Set.of(CancelReason.CUSTOMER_REQUEST, CancelReason.PAYMENT_TIMEOUT)
+                        && Set.of(CancelReason.CUSTOMER_REQUEST, CancelReason.PAYMENT_TIMEOUT, CancelReason.AMOUNT_MISMATCH)
                                 .contains(order.reason());
         require(
                 crossedThePos || outcomes.reasonsOf(id).equals(Set.of(order.reason())),

@@ -292,8 +292,9 @@ public sealed interface OrderEvent extends Message {
     /// The customer or an operator cancelled the order, or the payment could not be captured in
     /// time. Final: earlier and later messages about the order do not change it.
     ///
-    /// @param reason the cancellation reason: CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose
-    ///   payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_POS
+    /// @param reason the cancellation reason: CUSTOMER_REQUEST, OPERATOR, OVERDUE or
+    ///   AMOUNT_MISMATCH. An order whose payment staff have withdrawn can also end with
+    ///   PAYMENT_TIMEOUT or SOLD_AT_POS
     /// @param note the customer's or operator's comment
     /// @param writtenOff the refunded units that are not restocked; absent if there are none
     /// @param message the operator's message to the customer

@@ -20,7 +20,7 @@ public sealed interface StockReply extends SagaReply {
     /// @param fromBackorder whether the order was backordered
     /// @param heldUntil when the hold expires
     /// @param priceTerms the discounts and mixed cases that apply; absent if there are none, and
-    ///   the order has no promo code
+    ///   the order neither has a promo code nor was backordered
     record StockReserved(
             CommandId commandId,
             OrderId orderId,

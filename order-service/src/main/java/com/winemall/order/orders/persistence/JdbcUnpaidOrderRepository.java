@@ -108,12 +108,13 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
                         """
                         with counted as (
                             select %s as holder, updated_at,
-                                   (select sum((line ->> 'quantity')::integer * coalesce(pack_size.bottles, 1))
+                                   (select sum((line ->> 'quantity')::integer * greatest(pack_size.bottles, 1))
                                     from jsonb_array_elements(lines) as line
                                     left join pack_size on product_id = (line ->> 'productId')::uuid) as bottles,
                                    %s as unpaid,
                                    updated_at > :since and reinstated_as is null
                                    and (status = 'TIMEOUT'
+                                        or status = 'CANCELLED' and reason = 'AMOUNT_MISMATCH'
                                         or status = 'CANCELLED'
                                            and reason = 'CUSTOMER_REQUEST'
                                            and not exists (select 1

@@ -196,9 +196,12 @@ class StripeProvider implements PaymentProvider {
             if (intent.getAmount() == amountOf(charge)) {
                 return authorization(intent);
             }
-            return intent.getStatus().equals("succeeded")
-                    ? new AmountMismatch()
-                    : new Rejected(AmountMismatch.REASON);
+            return switch (intent.getStatus()) {
+                case "succeeded" -> new AmountMismatch();
+                // The bank may still take the earlier total, so the customer must not pay again.
+                case "processing" -> Unknown.PROCESSING;
+                default -> new Rejected(AmountMismatch.REASON);
+            };
         } catch (StripeApiClient.CallFailedException e) {
             return e.authorization();
         }

@@ -57,6 +57,19 @@ class InvoiceRendererTest {
         assertThat(document.rendered().missingLetters()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, C62", "1, XBO", "6, XCS"})
+    void goods_are_invoiced_in_pieces_and_wines_in_bottles_or_cases(int packSize, String unit)
+            throws Exception {
+        var document =
+                render(
+                        "french-business",
+                        it -> ((ObjectNode) it.at("/lines/0")).put("packSize", packSize));
+
+        assertThat(document.xml("(//BilledQuantity)[1]/@unitCode")).isEqualTo(unit);
+        assertThat(document.xml("number((//BilledQuantity)[1])")).isEqualTo("3");
+    }
+
     @Test
     void french_businesses_with_only_a_vat_number_are_named_by_their_siren() throws Exception {
         var document =

@@ -1,4 +1,5 @@
 package com.winemall.order.payments.portone;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 
 import static com.winemall.order.payments.InMemoryPaymentProvider.WON;
 import static com.winemall.order.payments.portone.PortOneResponses.cancellation;
@@ -32,7 +33,6 @@ import com.winemall.order.orders.core.provider.PaymentProvider.NotProcessed;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentUpdated;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
-import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
@@ -161,7 +161,7 @@ class PortOneProviderTest {
         portOne.respond(PAYMENT, 200, payment("PAID", 100, 0, ""));
 
         assertThat(provider.authorize(CHARGE, TOKEN))
-                .isEqualTo(new Rejected("another amount was paid"));
+                .isEqualTo(new AmountMismatch());
     }
 
     @Test

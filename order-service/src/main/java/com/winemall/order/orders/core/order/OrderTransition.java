@@ -85,6 +85,7 @@ enum OrderTransition {
                     INELIGIBLE,
                     OVERDUE,
                     STOCK_LOST,
+                    AMOUNT_MISMATCH,
                     SOLD_AT_POS,
                     WAIT_EXPIRED ->
                     SAGA_CANCELLED;

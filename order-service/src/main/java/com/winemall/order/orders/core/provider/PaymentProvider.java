@@ -152,14 +152,14 @@ public interface PaymentProvider {
     /// The provider declined the card, and confirmed that it took no money.
     record Declined(String reason) implements Authorization {}
 
-    /// The provider took money that does not count for the order, because the amount or the
-    /// [PaymentMode] differs, or the payment was closed. Any money that the provider still has is
-    /// returned when the order ends.
+    /// The provider's payment does not count for the order, for example because it is a test
+    /// payment in a live shop, or was closed. Any money that the provider still has is returned
+    /// when the order ends.
     record Rejected(String reason) implements Authorization {}
 
-    /// An immediate payment method took an earlier total, because the order changed while the
-    /// customer was at the bank. The intent cannot be paid again, so the order ends and the money
-    /// is refunded.
+    /// The provider captured another amount than the order's total, usually because the order
+    /// changed while the customer was at the bank. The intent cannot be paid again, so the order
+    /// ends and the money is refunded.
     record AmountMismatch() implements Authorization {
 
         public static final String REASON = "another amount was paid";
@@ -256,10 +256,7 @@ public interface PaymentProvider {
             if (status == IntentStatus.AUTHORIZED) {
                 return matchesCharge ? Optional.of(new Authorized(reference)) : Optional.empty();
             }
-            return Optional.of(
-                    matchesCharge
-                            ? new AutoCaptured(reference)
-                            : new Rejected(AmountMismatch.REASON));
+            return Optional.of(matchesCharge ? new AutoCaptured(reference) : new AmountMismatch());
         }
 
         /// Returns the amount that is authorised, or captured and not refunded, in minor units.

@@ -211,7 +211,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             case Rejected(var reason) -> declined(payment, reason);
             case AmountMismatch _ -> {
                 order.grace().setCustomerAtProvider(false);
-                end(CancelReason.OVERDUE, AmountMismatch.REASON);
+                end(CancelReason.AMOUNT_MISMATCH, AmountMismatch.REASON);
             }
             case NotProcessed(var reason) -> failed(payment, reason);
             case ActionRequired _ -> {

@@ -196,6 +196,7 @@ final class BallotOutcomePublisher {
                     INELIGIBLE,
                     OVERDUE,
                     STOCK_LOST,
+                    AMOUNT_MISMATCH,
                     WAIT_EXPIRED,
                     SOLD_AT_POS ->
                     By.SHOP.cancelled(units, reason.name());

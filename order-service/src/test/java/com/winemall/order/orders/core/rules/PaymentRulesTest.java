@@ -75,6 +75,8 @@ class PaymentRulesTest {
         var it = anOrder().paying().afterResponse(new AmountMismatch());
 
         assertThat(it.order.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(it.event(OrderCancelRequested.class).reason())
+                .isEqualTo(CancelReason.AMOUNT_MISMATCH);
         assertThat(it.batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.RETURNING);
