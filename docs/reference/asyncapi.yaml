@@ -1803,7 +1803,7 @@ components:
             title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
-            description: "the cancellation reason: CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_POS"
+            description: "the cancellation reason: CUSTOMER_REQUEST, OPERATOR, OVERDUE or AMOUNT_MISMATCH. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_POS"
           note:
             type: string
             description: the customer's or operator's comment
@@ -6513,7 +6513,7 @@ components:
             title: PriceTerms
             allOf:
               - $ref: "#/components/schemas/PriceTerms"
-            description: "the discounts and mixed cases that apply; absent if there are none, and the order has no promo code"
+            description: "the discounts and mixed cases that apply; absent if there are none, and the order neither has a promo code nor was backordered"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7988,6 +7988,7 @@ components:
         - STOCK_LOST
         - WAIT_EXPIRED
         - SOLD_AT_POS
+        - AMOUNT_MISMATCH
       description: Why an order was cancelled. Also shown in the customer's order.
     CommandId:
       title: CommandId

@@ -5984,7 +5984,7 @@ paths:
   /api/orders/{id}/clearance:
     post:
       description: |-
-        Releases a `REVIEW`, `BLOCKED_MAILBOX` or `WITHDRAWAL` hold; other holds remain. The request is idempotent. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
+        Releases the order's `hold` if it is `REVIEW`, `BLOCKED_MAILBOX` or `WITHDRAWAL`. Other holds remain, and the next one becomes the order's `hold`. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
@@ -11268,6 +11268,7 @@ paths:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_POS
+          - AMOUNT_MISMATCH
       - description: "An order ID or its last eight characters, a customer or product\
           \ ID, a promo code, or part of a product name or cancellation reason."
         in: query
@@ -13659,7 +13660,7 @@ paths:
   /api/sales/{id}/statistics:
     get:
       description: |-
-        Returns the totals for `requests`, `admitted`, `soldOut`, `duplicates`, `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`. Each `series` element covers one second and omits zero counts. After the sale ends, `series` retains only the last 90 days.
+        Returns the totals for `requests`, `admitted`, `soldOut`, `duplicates`, `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`, which count events and never fall. `unitsSold` is the current number of paid units, excluding those that a cancellation or a refund has returned to stock. Each `series` element covers one second and omits zero counts. After the sale ends, `series` retains only the last 90 days.
 
         **Roles:** none; no authentication is required.
 
@@ -17372,6 +17373,15 @@ paths:
         schema:
           type: boolean
           default: false
+      - description: "True for orders that have left the shop, false for those that\
+          \ have not."
+        in: query
+        name: dispatched
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
       - description: "The zero-based page number, counted from `after` if given; defaults\
           \ to 0."
         in: query
@@ -17648,6 +17658,7 @@ components:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_POS
+          - AMOUNT_MISMATCH
       required:
       - orderId
       - orderNumber
@@ -23793,6 +23804,7 @@ components:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_POS
+          - AMOUNT_MISMATCH
         service:
           type: string
           description: The service that the orchestrator exchanged the message with.
@@ -26368,6 +26380,7 @@ components:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_POS
+          - AMOUNT_MISMATCH
         refunded:
           type: boolean
           description: True if the order was fully refunded after shipment or pick-up;
@@ -28226,6 +28239,7 @@ components:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_POS
+          - AMOUNT_MISMATCH
         sends:
           type: array
           description: The messages that would be sent immediately.
@@ -30339,6 +30353,7 @@ components:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_POS
+          - AMOUNT_MISMATCH
         shortages:
           type: array
           description: The lines that could not be reserved.
@@ -32544,6 +32559,7 @@ components:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_POS
+          - AMOUNT_MISMATCH
         step:
           type: string
           description: The order processing step that the event belongs to.

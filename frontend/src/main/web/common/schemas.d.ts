@@ -1156,7 +1156,7 @@ export interface components {
         AboutOrder: {
             orderId: string;
             orderNumber: string;
-            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | "AMOUNT_MISMATCH";
         };
         AboutTest: {
             webhookId: string;
@@ -2559,7 +2559,7 @@ export interface components {
             message?: components["schemas"]["Message"];
             messageType?: string;
             note?: string;
-            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | "AMOUNT_MISMATCH";
             service?: string;
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
             step?: string;
@@ -3115,7 +3115,7 @@ export interface components {
             position?: number;
             promoCode?: string;
             promoCodeLapsed?: boolean;
-            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | "AMOUNT_MISMATCH";
             refunded?: boolean;
             replaces?: string;
             saleId?: string;
@@ -3560,7 +3560,7 @@ export interface components {
             orderId: string;
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
-            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | "AMOUNT_MISMATCH";
             sends: components["schemas"]["MessageView"][];
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
             version: number;
@@ -4009,7 +4009,7 @@ export interface components {
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
             promoCodeProblem?: "UNKNOWN" | "NOT_OWNER" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM" | "EMAIL_NOT_CONFIRMED" | "NO_ELIGIBLE_WINE";
-            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | "AMOUNT_MISMATCH";
             shortages?: components["schemas"]["SagaShortage"][];
             since: string;
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
@@ -4488,7 +4488,7 @@ export interface components {
             };
             detail: string;
             outcome: "DONE" | "WAITING" | "REJECTED" | "ENDED";
-            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | "AMOUNT_MISMATCH";
             step: string;
             superseded?: boolean;
         };
@@ -9015,7 +9015,7 @@ export interface operations {
                 state?: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED" | null;
                 phase?: "RUNNING" | "COMPENSATING" | "COMPENSATED" | null;
                 stuck?: boolean | null;
-                reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | null;
+                reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | "AMOUNT_MISMATCH" | null;
                 q?: string | null;
                 page?: number;
                 size?: number;
@@ -11479,6 +11479,7 @@ export interface operations {
             query?: {
                 status?: "REQUESTED" | "REFUNDED" | "ENDED";
                 awaited?: boolean;
+                dispatched?: boolean | null;
                 page?: number;
                 size?: number;
                 after?: string | null;

@@ -184,9 +184,15 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     ]);
   }
 
-  const isUnavailable = [withdrawals, withdrawalsInShop, shortages, differences, emails, allocations, webhooks].some(
-    (it) => it.isUnavailable,
-  );
+  const isUnavailable = [
+    withdrawals,
+    withdrawalsInShop,
+    shortages,
+    differences,
+    emails,
+    allocations,
+    webhooks,
+  ].some((it) => it.isUnavailable);
   // A link keeps its target and its focus while other tasks appear and its own count changes.
   const keyOf = (href: string, index: number) =>
     `${href} ${items.slice(0, index).filter(([earlier]) => earlier === href).length}`;

@@ -1,7 +1,4 @@
 package com.winemall.product;
-import com.winemall.test.TestTopic;
-import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.reply.SagaReply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.http.HttpMethod.GET;
@@ -21,11 +18,14 @@ import com.winemall.contracts.PriceTerms.Rule;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WineSelection;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockReserved;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.product.stock.StockCommands;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
+import com.winemall.test.TestTopic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -324,8 +324,8 @@ class DiscountsIT {
 
             var served =
                     (StockReserved)
-                            replies.await(
-                                    it -> it instanceof StockReserved && it.orderId().equals(order));
+                            replies.await(it ->
+                                    it instanceof StockReserved && it.orderId().equals(order));
             assertThat(served.priceTerms())
                     .isEqualTo(
                             new PriceTerms(

@@ -1,7 +1,4 @@
 package com.winemall.notification.template;
-import com.winemall.notification.content.OrderEmail;
-import java.time.Duration;
-import java.time.Clock;
 
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
@@ -11,6 +8,7 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
 import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.notification.sending.EmailRenderer;
@@ -25,6 +23,8 @@ import com.winemall.settings.ShopSettings;
 import com.winemall.settings.ShopUrl;
 import java.net.URI;
 import java.text.Normalizer;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,7 +62,8 @@ class MustacheEmailRenderer implements EmailRenderer, EmailPreviewRenderer {
     private final UnsubscribeLinkService links;
     private final Clock clock;
 
-    MustacheEmailRenderer(ShopUrl url, CurrentSettings settings, UnsubscribeLinkService links, Clock clock) {
+    MustacheEmailRenderer(
+            ShopUrl url, CurrentSettings settings, UnsubscribeLinkService links, Clock clock) {
         this.templates = settings.derive(MustacheEmailRenderer::compile);
         this.shop = url.base();
         this.settings = settings;

@@ -1,6 +1,4 @@
 package com.winemall.notification.sending;
-import com.winemall.notification.content.StaffEmail;
-import java.time.Instant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -16,6 +14,7 @@ import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.content.StaffEmail;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailDatabase;
@@ -28,6 +27,7 @@ import com.winemall.notification.template.TestEmails;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -1,5 +1,4 @@
 package com.winemall.notification.template;
-import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.DUE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +28,7 @@ import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.clients.api.WineLookup;
+import com.winemall.test.TestClock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
@@ -81,7 +81,10 @@ class AnnouncementEmailsTest {
     private ShopSettings settings = TestSettings.KOREAN_SHOP;
     private final MustacheEmailRenderer renderer =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
+                    TestSettings.SHOP,
+                    () -> settings,
+                    TestLinks.of(TestSettings.with(Map.of())),
+                    TestClock.RUNNING);
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})

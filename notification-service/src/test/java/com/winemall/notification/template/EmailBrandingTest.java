@@ -1,5 +1,4 @@
 package com.winemall.notification.template;
-import com.winemall.test.TestClock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,7 @@ import com.winemall.settings.LegalNotices;
 import com.winemall.settings.LegalNotices.LegalNotice;
 import com.winemall.settings.PrescribedNotice;
 import com.winemall.settings.ShopSettings;
+import com.winemall.test.TestClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,10 @@ class EmailBrandingTest {
 
     private final MustacheEmailRenderer renderer =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
+                    TestSettings.SHOP,
+                    () -> settings,
+                    TestLinks.of(TestSettings.with(Map.of())),
+                    TestClock.RUNNING);
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})

@@ -1,5 +1,4 @@
 package com.winemall.notification.template;
-import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.claimed;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +15,7 @@ import com.winemall.settings.Languages;
 import com.winemall.settings.Merchant;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
+import com.winemall.test.TestClock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
@@ -60,7 +60,8 @@ class EmailsAbroadTest {
             new MustacheEmailRenderer(
                     TestSettings.SHOP,
                     () -> FRENCH_SHOP,
-                    TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
+                    TestLinks.of(TestSettings.with(Map.of())),
+                    TestClock.RUNNING);
 
     @ParameterizedTest
     @EnumSource

@@ -1,5 +1,4 @@
 package com.winemall.notification.template;
-import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.DUE;
 import static com.winemall.notification.email.SomeEmails.ORDER;
@@ -38,6 +37,7 @@ import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.Recipient;
+import com.winemall.test.TestClock;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +69,10 @@ class MustacheEmailRendererTest {
 
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS), new TestClock(DUE));
+                    TestSettings.SHOP,
+                    () -> TestSettings.KOREAN_SHOP,
+                    TestLinks.of(SETTINGS),
+                    new TestClock(DUE));
 
     @Test
     void a_withdrawal_is_confirmed_with_its_wine_and_time_and_a_rejection_has_its_reason() {
@@ -284,7 +287,10 @@ class MustacheEmailRendererTest {
         var clock = new TestClock(DUE.minus(Duration.ofHours(24)).plusSeconds(2));
         var renderer =
                 new MustacheEmailRenderer(
-                        TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS), clock);
+                        TestSettings.SHOP,
+                        () -> TestSettings.KOREAN_SHOP,
+                        TestLinks.of(SETTINGS),
+                        clock);
         var email = claimed(PAYMENT_REQUEST, JANE);
 
         assertThat(renderer.render(email).text())

@@ -1,5 +1,4 @@
 package com.winemall.notification.template;
-import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.DUE;
 import static com.winemall.notification.email.SomeEmails.ORDER;
@@ -23,6 +22,7 @@ import com.winemall.settings.OfferedMethod;
 import com.winemall.settings.OnlineMethod;
 import com.winemall.settings.PaymentMethods;
 import com.winemall.settings.ShopSettings;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,10 @@ class OfflinePaymentEmailsTest {
                             new BankAccount("Hana", "987-654", "Cellar Ltd")));
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
+                    TestSettings.SHOP,
+                    () -> SHOP,
+                    TestLinks.of(TestSettings.with(Map.of())),
+                    TestClock.RUNNING);
 
     @Test
     void the_emails_about_a_transfer_name_the_account_and_the_deadline_in_each_language() {

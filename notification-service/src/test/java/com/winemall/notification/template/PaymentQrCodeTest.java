@@ -1,5 +1,4 @@
 package com.winemall.notification.template;
-import com.winemall.test.TestClock;
 
 import static com.winemall.notification.email.SomeEmails.DUE;
 import static com.winemall.notification.email.SomeEmails.ORDER;
@@ -29,6 +28,7 @@ import com.winemall.settings.OnlineMethod;
 import com.winemall.settings.PaymentMethods;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
+import com.winemall.test.TestClock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,7 +64,10 @@ class PaymentQrCodeTest {
                                     new BankAccount("La Banque", IBAN, "Cœur de Léon")));
     private static final MustacheEmailRenderer RENDERER =
             new MustacheEmailRenderer(
-                    TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
+                    TestSettings.SHOP,
+                    () -> SHOP,
+                    TestLinks.of(TestSettings.with(Map.of())),
+                    TestClock.RUNNING);
 
     @Test
     void the_instructions_show_the_reference_and_the_code_in_each_language() throws Exception {

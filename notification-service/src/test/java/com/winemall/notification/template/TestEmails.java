@@ -1,8 +1,8 @@
 package com.winemall.notification.template;
-import com.winemall.test.TestClock;
 
 import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.sending.EmailRenderer;
+import com.winemall.test.TestClock;
 import java.util.Map;
 
 /// Access to the real templates from other packages.
@@ -12,7 +12,8 @@ public final class TestEmails {
             new MustacheEmailRenderer(
                     TestSettings.SHOP,
                     () -> TestSettings.KOREAN_SHOP,
-                    TestLinks.of(TestSettings.with(Map.of())), TestClock.RUNNING);
+                    TestLinks.of(TestSettings.with(Map.of())),
+                    TestClock.RUNNING);
 
     private TestEmails() {}
 }

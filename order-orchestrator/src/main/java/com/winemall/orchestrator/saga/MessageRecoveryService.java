@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga;
-import com.winemall.contracts.order.OrderEvent;
 
 import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.orchestrator.saga.SagaRepository.Logged;
 import com.winemall.starter.messaging.outbox.Outbox;
@@ -54,8 +54,8 @@ public class MessageRecoveryService {
     }
 
     /// Backfills events missing from the saga log. Events cannot be matched individually, so if the
-    /// log has too few of a type, the newest are assumed missing. A claim also changes the
-    /// saga's customer, who may read the timeline.
+    /// log has too few of a type, the newest are assumed missing. A claim also changes the saga's
+    /// customer, who may read the timeline.
     ///
     /// @param events all events that order-service can republish, oldest first
     public void completeTimeline(OrderId order, List<RepublishedEvent> events) {

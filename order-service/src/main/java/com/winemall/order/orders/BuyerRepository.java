@@ -32,8 +32,8 @@ public interface BuyerRepository {
     /// behind [#among] by some seconds.
     List<CustomerId> top(Ranking ranking, int max);
 
-    /// Runs a claim of a guest's orders, and recalculates the guest in the read model of [#top]. The
-    /// change feed leads only to the orders' new owner. Call it in a transaction that has not
+    /// Runs a claim of a guest's orders, and recalculates the guest in the read model of [#top].
+    /// The change feed leads only to the orders' new owner. Call it in a transaction that has not
     /// locked an order yet.
     void updateSpendingAfter(CustomerId guest, Runnable claim);
 

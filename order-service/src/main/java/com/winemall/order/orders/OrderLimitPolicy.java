@@ -141,7 +141,8 @@ public class OrderLimitPolicy {
         if (GRANTED.contains(order.origin())) {
             return Optional.empty();
         }
-        return limitExceededBy(before.bottles().plus(packSizes.countedTowardsLimit(order)), customer)
+        return limitExceededBy(
+                        before.bottles().plus(packSizes.countedTowardsLimit(order)), customer)
                 .map(limit -> new Outcome.TooManyUnpaid(before.bottles(), limit));
     }
 

@@ -24,6 +24,7 @@ public interface PackSizeRepository {
     /// Counts an order for the limits on unpaid bottles. An item of goods counts as one bottle, or
     /// a customer could hold all of them without paying.
     default Bottles countedTowardsLimit(Order order) {
-        return Bottles.sum(order.lines(), line -> line.units().toBottles(Math.max(1, of(line.productId()))));
+        return Bottles.sum(
+                order.lines(), line -> line.units().toBottles(Math.max(1, of(line.productId()))));
     }
 }

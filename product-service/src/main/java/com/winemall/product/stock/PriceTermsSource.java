@@ -1,11 +1,11 @@
 package com.winemall.product.stock;
-import com.winemall.contracts.ProductId;
-import java.util.Collection;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.PriceTerms;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 

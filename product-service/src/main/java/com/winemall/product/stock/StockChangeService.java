@@ -1,5 +1,4 @@
 package com.winemall.product.stock;
-import java.util.Map;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -7,6 +6,7 @@ import com.winemall.contracts.reply.OrderReply;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,7 +27,11 @@ class StockChangeService {
     private final ReplyPricer pricer;
 
     StockChangeService(
-            StockRepository stocks, Outbox outbox, List<StockWatcher> watchers, Clock clock, ReplyPricer pricer) {
+            StockRepository stocks,
+            Outbox outbox,
+            List<StockWatcher> watchers,
+            Clock clock,
+            ReplyPricer pricer) {
         this.stocks = stocks;
         this.outbox = outbox;
         this.watchers = watchers;

@@ -45,7 +45,8 @@ public class StockCommandHandler {
             StockChangeService changes,
             OfferItemRepository items,
             Clock clock,
-            PriceTermsSource priceTerms, ReplyPricer pricer) {
+            PriceTermsSource priceTerms,
+            ReplyPricer pricer) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

@@ -1,5 +1,4 @@
 package com.winemall.simulation;
-import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 
 import static com.winemall.simulation.World.require;
 
@@ -7,6 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.GracePeriod;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.product.stock.Hold.State;
 import java.time.Instant;
 import java.util.HashMap;
@@ -127,7 +127,8 @@ final class ProviderVisits {
     }
 
     /// @param wasUnpaid whether the order was NOTPAYED, so that its final lookup was still to come
-    private record Approval(String timing, long amount, boolean returns, boolean wasUnpaid, boolean isImmediate) {
+    private record Approval(
+            String timing, long amount, boolean returns, boolean wasUnpaid, boolean isImmediate) {
 
         String ending(Order order) {
             if (isImmediate) {

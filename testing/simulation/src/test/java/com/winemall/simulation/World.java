@@ -663,7 +663,10 @@ final class World {
         // An unpaid order can end here while the POS ends its saga. Both reasons are true then.
         boolean crossedThePos =
                 outcomes.reasonsOf(id).equals(Set.of(CancelReason.SOLD_AT_POS))
-                        && Set.of(CancelReason.CUSTOMER_REQUEST, CancelReason.PAYMENT_TIMEOUT, CancelReason.AMOUNT_MISMATCH)
+                        && Set.of(
+                                        CancelReason.CUSTOMER_REQUEST,
+                                        CancelReason.PAYMENT_TIMEOUT,
+                                        CancelReason.AMOUNT_MISMATCH)
                                 .contains(order.reason());
         require(
                 crossedThePos || outcomes.reasonsOf(id).equals(Set.of(order.reason())),

@@ -1,11 +1,11 @@
 package com.winemall.firstcome.admission;
-import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.PoolStatistics;
 import com.winemall.firstcome.pool.PoolStatistics.PoolSecond;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.starter.jobs.RetentionPolicy;
@@ -49,9 +49,13 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
                     .maximumSize(POOLS_CACHED_MAX)
                     .expireAfterAccess(CACHE_TTL)
                     .build();
+
     private final JdbcAdmissionRepository admissions;
 
-    StatisticsRecorder(PoolScriptClient scripts, JdbcPoolRepository pools, JdbcAdmissionRepository admissions) {
+    StatisticsRecorder(
+            PoolScriptClient scripts,
+            JdbcPoolRepository pools,
+            JdbcAdmissionRepository admissions) {
         this.scripts = scripts;
         this.pools = pools;
         this.admissions = admissions;

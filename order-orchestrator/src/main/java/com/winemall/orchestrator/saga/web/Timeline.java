@@ -378,7 +378,8 @@ final class Timeline {
     private void cancelRequested(CancelReason reason) {
         var key =
                 switch (reason) {
-                    case CUSTOMER_REQUEST, PAYMENT_TIMEOUT, SOLD_AT_POS, AMOUNT_MISMATCH -> "reason." + reason;
+                    case CUSTOMER_REQUEST, PAYMENT_TIMEOUT, SOLD_AT_POS, AMOUNT_MISMATCH ->
+                            "reason." + reason;
                     // The order is overdue if it was not collected in time, or if order-service
                     // could not capture the payment.
                     case OVERDUE -> wasReady ? "pickup.missed" : "payment.expired";

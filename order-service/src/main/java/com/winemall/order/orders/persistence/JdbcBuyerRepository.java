@@ -53,7 +53,7 @@ class JdbcBuyerRepository implements BuyerRepository {
     public Set<CustomerId> findBuyersBefore(Instant time, Collection<CustomerId> among) {
         return spending(
                         "customer_id = any(:ids::uuid[]) and captured_at < :time and hold is null"
- + " and not held_for_review and not held_for_blocked_mailbox",
+                                + " and not held_for_review and not held_for_blocked_mailbox",
                         "")
                 .param("ids", texts(among, CustomerId::value))
                 .param("time", utc(time))

@@ -74,8 +74,7 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
     }
 
     @Override
-    public List<Withdrawal> page(
-            Filter filter, @Nullable UUID after, long offset, int size) {
+    public List<Withdrawal> page(Filter filter, @Nullable UUID after, long offset, int size) {
         return jdbc.sql(
                         SELECT
                                 + where(filter)
@@ -101,6 +100,8 @@ class JdbcWithdrawalRepository implements WithdrawalRepository {
                         ? "where (status = 'REQUESTED' or refunded_in_advance)"
                         : "where status = '" + filter.status() + "'";
         var dispatched = filter.dispatched();
-        return dispatched == null ? where : where + (dispatched ? " and " : " and not ") + DISPATCHED;
+        return dispatched == null
+                ? where
+                : where + (dispatched ? " and " : " and not ") + DISPATCHED;
     }
 }

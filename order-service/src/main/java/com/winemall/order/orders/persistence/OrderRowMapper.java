@@ -65,8 +65,11 @@ final class OrderRowMapper {
                                             it.checkout().pricing() == null
                                                     ? null
                                                     : json(it.checkout().pricing())),
-                            column("held_for_blocked_mailbox", "boolean", Order::isHeldForBlockedMailbox),
- column("minimum_bottles", "integer", Order::minimumBottles),
+                            column(
+                                    "held_for_blocked_mailbox",
+                                    "boolean",
+                                    Order::isHeldForBlockedMailbox),
+                            column("minimum_bottles", "integer", Order::minimumBottles),
                             column("when_out_of_stock", "text", Order::whenOutOfStock),
                             column(
                                     "placed_by",
@@ -200,7 +203,10 @@ final class OrderRowMapper {
                             column("received_at", "timestamptz", it -> it.handover().receivedAt()),
                             column("hold", "text", Order::paymentHold),
                             column("held_for_review", "boolean", Order::isHeldForReview),
-                            column("held_for_blocked_mailbox", "boolean", Order::isHeldForBlockedMailbox),
+                            column(
+                                    "held_for_blocked_mailbox",
+                                    "boolean",
+                                    Order::isHeldForBlockedMailbox),
                             column("claimed_at", "timestamptz", Order::claimedAt),
                             column("is_short", "boolean", Order::isShort),
                             column("held_for_withdrawal", "boolean", Order::isHeldForWithdrawal),

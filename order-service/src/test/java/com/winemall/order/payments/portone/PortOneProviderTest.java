@@ -1,5 +1,4 @@
 package com.winemall.order.payments.portone;
-import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 
 import static com.winemall.order.payments.InMemoryPaymentProvider.WON;
 import static com.winemall.order.payments.portone.PortOneResponses.cancellation;
@@ -18,6 +17,7 @@ import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.orders.core.provider.PaymentProvider.AmountMismatch;
 import com.winemall.order.orders.core.provider.PaymentProvider.AutoCaptured;
 import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
 import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
@@ -160,8 +160,7 @@ class PortOneProviderTest {
         portOne.respond(CONFIRM, 409, rejectedConfirmation("ALREADY_PAID"));
         portOne.respond(PAYMENT, 200, payment("PAID", 100, 0, ""));
 
-        assertThat(provider.authorize(CHARGE, TOKEN))
-                .isEqualTo(new AmountMismatch());
+        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new AmountMismatch());
     }
 
     @Test

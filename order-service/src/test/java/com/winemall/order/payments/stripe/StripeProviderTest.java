@@ -189,7 +189,9 @@ class StripeProviderTest {
     void an_earlier_total_that_the_bank_is_processing_is_awaited() {
         stripe.respond(LOOKUP, 200, intent("processing", ""));
 
-        assertThat(provider.authorize(new Charge(ORDER, 58_000, 3, "pi_1"), new PaymentToken("pi_1")))
+        assertThat(
+                        provider.authorize(
+                                new Charge(ORDER, 58_000, 3, "pi_1"), new PaymentToken("pi_1")))
                 .isEqualTo(Unknown.PROCESSING);
     }
 

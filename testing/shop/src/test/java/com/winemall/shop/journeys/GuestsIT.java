@@ -1,6 +1,4 @@
 package com.winemall.shop.journeys;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.Objects;
 
 import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Wine.PRICE;
@@ -19,11 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 @DisplayName("Guests")
 class GuestsIT extends Journey {

@@ -80,8 +80,8 @@ public record DisputeRules(Order order, OrderBatch batch) {
     }
 
     /// Returns whether the order has an open dispute or a reversed transfer. An order without a
-    /// payment hold has neither, which saves the query. The hold need not be `DISPUTE`, because a test
-    /// order keeps `TEST_PAYMENT`.
+    /// payment hold has neither, which saves the query. The hold need not be `DISPUTE`, because a
+    /// test order keeps `TEST_PAYMENT`.
     boolean isOpen() {
         return order.paymentHold() != null && isUndecided();
     }

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// Reconstructs the events that trigger or redirect an order's emails, in case they were lost. Nothing is
-/// changed or published.
+/// Reconstructs the events that trigger or redirect an order's emails, in case they were lost.
+/// Nothing is changed or published.
 public record RepublishRules(Order order, OrderBatch batch) {
 
     /// Returns the events, the oldest first.

@@ -28,7 +28,8 @@ class HoldRulesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REVIEW", "BLOCKED_MAILBOX"})
-    void a_hold_placed_during_a_dispute_cannot_be_released_before_staff_see_it(FulfilmentHold hold) {
+    void a_hold_placed_during_a_dispute_cannot_be_released_before_staff_see_it(
+            FulfilmentHold hold) {
         it.disputed(dispute(DisputeStatus.OPEN));
         place(hold);
 

@@ -1,7 +1,4 @@
 package com.winemall.order.orders.core.rules;
-import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.order.OrderEvent;
-import java.util.UUID;
 
 import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
 import static com.winemall.order.orders.core.StoredOrder.BAROLO;
@@ -12,12 +9,15 @@ import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.rules.RepublishRules.Republished;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class RepublishRulesTest {
