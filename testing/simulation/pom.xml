@@ -76,6 +76,24 @@
 
   <profiles>
     <profile>
+      <!-- Maven resolves test dependencies even if it skips the tests, but then builds no test jar. -->
+      <id>test-doubles</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.winemall</groupId>
+          <artifactId>order-service</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- mvn test-compile -pl testing/simulation -am -Pmutations; the report is in target/pit-reports. -->
       <id>mutations</id>
       <build>

@@ -6,7 +6,6 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.orchestrator.saga.SagaRepository.Logged;
 import com.winemall.starter.messaging.outbox.Outbox;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,19 +22,13 @@ public class MessageRecoveryService {
     private final SagaQueryRepository queries;
     private final Decider decider;
     private final Outbox outbox;
-    private final Clock clock;
 
     MessageRecoveryService(
-            SagaRepository sagas,
-            SagaQueryRepository queries,
-            Decider decider,
-            Outbox outbox,
-            Clock clock) {
+            SagaRepository sagas, SagaQueryRepository queries, Decider decider, Outbox outbox) {
         this.sagas = sagas;
         this.queries = queries;
         this.decider = decider;
         this.outbox = outbox;
-        this.clock = clock;
     }
 
     /// Returns the saga's last outcome if it makes the order payable or cancels it.
@@ -79,6 +72,6 @@ public class MessageRecoveryService {
                 missing.add(new Logged(order, LogEntry.republished(saga, event, republished.at())));
             }
         }
-        sagas.store(List.of(), List.of(), missing, clock.instant());
+        sagas.appendLog(missing);
     }
 }

@@ -28,6 +28,9 @@ public interface SagaRepository {
     void store(
             Collection<Saga> started, Collection<Saga> changed, List<Logged> entries, Instant now);
 
+    /// Appends to the logs of locked sagas without changing the sagas.
+    void appendLog(List<Logged> entries);
+
     /// Stores the new customer of a locked saga. [#store] writes its order only once.
     void changeCustomer(OrderId order, CustomerId customer);
 

@@ -196,6 +196,15 @@ class JdbcSagaRepository implements SagaRepository {
     }
 
     @Override
+    public void appendLog(List<Logged> entries) {
+        if (!entries.isEmpty()) {
+            var parameters = new MapSqlParameterSource();
+            addLog(parameters, SagaLogRow.of(entries));
+            jdbc.sql(APPEND_LOG).paramSource(parameters).update();
+        }
+    }
+
+    @Override
     public void changeCustomer(OrderId order, CustomerId customer) {
         jdbc.sql(
                         """

@@ -1,7 +1,6 @@
 package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.contracts.DeliveryRate;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.rules.OrderSettings;
@@ -60,41 +59,29 @@ class DeliveryQuoteController {
     })
     @PostMapping("/api/addresses/quotes")
     DeliveryQuote quote(@Nullable Caller caller, @Valid @RequestBody DeliveryQuery body) {
-        var today = rateAt(body);
-        boolean isExport = isExport(body);
+        var terms = termsAt(body);
         var id = body.orderId();
         if (id != null) {
             if (caller == null) {
                 throw new ProblemException(
                         CommonProblem.UNAUTHENTICATED, "Log in to get a quote for an order");
             }
-            return DeliveryQuote.of(OrderAccess.asCustomer(orders, caller, id), today, isExport);
+            return terms.quote(OrderAccess.asCustomer(orders, caller, id));
         }
         if (body.bottles() == null || body.subtotal() == null) {
             throw ProblemException.invalid(
                     "orderId", "must be given unless bottles and subtotal are");
         }
-        return new DeliveryQuote(
-                today.costOf(new Bottles(body.bottles()), body.subtotal()),
-                today.freeFrom(),
-                isExport ? true : null);
+        return terms.quote(new Bottles(body.bottles()), body.subtotal());
     }
 
-    private boolean isExport(DeliveryQuery query) {
-        var current = settings.get();
-        var today = current.dayOf(clock.instant());
-        return current.vatRateAt(query.countryIn(current), query.postalCodeOrEmpty(), today)
-                .isExport();
-    }
-
-    private DeliveryRate rateAt(DeliveryQuery query) {
+    private DeliveryTerms termsAt(DeliveryQuery query) {
         var current = settings.get();
         if (!current.fulfilment().delivery()) {
             throw NewFulfilment.notOffered(Fulfilment.Type.DELIVERY);
         }
-        return current.fulfilment()
-                .tariff()
-                .rateAt(query.countryIn(current), query.postalCodeOrEmpty())
+        return DeliveryTerms.at(
+                        current, query.countryIn(current), query.postalCodeOrEmpty(), clock.instant())
                 .orElseThrow(NewFulfilment::countryNotServed);
     }
 

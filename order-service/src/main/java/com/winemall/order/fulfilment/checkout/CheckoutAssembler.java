@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.fulfilment.address.AddressRules;
 import com.winemall.order.fulfilment.address.AddressSearch;
-import com.winemall.order.fulfilment.address.DeliveryQuote;
+import com.winemall.order.fulfilment.address.DeliveryTerms;
 import com.winemall.order.fulfilment.checkout.OrderCheckout.AddressQuote;
 import com.winemall.order.orders.SavedChoices;
 import com.winemall.order.orders.SavedChoicesRepository;
@@ -88,15 +88,13 @@ public class CheckoutAssembler {
     }
 
     private @Nullable AddressQuote quote(Order order, Fulfilment.Address to, OrderSettings shop) {
-        var rate = shop.fulfilment().tariff().rateAt(to.country(), to.postalCode());
-        if (rate.isEmpty()) {
-            return null;
-        }
-        var vat = shop.vatRateAt(to.country(), to.postalCode(), shop.dayOf(clock.instant()));
-        return new AddressQuote(
-                to.country(),
-                to.postalCode(),
-                order.bill().subtotal(),
-                DeliveryQuote.of(order, rate.get(), vat.isExport()));
+        return DeliveryTerms.at(shop, to.country(), to.postalCode(), clock.instant())
+                .map(terms ->
+                        new AddressQuote(
+                                to.country(),
+                                to.postalCode(),
+                                order.bill().subtotal(),
+                                terms.quote(order)))
+                .orElse(null);
     }
 }

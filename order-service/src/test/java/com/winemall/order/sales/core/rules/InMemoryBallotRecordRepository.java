@@ -26,25 +26,25 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The tables of a ballot in memory.
-final class InMemoryBallotRecordRepository implements BallotRecordRepository {
+/// The tables of a ballot in memory. The simulation extends this class, through the test jar.
+public class InMemoryBallotRecordRepository implements BallotRecordRepository {
 
-    final NavigableMap<String, BallotEntry> entries = new TreeMap<>();
-    final NavigableMap<String, BallotLot> lots = new TreeMap<>();
+    public final NavigableMap<String, BallotEntry> entries = new TreeMap<>();
+    public final NavigableMap<String, BallotLot> lots = new TreeMap<>();
+    public final Set<CustomerId> former = new HashSet<>();
+    public final Set<CustomerId> blocked = new HashSet<>();
+    public final List<String> list = new ArrayList<>();
+    public final List<String> result = new ArrayList<>();
+    public final List<String> outcomes = new ArrayList<>();
     boolean hasUnnotifiedWinners;
-    final Set<CustomerId> former = new HashSet<>();
-    final Set<CustomerId> blocked = new HashSet<>();
-    final List<String> list = new ArrayList<>();
-    final List<String> result = new ArrayList<>();
-    final List<String> outcomes = new ArrayList<>();
-    OutcomeFile outcomeFile;
+    int created;
 
     private final Map<String, LotOutcome> lotOutcomes = new HashMap<>();
     private final Function<BallotLot, WonOrder> orderOf;
+    private OutcomeFile outcomeFile;
     private Ballot progress = Ballot.NEW;
-    int created;
 
-    InMemoryBallotRecordRepository(Function<BallotLot, WonOrder> orderOf) {
+    public InMemoryBallotRecordRepository(Function<BallotLot, WonOrder> orderOf) {
         this.orderOf = orderOf;
     }
 
@@ -230,7 +230,7 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
     @Override
     public void deleteOrderChanges() {}
 
-    Stream<BallotLot> of(SaleId item) {
+    public Stream<BallotLot> of(SaleId item) {
         return lots.values().stream().filter(it -> it.itemId().equals(item));
     }
 

@@ -1,0 +1,39 @@
+package com.winemall.order.fulfilment.address;
+
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.DeliveryRate;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.rules.FulfilmentRules;
+import com.winemall.order.orders.core.rules.OrderSettings;
+import java.time.Instant;
+import java.util.Optional;
+
+/// A destination's current delivery rate and VAT treatment, from which quotes are calculated.
+public record DeliveryTerms(DeliveryRate rate, boolean isExport) {
+
+    /// Returns empty if no delivery zone covers the destination.
+    public static Optional<DeliveryTerms> at(
+            OrderSettings shop, String country, String postalCode, Instant now) {
+        return shop.fulfilment()
+                .tariff()
+                .rateAt(country, postalCode)
+                .map(rate ->
+                        new DeliveryTerms(
+                                rate,
+                                shop.vatRateAt(country, postalCode, shop.dayOf(now)).isExport()));
+    }
+
+    /// An order keeps the rate of its own zone.
+    public DeliveryQuote quote(Order order) {
+        var applied = order.conditions().rateInZoneOf(rate);
+        return quoteOf(FulfilmentRules.standaloneDeliveryCost(order, applied), applied);
+    }
+
+    DeliveryQuote quote(Bottles bottles, long subtotal) {
+        return quoteOf(rate.costOf(bottles, subtotal), rate);
+    }
+
+    private DeliveryQuote quoteOf(long cost, DeliveryRate applied) {
+        return new DeliveryQuote(cost, applied.freeFrom(), isExport ? true : null);
+    }
+}
