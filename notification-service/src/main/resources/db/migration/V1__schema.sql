@@ -126,13 +126,13 @@ create index email_notice_age on email (created_at)
                        'ORDER_SHIPPED', 'ORDER_READY', 'PICKUP_REMINDER', 'ORDER_COLLECTED',
                        'OUT_OF_STOCK', 'ORDER_TIMED_OUT', 'ORDER_CANCELED', 'ORDER_REFUNDED');
 
--- Who gets the emails about a guest's order that was claimed, or whose address was corrected. It
--- overrides the customer in a message, which may be older than that change.
+-- The recipient of the emails about a guest's order that was claimed, or whose address was corrected.
+-- It overrides the customer in a message, which may be older than that change.
 create table order_recipient (
-    order_id         text        not null, -- as the first part of a cause
+    order_id         text        not null, -- text, to match the prefix of email.cause
     order_version    bigint      not null,
     customer_id      uuid        not null,
-    customer_version bigint,
+    customer_version bigint,               -- see email.customer_version
     constraint order_recipient_pk primary key (order_id)
 );
 

@@ -1,6 +1,6 @@
 -- The tables of order-orchestrator, grouped by the module that owns them.
 
--- Sagas ------------------------------------------------------------------------------------------
+-- Module saga
 
 -- What was ordered. It never changes, so it is kept out of the row that each step rewrites. It is
 -- written and archived together with its saga.
@@ -109,7 +109,7 @@ create table early_reply (
     constraint early_reply_pkey primary key (order_id, message_id)
 );
 
--- Repairs ----------------------------------------------------------------------------------------
+-- Module repair
 
 -- Orders that have an event in Kafka, and whose sagas this database has lost. Kafka retains records
 -- only for some days, so the event is copied here until a repair has recreated the saga.
@@ -120,7 +120,7 @@ create table lost_saga (
     constraint lost_saga_pkey primary key (order_id)
 );
 
--- The audit --------------------------------------------------------------------------------------
+-- Module audit
 
 -- Each kind checks at least what those before it check, so greatest() joins two of them.
 create type audit_kind as enum ('SCHEDULED', 'CHANGES', 'EVERYTHING');
@@ -182,10 +182,12 @@ create table audit_finding (
 create unique index audit_finding_unresolved on audit_finding (rule, subject)
     where resolved_at is null;
 
+-- Module databases
+
 -- The latest report of the Compose container `backup`, which overwrites this row every minute (ADR 125).
 create table backup_status (
     id                boolean     not null default true,
-    created_at        timestamptz not null default now(), -- starts the grace period of a new shop
+    created_at        timestamptz not null default now(), -- replaces a missing time, so that a new shop is not stale at once
     reported_at       timestamptz,
     last_backup_at    timestamptz, -- the end of the newest base backup in the repository that is furthest behind
     archived_until    timestamptz, -- when the last WAL segment reached all repositories

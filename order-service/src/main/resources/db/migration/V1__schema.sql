@@ -40,7 +40,7 @@ create table customer_order (
     -- Its bill.
     lines                jsonb       not null,
     promo_code           text,
-    mailbox              text,       -- by which the promo code counts its uses; see Checkout
+    mailbox              text,       -- a keyed hash, by which uses of the promo code are counted; see Checkout
     pricing              jsonb,      -- see PriceRequest
     subtotal             bigint      not null default 0,
     discount             bigint      not null default 0,
@@ -60,7 +60,7 @@ create table customer_order (
     grace_ends_at        timestamptz,
     notified_at          timestamptz, -- when the winner of a ballot was emailed
     outcome_at           timestamptz, -- of a ballot order; see note_won_order_outcome
-    offline_payment       jsonb,      -- if it is paid at pick-up or by transfer; see OfflinePayment
+    offline_payment      jsonb,      -- if it is paid at pick-up or by transfer; see OfflinePayment
     money_balance        bigint      not null default 0, -- of that payment: a surplus, or missing if negative
     is_reopened          boolean     not null default false, -- its payment was withdrawn, and its stock stays committed
     is_corrected         boolean     not null default false, -- it counts as paid, and its sale is reversed in the accounts
@@ -330,6 +330,7 @@ create table staff_action (
     primary key (order_id, number)
 );
 
+-- Staff notes on an order. Customers never see them.
 create table order_note (
     order_id   uuid        not null references customer_order (id) on delete cascade,
     number     bigint generated always as identity,
@@ -339,7 +340,7 @@ create table order_note (
     primary key (order_id, number)
 );
 
--- The writes of staff and API keys in all services; see StaffInvolvementRepository. There is no foreign
+-- Writes by staff and API keys in all services; see StaffInvolvementRepository. There is no foreign
 -- key: it would lock the order after the bank transfers, which reverses the lock order.
 create table staff_involvement (
     subject_id uuid        not null, -- an order, or a customer
@@ -443,7 +444,7 @@ create table withdrawal (
     refunded_in_advance boolean     not null default false, -- and the bottles are not received yet
     deduction           bigint      not null default 0,
     reason              text        not null default 'CHANGED_MIND', -- see WithdrawalReason
-    late                boolean     not null default false, -- requested in the grace period
+    late                boolean     not null default false, -- requested after the withdrawal period; staff may decline it
     constraint withdrawal_quantity_is_positive check (quantity > 0),
     constraint withdrawal_status_is_known check (status in ('REQUESTED', 'REFUNDED', 'ENDED')),
     constraint withdrawal_settled_has_its_time
@@ -487,9 +488,9 @@ create table unconfirmed_order (
 
 create index unconfirmed_order_network on unconfirmed_order (network);
 
--- The guest orders that the owner of their email address has declined.
+-- The guest orders that an account with the same confirmed email address has declined to claim.
 create table declined_order (
-    customer_id uuid not null,
+    customer_id uuid not null, -- the account, not the guest
     order_id    uuid not null,
     constraint declined_order_pkey primary key (customer_id, order_id)
 );
@@ -869,7 +870,7 @@ from customer_order
 cross join jsonb_array_elements(lines) with ordinality as ordered (line, line_number)
 where origin = 'BALLOT';
 
--- The outcome of a ballot order dates from the start of its last payment, or from its end if unpaid.
+-- The outcome of a ballot order dates from the start of its last payment, or from the order's end if unpaid.
 create function note_won_order_outcome() returns trigger language plpgsql as $$
 begin
     new.outcome_at = new.updated_at;

@@ -40,8 +40,9 @@ create table user_account (
     unclaimed            boolean     not null default false,
     -- True if a login link created or claimed the account.
     began_with_link      boolean     not null default false,
+    -- True for a customer who checked out without an account.
     guest                boolean     not null default false,
-    -- How often the guest has corrected the address.
+    -- The number of email corrections by the guest.
     email_corrections    integer     not null default 0,
     -- When GuestCleanupJob last found that the guest has orders.
     orders_seen_at       timestamptz,

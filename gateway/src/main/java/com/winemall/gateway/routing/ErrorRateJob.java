@@ -88,7 +88,7 @@ class ErrorRateJob {
                     > RATIO_MAX * (latest.requests() - oldest.requests());
         }
 
-        /// Excludes the uptime URL, whose 503 would keep the alert firing that causes it.
+        /// Excludes the uptime URL: it returns 503 during this alert, and would keep it firing.
         private Totals totals() {
             long requests = 0;
             long errors = 0;

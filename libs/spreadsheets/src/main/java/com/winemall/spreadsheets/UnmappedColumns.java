@@ -25,8 +25,8 @@ public final class UnmappedColumns {
 
     private static final Pattern INACTIVE = Pattern.compile("(?:" + INACTIVE_WORDS + ")(?:회원|됨)?");
     private static final Pattern INACTIVE_TITLE =
-            title(INACTIVE_WORDS, "at|on|date|le|am|일|일시|일자|");
-    private static final Pattern ACTIVE_TITLE = title(ACTIVE_WORDS, "");
+            titlePattern(INACTIVE_WORDS, "at|on|date|le|am|일|일시|일자|");
+    private static final Pattern ACTIVE_TITLE = titlePattern(ACTIVE_WORDS, "");
 
     /// Zeros are also how databases write a missing date.
     private static final Pattern NO =
@@ -57,7 +57,7 @@ public final class UnmappedColumns {
                 .toList();
     }
 
-    private static Pattern title(String words, String endings) {
+    private static Pattern titlePattern(String words, String endings) {
         return Pattern.compile(
                 "(?:is|date)?(?:account|customer|user|product|item|compte|회원|상품)?(?:is)?(?:%s)(?:회원)?(?:%sflag|여부|상태)?"
                         .formatted(words, endings));
@@ -75,8 +75,8 @@ public final class UnmappedColumns {
     /// @param textKey the text in the same form
     public record Cell(String title, String titleKey, String text, String textKey) {
 
-        /// Whether the cell says that its row is deleted, blocked or hidden: by its own word, by a
-        /// flag under a title such as `Deleted`, or by a no under a title such as `Active`.
+        /// Whether the cell says that its row is deleted, blocked or hidden: by its text, by a
+        /// flag under a title such as `Deleted`, or by a negative under a title such as `Active`.
         public boolean marksInactive() {
             if (INACTIVE_TITLE.matcher(titleKey).matches()) {
                 return isSet();
@@ -85,7 +85,7 @@ public final class UnmappedColumns {
                     || (ACTIVE_TITLE.matcher(titleKey).matches() && isNo());
         }
 
-        /// Whether the cell sets a flag. Anything but a no or a placeholder does, such as a date.
+        /// Whether the cell sets a flag. Anything but a negative or a placeholder does, such as a date.
         public boolean isSet() {
             return !isNo() && (!PLACEHOLDER.matcher(textKey).matches() || hasSymbol());
         }

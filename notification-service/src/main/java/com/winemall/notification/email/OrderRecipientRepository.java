@@ -67,8 +67,7 @@ public class OrderRecipientRepository {
         sentDocuments(order).forEach(original -> copy(original, correction));
     }
 
-    /// Leaves out those that are still to be sent, themselves or as the copy of an earlier
-    /// correction.
+    /// Omits emails that are still pending, or have a pending copy from an earlier correction.
     private List<EmailId> sentDocuments(String order) {
         return jdbc.sql(
                         """

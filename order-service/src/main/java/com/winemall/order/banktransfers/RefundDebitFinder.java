@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 @Component
 class RefundDebitFinder {
 
-    /// The most days between a debit's booking date and the day on which staff recorded its refund.
+    /// The maximum number of days between a debit's booking date and the day on which staff recorded its refund.
     private static final int DAYS_APART_MAX = 14;
 
     private final BankTransferRepository transfers;
@@ -64,14 +64,14 @@ class RefundDebitFinder {
                 Stream.concat(transfers.debitsWithAmountsOf(debits).stream(), debits.stream())
                         .toList();
         var named = matcher.namedBy(all);
-        var payouts = payoutsOf(named.values().stream().flatMap(List::stream).toList());
+        var paidRefunds = paidRefundsOf(named.values().stream().flatMap(List::stream).toList());
         Set<UUID> used = new HashSet<>();
         Set<UUID> explained = new HashSet<>();
         for (var debit : all) {
             named.getOrDefault(debit.id(), List.of()).stream()
-                    .flatMap(it -> payouts.getOrDefault(it.id(), List.of()).stream())
+                    .flatMap(it -> paidRefunds.getOrDefault(it.id(), List.of()).stream())
                     .filter(it -> !used.contains(it.id()) && explains(it, debit.line()))
-                    .min(Comparator.comparing(Payout::at))
+                    .min(Comparator.comparing(PaidRefund::at))
                     .ifPresent(it -> {
                         used.add(it.id());
                         explained.add(debit.id());
@@ -85,32 +85,32 @@ class RefundDebitFinder {
 
     /// A refund that is only due explains nothing: staff would pay it although the bank has already
     /// taken the money back.
-    private Map<OrderId, List<Payout>> payoutsOf(List<Order> orders) {
+    private Map<OrderId, List<PaidRefund>> paidRefundsOf(List<Order> orders) {
         var settled =
                 refunds.of(orders.stream().map(Order::id).collect(Collectors.toSet())).stream()
                         .filter(it -> it.state() == RefundState.SETTLED)
-                        .map(it -> new Payout(it.id(), it.orderId(), it.amount(), it.since()));
+                        .map(it -> new PaidRefund(it.id(), it.orderId(), it.amount(), it.since()));
         return Stream.concat(settled, orders.stream().flatMap(RefundDebitFinder::repaymentsOf))
-                .collect(Collectors.groupingBy(Payout::orderId));
+                .collect(Collectors.groupingBy(PaidRefund::orderId));
     }
 
-    private static Stream<Payout> repaymentsOf(Order order) {
+    private static Stream<PaidRefund> repaymentsOf(Order order) {
         return Objects.requireNonNull(order.offlinePayment()).entries().stream()
                 .filter(it -> it.kind() == MoneyEntry.Kind.REPAID && it.withdrawnAt() == null)
                 .filter(it -> it.means() == MoneyEntry.Means.TRANSFER)
-                .map(it -> new Payout(it.id(), order.id(), it.amount(), it.at()));
+                .map(it -> new PaidRefund(it.id(), order.id(), it.amount(), it.at()));
     }
 
     /// An old refund explains nothing, because its own debit may have been deleted since.
-    private boolean explains(Payout payout, StatementLine debit) {
+    private boolean explains(PaidRefund refund, StatementLine debit) {
         var zone = settings.get().zone();
-        var day = LocalDate.ofInstant(payout.at(), zone);
+        var day = LocalDate.ofInstant(refund.at(), zone);
         long age = ChronoUnit.DAYS.between(day, LocalDate.ofInstant(clock.instant(), zone));
-        return debit.amount() == -payout.amount()
+        return debit.amount() == -refund.amount()
                 && debit.currency().equals(settings.get().region().currency())
                 && Math.abs(ChronoUnit.DAYS.between(day, debit.bookedOn())) <= DAYS_APART_MAX
                 && age + DAYS_APART_MAX <= BankTransferRepository.DEDUPLICATION_DAYS;
     }
 
-    private record Payout(UUID id, OrderId orderId, long amount, Instant at) {}
+    private record PaidRefund(UUID id, OrderId orderId, long amount, Instant at) {}
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /// Limits what the unconfirmed customers of one client network can hold together without paying.
-/// Guests and unconfirmed accounts are free, so [OrderLimitPolicy] alone would not stop one person
+/// Anyone can create guests and unconfirmed accounts, so [OrderLimitPolicy] alone would not stop one person
 /// (ADR 113). An office or a mobile carrier shares a network, so these limits are wider.
 @Component
 class NetworkLimitPolicy {
@@ -25,8 +25,8 @@ class NetworkLimitPolicy {
     /// A network may have the unpaid bottles and the lapsed orders of this many customers.
     static final int CUSTOMERS_PER_NETWORK = 3;
 
-    /// The most unpaid orders of a network with the same promo code.
-    static final int UNPAID_CODE_USES_MAX = 3;
+    /// The maximum number of a network's unpaid orders with the same promo code.
+    static final int UNPAID_PROMO_CODE_USES_MAX = 3;
 
     private final UnpaidOrderRepository unpaidOrders;
     private final PackSizeRepository packSizes;
@@ -85,14 +85,14 @@ class NetworkLimitPolicy {
         }
         var bottlesMax = new Bottles(CUSTOMERS_PER_NETWORK * limits.bottlesMax());
         var bottles = unpaid.bottles();
-        var codes = new ArrayList<>(unpaidOrders.unpaidCodesOfNetwork(network));
+        var codes = new ArrayList<>(unpaidOrders.unpaidPromoCodesOfNetwork(network));
         List<Order> admitted = new ArrayList<>();
         for (var order : orders) {
             var withOrder = bottles.plus(packSizes.countedTowardsLimit(order));
             var code = order.checkout().promoCode();
             boolean hasTooManyBottles = limits.bottlesMax() > 0 && withOrder.exceeds(bottlesMax);
             if (!hasTooManyBottles
-                    && (code == null || usesOf(code, codes) < UNPAID_CODE_USES_MAX)) {
+                    && (code == null || usesOf(code, codes) < UNPAID_PROMO_CODE_USES_MAX)) {
                 admitted.add(order);
                 bottles = withOrder;
                 Optional.ofNullable(code).ifPresent(codes::add);

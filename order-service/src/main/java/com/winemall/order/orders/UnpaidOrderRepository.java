@@ -34,7 +34,7 @@ public interface UnpaidOrderRepository {
     Unpaid ofNetwork(String network, int lapsedMax, Instant since);
 
     /// Returns the promo code of each unpaid order in [#ofNetwork] that has one.
-    List<PromoCode> unpaidCodesOfNetwork(String network);
+    List<PromoCode> unpaidPromoCodesOfNetwork(String network);
 
     /// Records that unconfirmed customers have placed these orders from a client network.
     void addToNetwork(String network, List<Order> orders);

@@ -77,7 +77,7 @@ class MixedCaseController {
         var query = search.q();
         return all.stream()
                 .map(it -> it.view(wines))
-                .filter(it -> it.sells() && (query == null || it.matches(query)))
+                .filter(it -> it.forSale() && (query == null || it.matches(query)))
                 .toList();
     }
 

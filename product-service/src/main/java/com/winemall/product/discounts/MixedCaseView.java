@@ -34,7 +34,7 @@ record MixedCaseView(
         boolean archived,
         List<MixedCasePart> parts) {
 
-    boolean sells() {
+    boolean forSale() {
         return !archived && parts.stream().allMatch(it -> it.product().forSale());
     }
 

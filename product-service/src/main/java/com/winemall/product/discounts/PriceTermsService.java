@@ -75,7 +75,7 @@ class PriceTermsService implements PriceTermsSource {
     }
 
     @Override
-    public List<PriceTerms.Wine> winesOf(Collection<ProductId> ids, Instant now) {
+    public List<PriceTerms.Wine> priceFacts(Collection<ProductId> ids, Instant now) {
         return products.priceFacts(ids, now);
     }
 

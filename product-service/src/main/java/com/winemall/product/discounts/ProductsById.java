@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The products that a request or some mixed cases name, as far as they exist.
+/// The products that a request or mixed cases refer to. Unknown IDs are omitted.
 record ProductsById(Map<ProductId, Product> found) {
 
     static ProductsById load(ProductQueryRepository products, Stream<ProductId> ids, Instant now) {

@@ -9,7 +9,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/// Supplies the automatic discounts and mixed cases of orders, of which the stock knows nothing.
+/// Supplies the automatic discounts and mixed cases of orders, so that the stock module does not
+/// depend on the discounts module.
 public interface PriceTermsSource {
 
     /// Returns the terms of each command that has any, with the same few queries for any number of
@@ -17,5 +18,5 @@ public interface PriceTermsSource {
     Map<CommandId, PriceTerms> termsOf(List<ReserveStock> commands, Instant now);
 
     /// Returns the facts about these wines, with one query. Unknown IDs are left out.
-    List<PriceTerms.Wine> winesOf(Collection<ProductId> ids, Instant now);
+    List<PriceTerms.Wine> priceFacts(Collection<ProductId> ids, Instant now);
 }

@@ -39,7 +39,7 @@ class ReplyPricer {
                         .map(PricedLine::productId)
                         .collect(Collectors.toSet());
         List<PriceTerms.Wine> wines =
-                backordered.isEmpty() ? List.of() : priceTerms.winesOf(backordered, now);
+                backordered.isEmpty() ? List.of() : priceTerms.priceFacts(backordered, now);
         return replies.stream()
                 .map(reply ->
                         reply.message() instanceof StockReserved reserved

@@ -320,14 +320,14 @@ public final class User extends EntityWithAssignedId<UUID> {
                         Objects.requireNonNull(unsubscribeToken));
     }
 
-    AccountState accountState(MailboxHasher mailboxes) {
+    AccountState accountState(MailboxHasher mailboxHasher) {
         return new AccountState(
                 groups(),
                 isUnclaimed(),
                 isUnconfirmed(),
                 marketingDecision(),
                 isKnownMinor() ? true : null,
-                blockedAt != null ? mailboxes.hash(this) : null,
+                blockedAt != null ? mailboxHasher.hash(this) : null,
                 guest ? true : null);
     }
 

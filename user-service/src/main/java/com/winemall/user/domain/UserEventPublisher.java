@@ -27,7 +27,7 @@ public class UserEventPublisher {
     private final LinkTokenCipher links;
     private final IdGenerator ids;
     private final Clock clock;
-    private final MailboxHasher mailboxes;
+    private final MailboxHasher mailboxHasher;
     private final StaffInvolvement involvement;
 
     UserEventPublisher(
@@ -36,14 +36,14 @@ public class UserEventPublisher {
             ServiceKeys keys,
             IdGenerator ids,
             Clock clock,
-            MailboxHasher mailboxes,
+            MailboxHasher mailboxHasher,
             StaffInvolvement involvement) {
         this.outbox = outbox;
         this.userChangeRepository = userChangeRepository;
         this.links = new LinkTokenCipher(keys);
         this.ids = ids;
         this.clock = clock;
-        this.mailboxes = mailboxes;
+        this.mailboxHasher = mailboxHasher;
         this.involvement = involvement;
     }
 
@@ -69,7 +69,7 @@ public class UserEventPublisher {
                                         user.name(),
                                         user.locale().code(),
                                         user.createdAt(),
-                                        user.accountState(mailboxes)))
+                                        user.accountState(mailboxHasher)))
                         .toArray(UserEvent[]::new));
     }
 
@@ -83,7 +83,7 @@ public class UserEventPublisher {
                         new GuestEmailCorrected(
                                 guest.id(),
                                 guest.version(),
-                                mailboxes.hash(guest),
+                                mailboxHasher.hash(guest),
                                 clock.instant())));
     }
 
@@ -105,7 +105,7 @@ public class UserEventPublisher {
                                         user.name(),
                                         user.locale().code(),
                                         now,
-                                        user.accountState(mailboxes)))
+                                        user.accountState(mailboxHasher)))
                         .toArray(UserEvent[]::new));
     }
 

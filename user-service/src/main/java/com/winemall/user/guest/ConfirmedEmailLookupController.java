@@ -17,13 +17,13 @@ class ConfirmedEmailLookupController implements ConfirmedEmailLookupApi {
 
     private final UserRepository users;
     private final GuestRepository guests;
-    private final MailboxHasher mailboxes;
+    private final MailboxHasher mailboxHasher;
 
     ConfirmedEmailLookupController(
-            UserRepository users, GuestRepository guests, MailboxHasher mailboxes) {
+            UserRepository users, GuestRepository guests, MailboxHasher mailboxHasher) {
         this.users = users;
         this.guests = guests;
-        this.mailboxes = mailboxes;
+        this.mailboxHasher = mailboxHasher;
     }
 
     @RolesAllowed(AccessRules.SERVICE)
@@ -33,7 +33,7 @@ class ConfirmedEmailLookupController implements ConfirmedEmailLookupApi {
                 .filter(User::emailConfirmed)
                 .map(user ->
                         new ConfirmedEmail(
-                                mailboxes.hash(user),
+                                mailboxHasher.hash(user),
                                 guests.withEmail(new EmailAddress(user.email()))))
                 .orElseGet(() -> new ConfirmedEmail(null, List.of()));
     }

@@ -23,7 +23,7 @@ class GuestCleanupJob {
 
     static final Duration RETENTION = Duration.ofDays(30);
 
-    /// Longer than an access token lasts, so that no order is on its way to order-service.
+    /// Longer than an access token lasts, so that no order request is in flight.
     private static final Duration IDLE_MIN = Duration.ofHours(1);
 
     private static final int BATCH_SIZE = 500;
@@ -53,7 +53,7 @@ class GuestCleanupJob {
         this.clock = clock;
     }
 
-    /// If order-service is unavailable, the exception is logged and the next run tries again.
+    /// If order-service is unavailable, the exception is logged and the next run retries.
     @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     void deleteGuestsWithoutOrders() {
         var now = clock.instant();

@@ -1,5 +1,5 @@
-/// What happens to a guest after the checkout: a corrected address, the offer of its orders to the
-/// address's owner, and its deletion.
+/// A guest's lifecycle after checkout: email correction, the lookup for claiming orders, and
+/// deletion.
 @ApplicationModule(allowedDependencies = {"domain", "session"})
 @NullMarked
 package com.winemall.user.guest;

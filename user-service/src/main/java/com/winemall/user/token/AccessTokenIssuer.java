@@ -34,12 +34,12 @@ public class AccessTokenIssuer {
 
     private final SigningKeyStore keys;
     private final Clock clock;
-    private final MailboxHasher mailboxes;
+    private final MailboxHasher mailboxHasher;
 
-    AccessTokenIssuer(SigningKeyStore keys, Clock clock, MailboxHasher mailboxes) {
+    AccessTokenIssuer(SigningKeyStore keys, Clock clock, MailboxHasher mailboxHasher) {
         this.keys = keys;
         this.clock = clock;
-        this.mailboxes = mailboxes;
+        this.mailboxHasher = mailboxHasher;
     }
 
     /// @param role the token's role, which may have fewer rights than the user's own role
@@ -74,7 +74,7 @@ public class AccessTokenIssuer {
                         .subject(user.id().toString())
                         .claim("name", user.name())
                         .claim("locale", user.locale().code())
-                        .claim("mailbox", mailboxes.hash(user))
+                        .claim("mailbox", mailboxHasher.hash(user))
                         .claim(Revocation.VERSION_CLAIM, user.version())
                         .claim("roles", roles(role));
         if (role == Role.CUSTOMER && user.role() != Role.CUSTOMER) {

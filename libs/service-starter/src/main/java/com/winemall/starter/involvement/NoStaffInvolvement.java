@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Marks an operation that names an order or a customer and changes nothing, although it is no GET.
+/// Marks a read-only operation that names an order or a customer and does not use GET.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface NoStaffInvolvement {}

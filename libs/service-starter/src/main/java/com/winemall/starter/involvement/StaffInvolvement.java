@@ -85,7 +85,7 @@ public class StaffInvolvement {
         return StaffInvolvement.class.getName() + "." + subject;
     }
 
-    /// Takes reports to order-service's database. The default is the outbox.
+    /// Delivers reports to order-service's database. The default is the outbox.
     public interface Sink {
 
         /// Joins the current transaction, if there is one. Idempotent.

@@ -22,7 +22,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 /// code for it. A server error counts too, because the write may have been committed.
 class StaffInvolvementInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
-    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
     private static final String PENDING = StaffInvolvementInterceptor.class.getName();
 
     private final StaffInvolvement.Sink sink;
@@ -42,7 +42,7 @@ class StaffInvolvementInterceptor implements HandlerInterceptor, WebMvcConfigure
     @Override
     public boolean preHandle(
             HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (!READING.contains(request.getMethod())
+        if (!SAFE_METHODS.contains(request.getMethod())
                 && handler instanceof HandlerMethod operation
                 && !operation.hasMethodAnnotation(NoStaffInvolvement.class)
                 && request.getAttribute(PENDING) == null

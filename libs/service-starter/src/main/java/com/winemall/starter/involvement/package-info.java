@@ -1,4 +1,4 @@
-/// Reports which orders and customers the writes of staff concern (ADR 123).
+/// Reports staff involvement in orders and customer accounts (ADR 123).
 @NullMarked
 package com.winemall.starter.involvement;
 

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// A rule of `deploy/monitoring/alerts.yaml` that the shop evaluates itself, for installations
 /// without Prometheus (ADR 125). `AlertRuleTest` compares the two.
 ///
-/// @param pages whether Prometheus would page an operator
+/// @param critical whether Prometheus would page an operator, and the uptime check fails
 /// @param pendingFor the rule's `for`: how long the condition must hold before the alert fires
-/// @param condition null if no meter of a service shows it
+/// @param condition null if the rule is not evaluated from a service's meters
 public record AlertRule(
-        String name, boolean pages, Duration pendingFor, @Nullable Condition condition) {
+        String name, boolean critical, Duration pendingFor, @Nullable Condition condition) {
 
     public static final AlertRule SERVICE_DOWN =
             new AlertRule("ServiceDown", true, ofMinutes(1), null);
@@ -31,28 +31,28 @@ public record AlertRule(
             List.of(
                     SERVICE_DOWN,
                     GATEWAY_ERRORS,
-                    page("AuditInvariantBroken", ofMinutes(2), equal("winemall.audit.holds", 0)),
-                    page("PoolDrift", ofSeconds(10), above("winemall.pool.drift", 0)),
-                    page("DatabaseDataLoss", ZERO, above("winemall.database.data.loss", 0)),
-                    page(
+                    critical("AuditInvariantBroken", ofMinutes(2), equal("winemall.audit.holds", 0)),
+                    critical("PoolDrift", ofSeconds(10), above("winemall.pool.drift", 0)),
+                    critical("DatabaseDataLoss", ZERO, above("winemall.database.data.loss", 0)),
+                    critical(
                             "ClockSkew",
                             ofMinutes(1),
                             new Condition("winemall.clock.offset", Comparison.ABSOLUTE_ABOVE, 2)),
-                    page("RedisUnavailable", ofMinutes(1), equal("winemall.redis.up", 0)),
-                    page(
+                    critical("RedisUnavailable", ofMinutes(1), equal("winemall.redis.up", 0)),
+                    critical(
                             "SagasStuck",
                             ofMinutes(2),
                             above("winemall.sagas.stuck", 0).without("reason", "PAUSED")),
-                    page(
+                    critical(
                             "SagaUndecidedForLong",
                             ZERO,
                             above("winemall.sagas.oldest.age", 300)
                                     .with("state", "ORDER_PENDING", "CHECK_STOCK", "APPLY_COUPON")),
-                    page("OutboxDelayed", ZERO, above("winemall.outbox.oldest.age", 60)),
-                    page("OutboxParked", ZERO, above("winemall.outbox.parked", 0)),
-                    page("PaymentsRetrying", ofMinutes(1), above("winemall.payment.retrying", 0)),
-                    page("PaymentsStuck", ZERO, above("winemall.payment.oldest.age", 60)),
-                    page(
+                    critical("OutboxDelayed", ZERO, above("winemall.outbox.oldest.age", 60)),
+                    critical("OutboxParked", ZERO, above("winemall.outbox.parked", 0)),
+                    critical("PaymentsRetrying", ofMinutes(1), above("winemall.payment.retrying", 0)),
+                    critical("PaymentsStuck", ZERO, above("winemall.payment.oldest.age", 60)),
+                    critical(
                             "PaymentKeyRejected",
                             ZERO,
                             new Condition(
@@ -60,19 +60,19 @@ public record AlertRule(
                                             Comparison.INCREASE_ABOVE,
                                             0)
                                     .within(ofMinutes(5))),
-                    page(
+                    critical(
                             "PaymentProviderUnavailable",
                             ofMinutes(1),
                             equal("resilience4j.circuitbreaker.state", 1)
                                     .with("name", "payment-provider")
                                     .with("state", "open")
                                     .within(ofSeconds(30))),
-                    page(
+                    critical(
                             "PaymentLedgerMismatch",
                             ofMinutes(2),
                             above("winemall.payment.differences", 0)),
-                    page("BackupStale", ZERO, above("winemall.backup.stale", 0)),
-                    page(
+                    critical("BackupStale", ZERO, above("winemall.backup.stale", 0)),
+                    critical(
                             "DiskFilling",
                             ZERO,
                             new Condition("winemall.disk.used.ratio", Comparison.AT_LEAST, 0.85)),
@@ -87,7 +87,7 @@ public record AlertRule(
         return ALL.stream().filter(rule -> rule.name.equals(name)).findAny();
     }
 
-    private static AlertRule page(String name, Duration pendingFor, Condition condition) {
+    private static AlertRule critical(String name, Duration pendingFor, Condition condition) {
         return new AlertRule(name, true, pendingFor, condition);
     }
 

@@ -107,7 +107,7 @@ class AlertRuleTest {
     }
 
     private static void assertSame(AlertRule ours, JsonNode theirs) {
-        assertThat(ours.pages()).as(ours.name()).isEqualTo(pages(theirs));
+        assertThat(ours.critical()).as(ours.name()).isEqualTo(pages(theirs));
         assertThat(ours.pendingFor())
                 .as(ours.name())
                 .isEqualTo(

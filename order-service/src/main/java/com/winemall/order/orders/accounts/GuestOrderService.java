@@ -59,7 +59,7 @@ class GuestOrderService {
                 .toList();
     }
 
-    /// Gives a guest's order to the account. Idempotent, and also possible after [#decline].
+    /// Transfers a guest's order to the account. Idempotent, and also possible after [#decline].
     ///
     /// @return empty unless the order is the account's now
     Optional<Order> claim(CustomerId account, OrderId id) {

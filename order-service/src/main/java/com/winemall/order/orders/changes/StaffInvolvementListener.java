@@ -6,7 +6,7 @@ import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Consumes the reports of the other services about writes by staff.
+/// Consumes the other services' staff involvement reports.
 @Component
 class StaffInvolvementListener extends BatchListener<StaffInvolved> {
 

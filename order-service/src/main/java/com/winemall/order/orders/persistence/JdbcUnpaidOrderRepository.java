@@ -155,7 +155,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
     }
 
     @Override
-    public List<PromoCode> unpaidCodesOfNetwork(String network) {
+    public List<PromoCode> unpaidPromoCodesOfNetwork(String network) {
         return jdbc.sql(
                         """
                         select promo_code from unconfirmed_order join customer_order on id = order_id

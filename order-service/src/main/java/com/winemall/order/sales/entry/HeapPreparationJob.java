@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Collects a nearly full heap shortly before a release opens. Arriving visitors fill the old
+/// Runs garbage collection on a nearly full heap shortly before a release opens. Arriving visitors fill the old
 /// generation, and the entries would otherwise trigger its collection, which stops the process for
 /// up to a second (ADR 51).
 @Component
@@ -22,7 +22,7 @@ class HeapPreparationJob {
 
     private static final int INTERVAL_SECONDS = 5;
 
-    /// The collection is over before the opening, also on a slow machine.
+    /// Leaves time for the collection to finish before the opening, even on a slow machine.
     private static final Duration LEAD_MIN = Duration.ofSeconds(5);
 
     private static final double NEARLY_FULL = 0.6;

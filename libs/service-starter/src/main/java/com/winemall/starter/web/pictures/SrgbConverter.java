@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts a decoded picture to sRGB, which is how browsers show a file without a colour profile.
 ///
-/// It reads the raw samples, because Java 2D takes grey samples for linear light and so brightens
+/// It reads the raw samples, because Java 2D treats grey samples as linear light and so brightens
 /// them.
 final class SrgbConverter {
 

@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.order.Order;
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record GuestRules(Order order, OrderBatch batch) {
 
-    /// Gives this order to an account, together with the orders that depend on it: those in its
+    /// Transfers this order to an account, together with the orders that depend on it: those in its
     /// box, its replacements, and the order that it replaces. Invoices, returns and refunds belong
     /// to the order, and so follow it. The batch must hold all orders of the guest.
     public void claimFor(CustomerId account) {
@@ -30,12 +30,12 @@ public record GuestRules(Order order, OrderBatch batch) {
                 || other.id().equals(order.replaces());
     }
 
-    /// Has the order's confirmation sent to the guest's corrected address, and invalidates the
+    /// Resends the order confirmation to the guest's corrected address, and invalidates the
     /// pick-up code that the wrong address has received.
     ///
     /// @param customerVersion the version of the guest that has the new address
-    /// @param code the new pick-up code, used if the order is ready
-    public void emailCorrected(long customerVersion, String code) {
+    /// @param pickupCode the new pick-up code, used if the order is ready
+    public void emailCorrected(long customerVersion, String pickupCode) {
         if (order.status().isEnded()) {
             return;
         }
@@ -47,6 +47,6 @@ public record GuestRules(Order order, OrderBatch batch) {
                         order.customerId(),
                         customerVersion,
                         batch.now));
-        new PickupRules(order, batch).replaceCode(code);
+        new PickupRules(order, batch).replaceCode(pickupCode);
     }
 }
