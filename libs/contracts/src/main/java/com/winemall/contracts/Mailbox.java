@@ -3,7 +3,8 @@ package com.winemall.contracts;
 import java.util.Locale;
 import java.util.Set;
 
-/// The inbox that an email address reaches. Limits count mailboxes, because anyone can create more aliases of one mailbox (ADR 113).
+/// The inbox that an email address reaches. Limits count mailboxes, because anyone can create more
+/// aliases of one mailbox (ADR 113).
 public final class Mailbox {
 
     private static final Set<String> GMAIL = Set.of("gmail.com", "googlemail.com");

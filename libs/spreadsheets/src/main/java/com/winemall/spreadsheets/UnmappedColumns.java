@@ -75,8 +75,8 @@ public final class UnmappedColumns {
     /// @param textKey the text in the same form
     public record Cell(String title, String titleKey, String text, String textKey) {
 
-        /// Whether the cell says that its row is deleted, blocked or hidden: by its text, by a
-        /// flag under a title such as `Deleted`, or by a negative under a title such as `Active`.
+        /// Whether the cell says that its row is deleted, blocked or hidden: by its text, by a flag
+        /// under a title such as `Deleted`, or by a negative under a title such as `Active`.
         public boolean marksInactive() {
             if (INACTIVE_TITLE.matcher(titleKey).matches()) {
                 return isSet();
@@ -85,7 +85,8 @@ public final class UnmappedColumns {
                     || (ACTIVE_TITLE.matcher(titleKey).matches() && isNo());
         }
 
-        /// Whether the cell sets a flag. Anything but a negative or a placeholder does, such as a date.
+        /// Whether the cell sets a flag. Anything but a negative or a placeholder does, such as a
+        /// date.
         public boolean isSet() {
             return !isNo() && (!PLACEHOLDER.matcher(textKey).matches() || hasSymbol());
         }

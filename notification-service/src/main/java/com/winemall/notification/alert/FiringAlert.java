@@ -25,7 +25,11 @@ record FiringAlert(
 
     static FiringAlert of(AlertRule rule, List<String> services, Instant since) {
         return new FiringAlert(
-                rule.name(), SUMMARIES.inAllLanguages(rule.name()), rule.critical(), services, since);
+                rule.name(),
+                SUMMARIES.inAllLanguages(rule.name()),
+                rule.critical(),
+                services,
+                since);
     }
 
     StaffEmail.Alert toEmail(boolean resolved) {

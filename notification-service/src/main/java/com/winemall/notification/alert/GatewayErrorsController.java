@@ -7,8 +7,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// A gateway calls this every 15 seconds while its error rate is high. The gateway has no
-/// route to this endpoint.
+/// A gateway calls this every 15 seconds while its error rate is high. The gateway has no route to
+/// this endpoint.
 @RestController
 class GatewayErrorsController {
 

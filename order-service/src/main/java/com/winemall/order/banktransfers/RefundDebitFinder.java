@@ -27,7 +27,8 @@ import org.springframework.stereotype.Component;
 @Component
 class RefundDebitFinder {
 
-    /// The maximum number of days between a debit's booking date and the day on which staff recorded its refund.
+    /// The maximum number of days between a debit's booking date and the day on which staff
+    /// recorded its refund.
     private static final int DAYS_APART_MAX = 14;
 
     private final BankTransferRepository transfers;

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /// Limits what the unconfirmed customers of one client network can hold together without paying.
-/// Anyone can create guests and unconfirmed accounts, so [OrderLimitPolicy] alone would not stop one person
-/// (ADR 113). An office or a mobile carrier shares a network, so these limits are wider.
+/// Anyone can create guests and unconfirmed accounts, so [OrderLimitPolicy] alone would not stop
+/// one person (ADR 113). An office or a mobile carrier shares a network, so these limits are wider.
 @Component
 class NetworkLimitPolicy {
 

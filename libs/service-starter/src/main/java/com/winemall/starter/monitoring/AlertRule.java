@@ -31,7 +31,8 @@ public record AlertRule(
             List.of(
                     SERVICE_DOWN,
                     GATEWAY_ERRORS,
-                    critical("AuditInvariantBroken", ofMinutes(2), equal("winemall.audit.holds", 0)),
+                    critical(
+                            "AuditInvariantBroken", ofMinutes(2), equal("winemall.audit.holds", 0)),
                     critical("PoolDrift", ofSeconds(10), above("winemall.pool.drift", 0)),
                     critical("DatabaseDataLoss", ZERO, above("winemall.database.data.loss", 0)),
                     critical(
@@ -50,7 +51,10 @@ public record AlertRule(
                                     .with("state", "ORDER_PENDING", "CHECK_STOCK", "APPLY_COUPON")),
                     critical("OutboxDelayed", ZERO, above("winemall.outbox.oldest.age", 60)),
                     critical("OutboxParked", ZERO, above("winemall.outbox.parked", 0)),
-                    critical("PaymentsRetrying", ofMinutes(1), above("winemall.payment.retrying", 0)),
+                    critical(
+                            "PaymentsRetrying",
+                            ofMinutes(1),
+                            above("winemall.payment.retrying", 0)),
                     critical("PaymentsStuck", ZERO, above("winemall.payment.oldest.age", 60)),
                     critical(
                             "PaymentKeyRejected",

@@ -81,7 +81,10 @@ class DeliveryQuoteController {
             throw NewFulfilment.notOffered(Fulfilment.Type.DELIVERY);
         }
         return DeliveryTerms.at(
-                        current, query.countryIn(current), query.postalCodeOrEmpty(), clock.instant())
+                        current,
+                        query.countryIn(current),
+                        query.postalCodeOrEmpty(),
+                        clock.instant())
                 .orElseThrow(NewFulfilment::countryNotServed);
     }
 

@@ -12,9 +12,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Runs garbage collection on a nearly full heap shortly before a release opens. Arriving visitors fill the old
-/// generation, and the entries would otherwise trigger its collection, which stops the process for
-/// up to a second (ADR 51).
+/// Runs garbage collection on a nearly full heap shortly before a release opens. Arriving visitors
+/// fill the old generation, and the entries would otherwise trigger its collection, which stops the
+/// process for up to a second (ADR 51).
 @Component
 class HeapPreparationJob {
 

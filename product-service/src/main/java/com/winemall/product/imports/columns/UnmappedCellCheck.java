@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Asks about each cell of an unmapped column that contradicts the status or price of its row.
-/// The question has no default, so the row does not go on sale until the merchant decides.
+/// Asks about each cell of an unmapped column that contradicts the status or price of its row. The
+/// question has no default, so the row does not go on sale until the merchant decides.
 final class UnmappedCellCheck {
 
     private static final String STATUS = ProductSheet.STATUS;

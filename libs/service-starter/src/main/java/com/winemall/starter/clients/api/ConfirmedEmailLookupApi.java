@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// Internal user-service API that returns the mailbox of an account's confirmed email address,
-/// and the guests with that address.
+/// Internal user-service API that returns the mailbox of an account's confirmed email address, and
+/// the guests with that address.
 @ReadTimeout(seconds = 4)
 public interface ConfirmedEmailLookupApi {
 

@@ -30,8 +30,8 @@ public record GuestRules(Order order, OrderBatch batch) {
                 || other.id().equals(order.replaces());
     }
 
-    /// Resends the order confirmation to the guest's corrected address, and invalidates the
-    /// pick-up code that the wrong address has received.
+    /// Resends the order confirmation to the guest's corrected address, and invalidates the pick-up
+    /// code that the wrong address has received.
     ///
     /// @param customerVersion the version of the guest that has the new address
     /// @param pickupCode the new pick-up code, used if the order is ready
