@@ -307,8 +307,8 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         assertThat(page.getByText(Pattern.compile("moved to order .* is paid"))).isVisible();
         logIn(order.customer().login());
         open(order);
-        page.getByText("applied to your new order").click();
-        assertThat(page.getByText("applied to your new order")).isHidden();
+        link("applied to your new order").click();
+        assertThat(page.getByText("applied to your new order")).hasCount(0);
     }
 
     @Test

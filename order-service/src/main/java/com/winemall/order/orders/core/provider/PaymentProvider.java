@@ -256,6 +256,9 @@ public interface PaymentProvider {
             if (status == IntentStatus.AUTHORIZED) {
                 return matchesCharge ? Optional.of(new Authorized(reference)) : Optional.empty();
             }
+            if (!mode.equals(expected)) {
+                return Optional.of(new Rejected("another currency was paid"));
+            }
             return Optional.of(matchesCharge ? new AutoCaptured(reference) : new AmountMismatch());
         }
 
