@@ -142,7 +142,7 @@ final class Lookups {
         var order = originals.order();
         var customerId = order.customer().id();
         add(order.id(), "orders", "sagas", "orderId", "after");
-        add(customerId, "customers", "users");
+        add(customerId, "customers", "users", "customerId");
         add(customer.email(), "email", "recipient", "address");
         add(originals.wine().id(), "products", "productId", "ids", "variantsOf");
         add(originals.release().id(), "sales", "saleId");
