@@ -255,7 +255,7 @@ final class BallotInvariantChecker {
                         order.remainingLines().stream()
                                 .allMatch(it -> isMarked(verifier, order, it)),
                         order.id() + " was paid cleanly after " + how);
-                occurred.add("paid after " + how);
+                occurred.add("paid after a write by staff");
             }
         }
     }

@@ -9,6 +9,7 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.refunds.RefundState;
@@ -515,7 +516,12 @@ final class MerchantInvariantChecker {
         if (order(notes).status().isEnded() || order(notes).replaces() != null) {
             return;
         }
-        long worth = notes.agreedPrice(bottles);
+        // A line's saving is averaged, so the customer's own cancellations can lower its unit
+        // price.
+        long worth =
+                Math.min(
+                        notes.agreedPrice(bottles),
+                        notes.priceOf(bottles, notes.kept.plus(notes.takenOutByShop), true));
         for (var wine : bottles.wines()) {
             long remaining = notes.agreedPrice(Bottles.of(wine, notes.kept.count(wine)));
             worth -= Math.max(0, notes.goodwillFor.getOrDefault(wine, 0L) - remaining);
@@ -604,16 +610,18 @@ final class MerchantInvariantChecker {
         var before = adjustment.before();
         return before.lines().stream()
                         .filter(it -> it.quantity() > 0)
-                        .mapToLong(it ->
-                                (it.price() + it.goodwill())
-                                        * (it.quantity()
-                                                - adjustment
-                                                        .after()
-                                                        .lineOf(it.productId())
-                                                        .quantity())
-                                        / it.quantity())
+                        .mapToLong(
+                                it -> priceOfRemoved(it, adjustment.after().lineOf(it.productId())))
                         .sum()
                 + Math.max(0, before.deliveryCost() - adjustment.after().deliveryCost());
+    }
+
+    /// A single bottle costs more than the average of a line that also fills a mixed case.
+    private static long priceOfRemoved(LineItem before, LineItem after) {
+        long price = before.price() + before.goodwill();
+        return Math.max(
+                price * (before.quantity() - after.quantity()) / before.quantity(),
+                price - after.price() - after.goodwill());
     }
 
     // 9. All recorded money has paid for wine or is a task for staff, and nothing unpaid leaves the
