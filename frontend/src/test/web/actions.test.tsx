@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from "vitest";
 
 import { LogOutButton } from "../../main/web/common/LogOutButton";
 import { useAction } from "../../main/web/common/useAction";
+import { Action } from "../../main/web/console/Action";
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -24,6 +25,25 @@ test("a button is not left busy by an unexpected error", async () => {
 
   await expect(running).rejects.toThrow("a bug");
   await expect.poll(() => page.textContent).toBe("ready");
+});
+
+test("the fields of a dialog are locked while its request is in flight", async () => {
+  const page = document.createElement("div");
+  let respond: (result: unknown) => void;
+  const request = new Promise((resolve) => (respond = resolve));
+  render(
+    <Action title="Add a note" button="Save" action={() => request}>
+      <input name="note" />
+    </Action>,
+    page,
+  );
+  const isLocked = () => !!page.querySelector("[inert] input");
+
+  page.querySelector("form")!.dispatchEvent(new Event("submit", { cancelable: true }));
+
+  await expect.poll(isLocked).toBe(true);
+  respond!({});
+  await expect.poll(isLocked).toBe(false);
 });
 
 test("a user learns that the logout has failed", async () => {

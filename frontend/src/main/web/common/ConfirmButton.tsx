@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useId, useRef } from "preact/hooks";
+import { DialogFields } from "./DialogFields";
 import { Failure } from "./Failure";
 import { fieldsOf, type Fields } from "./Field";
 import { useAction } from "./useAction";
@@ -41,6 +42,7 @@ export function ConfirmButton<Name extends string = string>({
     const form = event.currentTarget as HTMLFormElement;
     const fields = fieldsOf<Name>(event);
     if (isBlocked) return;
+    event.submitter?.focus();
     void run(async () => {
       await action(fields);
       form.reset();
@@ -60,7 +62,7 @@ export function ConfirmButton<Name extends string = string>({
       <dialog ref={dialog} aria-labelledby={id} onClose={() => onToggle?.(false)}>
         <form class="stack" onSubmit={submit}>
           <h2 id={id}>{title}</h2>
-          {children}
+          <DialogFields isBusy={isBusy}>{children}</DialogFields>
           <Failure of={problem} />
           <div class="row">
             <button class="button" type="button" onClick={() => dialog.current!.close()}>

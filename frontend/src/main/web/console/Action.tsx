@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { ChangeProps } from "../common/Change";
+import { DialogFields } from "../common/DialogFields";
 import { Failure } from "../common/Failure";
 import { fieldsOf, type Fields } from "../common/Field";
 import { useAction } from "../common/useAction";
@@ -71,6 +72,7 @@ export function Action<Name extends string = string, Result = unknown>({
   const submit = (event: SubmitEvent) => {
     const form = event.currentTarget as HTMLFormElement;
     const fields = fieldsOf<Name>(event);
+    event.submitter?.focus();
     void run(async () => {
       const result = await action(fields);
       if (isCumulative) form.reset();
@@ -82,7 +84,7 @@ export function Action<Name extends string = string, Result = unknown>({
   return (
     <DialogButton {...dialog}>
       <form class="stack" onSubmit={submit}>
-        {children}
+        <DialogFields isBusy={isBusy}>{children}</DialogFields>
         <Failure of={problem} />
         <button class={isDangerous ? "button danger" : "button primary"} aria-disabled={isBusy}>
           {button}
