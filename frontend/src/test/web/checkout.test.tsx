@@ -6,7 +6,12 @@ import { pushedCheckouts } from "../../main/web/common/live";
 import type { User } from "../../main/web/common/user";
 import { remember } from "../../main/web/common/user";
 import { shop } from "../../main/web/common/shop";
-import { addToBasket, basket, basketCases } from "../../main/web/storefront/basket/basket";
+import {
+  addToBasket,
+  basket,
+  basketCases,
+  removeFromBasket,
+} from "../../main/web/storefront/basket/basket";
 import { setBasketOrder } from "../../main/web/storefront/basket/basketOrder";
 import { BasketPage } from "../../main/web/storefront/basket/BasketPage";
 import { addCase } from "../../main/web/storefront/basket/cases";
@@ -247,6 +252,18 @@ test("singles and mixed cases share their stock", async () => {
 
   expect(placeOrder).not.toHaveBeenCalled();
   expect(document.activeElement).toBe(input("#quantity-barolo"));
+});
+
+test("a basket with too many products keeps them, and can be ordered once enough are removed", async () => {
+  for (let i = 0; i < 19; i++) addToBasket(wineOf(`wine-${i}`, 10_000), 1);
+
+  await showBasket();
+
+  expect(root.textContent).toContain("Remove 1 product to continue.");
+  expect(input(".primary")).toBeNull();
+  expect(basket.get()).toHaveLength(21);
+  await act(() => removeFromBasket(barolo));
+  expect(input(".primary")).not.toBeNull();
 });
 
 test("a basket that has sold out cannot be ordered", async () => {

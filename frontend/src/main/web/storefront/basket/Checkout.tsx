@@ -31,6 +31,9 @@ import { usePricedBasket } from "./usePricedBasket";
 
 const text = orderTexts.checkout;
 
+/** The limit of the API, `Order.LINES_MAX`. */
+const LINES_MAX = 20;
+
 type Props = {
   basket: BasketLine[];
   /** Is called when the saga has rejected an order, because the stock has probably changed. */
@@ -123,7 +126,8 @@ export function Checkout({ basket, onRejected, children }: Props) {
 
   const isSoldOut = lines.length === 0;
   const hasOnlyGoods = !isSoldOut && bottles === 0;
-  const isOrderable = !isSoldOut && !hasOnlyGoods;
+  const excess = lines.length - LINES_MAX;
+  const isOrderable = !isSoldOut && !hasOnlyGoods && excess <= 0;
   const isOffline = !!method.chosen && method.chosen !== "PROVIDER";
   return (
     <>
@@ -133,6 +137,11 @@ export function Checkout({ basket, onRejected, children }: Props) {
         {hasOnlyGoods && (
           <p class="notice" role="status">
             {text.wineRequired}
+          </p>
+        )}
+        {excess > 0 && (
+          <p class="notice" role="status">
+            {text.tooManyLines({ most: LINES_MAX, excess })}
           </p>
         )}
         {start.isLoaded ? (
