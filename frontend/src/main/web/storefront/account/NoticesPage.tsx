@@ -40,10 +40,11 @@ function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
     <li class="line">
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
-        <a class="name" href={`/products/${id}`}>
-          {wine && titleOf(wine)}
-          {isGone && messages.shelf.offSale}
-        </a>
+        {(wine || isGone) && (
+          <a class="name" href={`/products/${id}`}>
+            {wine ? titleOf(wine) : messages.shelf.offSale}
+          </a>
+        )}
         <Failure of={problem} />
       </div>
       <span />
