@@ -573,6 +573,22 @@ class NotificationServiceIT {
     }
 
     @Test
+    void an_expired_link_is_withdrawn_but_the_notice_to_the_old_address_is_sent() {
+        var previous = "previous-" + address;
+        var requestedAt =
+                TestClock.now().minus(EmailConfirmationRequested.LIFETIME).minusSeconds(60);
+        var status = jdbc.sql("select status from email where address = ?").param(address);
+
+        LINKS.send(
+                new EmailConfirmationRequested(
+                        customer, 1, address, previous, "en", SEALED, requestedAt));
+
+        sending.await().until(() -> !SES.emailsTo(previous).isEmpty());
+        sending.await().until(() -> status.query(String.class).single().equals("WITHDRAWN"));
+        assertThat(SES.emailsTo(address)).isEmpty();
+    }
+
+    @Test
     void a_link_that_arrives_after_its_account_was_deleted_stores_no_address() {
         var other = new CustomerId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(new CustomerDeleted(customer, 2, TestClock.now()));

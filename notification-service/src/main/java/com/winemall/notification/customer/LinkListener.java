@@ -13,8 +13,9 @@ import com.winemall.notification.email.EmailRetention;
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.settings.Languages;
 import com.winemall.tokens.Role;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -60,47 +61,58 @@ class LinkListener extends EmailListener<LinkRequest> {
 
     private Stream<Email> emails(LinkRequest request) {
         return switch (request) {
-            case LinkRequest.EmailConfirmationRequested it -> {
-                var cause = it.customerId() + "/" + it.at();
-                yield Stream.concat(
-                        email(
-                                cause,
-                                address(it.email(), it.locale()),
-                                new AccountEmail.EmailConfirmation(it.token())),
-                        Optional.ofNullable(it.previousEmail())
-                                .map(previous -> address(previous, it.locale()))
-                                .stream()
-                                .flatMap(to ->
-                                        email(cause, to, AccountEmail.EmailChange.to(it.email()))));
-            }
+            case LinkRequest.EmailConfirmationRequested it ->
+                    Stream.concat(
+                            link(
+                                    it,
+                                    it.at(),
+                                    LinkRequest.EmailConfirmationRequested.LIFETIME,
+                                    address(it.email(), it.locale()),
+                                    new AccountEmail.EmailConfirmation(it.token())),
+                            Stream.ofNullable(it.previousEmail())
+                                    .flatMap(previous ->
+                                            notice(
+                                                    it,
+                                                    it.at(),
+                                                    address(previous, it.locale()),
+                                                    AccountEmail.EmailChange.to(it.email()))));
             case LinkRequest.PasswordResetRequested it ->
-                    email(
-                            it.customerId() + "/" + it.at(),
+                    link(
+                            it,
+                            it.at(),
+                            LinkRequest.PasswordResetRequested.LIFETIME,
                             address(it.email(), it.locale()),
                             new AccountEmail.PasswordReset(it.token(), it.first()));
             case LinkRequest.AccountClaimRequested it ->
-                    email(
-                            it.customerId() + "/" + it.at(),
+                    link(
+                            it,
+                            it.at(),
+                            LinkRequest.AccountClaimRequested.LIFETIME,
                             address(it.email(), it.locale()),
                             it.toGroup()
                                     ? new AccountEmail.AccountInvitation(it.token())
                                     : new AccountEmail.AccountClaim(it.token()));
             case LinkRequest.LoginLinkRequested it ->
-                    email(
-                            it.customerId() + "/" + it.at(),
+                    link(
+                            it,
+                            it.at(),
+                            LinkRequest.LoginLinkRequested.LIFETIME,
                             address(it.email(), it.locale()),
                             new AccountEmail.LoginLink(it.token()));
+            case LinkRequest.StaffInvited it ->
+                    link(
+                            it,
+                            it.at(),
+                            LinkRequest.StaffInvited.LIFETIME,
+                            address(it.email(), it.locale()),
+                            new AccountEmail.StaffInvitation(it.token()));
             case LinkRequest.PasskeyAdded it ->
-                    email(
-                            it.customerId() + "/" + it.at(),
+                    notice(
+                            it,
+                            it.at(),
                             new Addressee.Customer(it.customerId()),
                             new AccountEmail.PasskeyAdded(it.at()));
             case LinkRequest.SecurityChangeMade _ -> Stream.empty();
-            case LinkRequest.StaffInvited it ->
-                    email(
-                            it.customerId() + "/" + it.at(),
-                            address(it.email(), it.locale()),
-                            new AccountEmail.StaffInvitation(it.token()));
         };
     }
 
@@ -108,7 +120,25 @@ class LinkListener extends EmailListener<LinkRequest> {
         return new Addressee.Address(email, Languages.closestTo(locale));
     }
 
-    private Stream<Email> email(String cause, Addressee to, EmailContent content) {
-        return Stream.of(new Email(emails.newId(), cause, null, to, content));
+    /// The email expires with its link.
+    private Stream<Email> link(
+            LinkRequest request,
+            Instant at,
+            Duration lifetime,
+            Addressee to,
+            EmailContent.WithLink content) {
+        var schedule = new Email.Schedule(at, at.plus(lifetime));
+        return Stream.of(
+                new Email(emails.newId(), cause(request, at), null, to, content, schedule));
+    }
+
+    /// A security notice is sent however late it is.
+    private Stream<Email> notice(
+            LinkRequest request, Instant at, Addressee to, EmailContent content) {
+        return Stream.of(new Email(emails.newId(), cause(request, at), null, to, content));
+    }
+
+    private static String cause(LinkRequest request, Instant at) {
+        return request.customerId() + "/" + at;
     }
 }

@@ -3,6 +3,10 @@ package com.winemall.user.email;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
+import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
+import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
+import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
@@ -174,12 +178,12 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
 
     /// What a link does.
     public enum Purpose {
-        CONFIRM_EMAIL(Duration.ofDays(1)),
-        LOG_IN(Duration.ofDays(1)),
-        RESET_PASSWORD(Duration.ofHours(1)),
+        CONFIRM_EMAIL(EmailConfirmationRequested.LIFETIME),
+        LOG_IN(LoginLinkRequested.LIFETIME),
+        RESET_PASSWORD(PasswordResetRequested.LIFETIME),
         /// Only the database function `recover_administrator` creates these links.
         RECOVER_ADMINISTRATOR(Duration.ofHours(1)),
-        CLAIM_ACCOUNT(Duration.ofDays(7));
+        CLAIM_ACCOUNT(AccountClaimRequested.LIFETIME);
 
         private final Duration lifetime;
 

@@ -22,7 +22,6 @@ import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.RevocationRepository;
 import com.winemall.user.session.SessionRepository;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +34,6 @@ import org.springframework.transaction.annotation.Transactional;
 public class StaffRoleService {
 
     private static final Logger log = LoggerFactory.getLogger(StaffRoleService.class);
-    private static final Duration INVITED_FOR = Duration.ofDays(7);
 
     private final AccountRecovery recovery;
     private final SecurityChangePublisher securityChanges;
@@ -120,7 +118,8 @@ public class StaffRoleService {
         // Hibernate would otherwise insert the new row before it deletes the old one.
         invitations.flush();
         invitations.saveAndFlush(
-                new StaffInvitation(user.id(), role, token, invitedBy, now.plus(INVITED_FOR)));
+                new StaffInvitation(
+                        user.id(), role, token, invitedBy, now.plus(StaffInvited.LIFETIME)));
         events.publishRequest(
                 new StaffInvited(
                         user.id(),

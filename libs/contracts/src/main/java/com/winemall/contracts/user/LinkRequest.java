@@ -3,12 +3,15 @@ package com.winemall.contracts.user;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.SecurityChange;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A request for an email with a link. Its token grants access to the user's account, so it is
 /// encrypted as a JWE, and has a topic that only notification-service may read.
+///
+/// A token expires the request's `LIFETIME` after `at`, and its email is then no longer sent.
 public sealed interface LinkRequest extends Message {
 
     CustomerId customerId();
@@ -34,7 +37,10 @@ public sealed interface LinkRequest extends Message {
             String locale,
             String token,
             Instant at)
-            implements LinkRequest {}
+            implements LinkRequest {
+
+        public static final Duration LIFETIME = Duration.ofDays(1);
+    }
 
     /// A user requested a link that sets a password.
     ///
@@ -48,7 +54,10 @@ public sealed interface LinkRequest extends Message {
             String token,
             boolean first,
             Instant at)
-            implements LinkRequest {}
+            implements LinkRequest {
+
+        public static final Duration LIFETIME = Duration.ofHours(1);
+    }
 
     /// A visitor requested a login link.
     ///
@@ -61,7 +70,10 @@ public sealed interface LinkRequest extends Message {
             String locale,
             String token,
             Instant at)
-            implements LinkRequest {}
+            implements LinkRequest {
+
+        public static final Duration LIFETIME = Duration.ofDays(1);
+    }
 
     /// The owner of an imported account is invited to claim it.
     ///
@@ -76,7 +88,10 @@ public sealed interface LinkRequest extends Message {
             String token,
             boolean toGroup,
             Instant at)
-            implements LinkRequest {}
+            implements LinkRequest {
+
+        public static final Duration LIFETIME = Duration.ofDays(7);
+    }
 
     /// A user is invited to join the shop's staff.
     ///
@@ -88,7 +103,10 @@ public sealed interface LinkRequest extends Message {
             String locale,
             String token,
             Instant at)
-            implements LinkRequest {}
+            implements LinkRequest {
+
+        public static final Duration LIFETIME = Duration.ofDays(7);
+    }
 
     /// A passkey was added to a user's account. The email links to the page that resets the
     /// password, and needs no token.
