@@ -4,6 +4,7 @@ import static com.winemall.gateway.routing.TimeoutProfile.ENTRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.settings.Backpressure;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -313,14 +314,18 @@ class EntriesIT {
         var timedOut = timeouts.during(ENTRY, () -> enter("{}", "Idempotency-Key", "lost"));
 
         assertThat(timedOut.code()).isEqualTo("SERVICE_UNAVAILABLE");
+        assertThat(timedOut.header(Backpressure.HEADER)).isEmpty();
         assertThat(enter("{}").status()).isEqualTo(201);
     }
 
     @Test
-    void an_entry_that_cannot_be_decided_gets_503_in_the_end() {
+    void an_entry_that_waits_too_long_for_its_turn_is_shed() {
         reply(_ -> Mono.just(Map.of("retryAfterMillis", 500, "waitsFor", "QUEUE")));
 
-        assertThat(enter("{}").code()).isEqualTo("SERVICE_UNAVAILABLE");
+        var response = enter("{}");
+
+        assertThat(response.code()).isEqualTo("SERVICE_UNAVAILABLE");
+        assertThat(response.header(Backpressure.HEADER)).isEqualTo("true");
     }
 
     @Test
@@ -354,7 +359,7 @@ class EntriesIT {
     }
 
     @Test
-    void a_503_of_the_service_keeps_its_code() {
+    void a_503_of_the_service_keeps_its_code_and_its_backpressure_header() {
         reply(_ ->
                 Mono.just(
                         Map.of(
@@ -363,13 +368,14 @@ class EntriesIT {
                                         "status",
                                         503,
                                         "headers",
-                                        Map.of(),
+                                        Backpressure.HEADERS,
                                         "body",
                                         "{\"code\":\"SELLING_STOPPED\"}"))));
 
         var response = enter("{}");
 
         assertThat(response.code()).isEqualTo("SELLING_STOPPED");
+        assertThat(response.header(Backpressure.HEADER)).isEqualTo("true");
         assertThat(response.header("Retry-After")).isEqualTo("2");
     }
 

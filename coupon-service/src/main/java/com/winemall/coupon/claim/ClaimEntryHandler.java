@@ -7,6 +7,7 @@ import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
 import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.security.age.AgeCheck;
+import com.winemall.starter.web.BackpressureException;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -89,8 +90,7 @@ class ClaimEntryHandler implements EntryApi<Claim> {
         age.requireForCatalogue(caller);
         caller.requireConfirmedEmail();
         if (dataLosses.open().isPresent()) {
-            throw new ProblemException(
-                    CommonProblem.SELLING_STOPPED,
+            throw BackpressureException.sellingStopped(
                     "Coupons cannot be claimed until the shop's staff have checked its records; try again later");
         }
         if (!caller.period().equals(AccountPeriod.UNLIMITED)

@@ -289,7 +289,7 @@ final class EntryBatchQueue {
                 if (waiting.mayBeRetried()) {
                     later.execute(() -> queue.add(waiting));
                 } else {
-                    waiting.outcome().complete(EntryOutcome.unavailable());
+                    waiting.outcome().complete(new EntryOutcome.Shed());
                 }
             }
         }

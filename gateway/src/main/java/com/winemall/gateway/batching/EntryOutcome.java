@@ -20,7 +20,8 @@ sealed interface EntryOutcome {
     record Rejected(GatewayProblem problem, String detail, @Nullable Duration retryAfter)
             implements EntryOutcome {}
 
-    /// The gateway sheds the entry, because its queue is full.
+    /// The gateway sheds the entry, because its queue is full or it has waited too long for its
+    /// turn.
     record Shed() implements EntryOutcome {}
 
     /// The entry is retried after this delay.

@@ -174,17 +174,12 @@ public class EntryService {
         return switch (outcome) {
             case EntryOutcome.Decided(var response)
                     when response.status() == HttpStatus.SERVICE_UNAVAILABLE.value() ->
-                    new EntryResponse(
-                            response.status(),
-                            retryAfter(ProblemWriter.RETRY_AFTER),
-                            response.body());
+                    withHeaders(response, retryAfter(ProblemWriter.RETRY_AFTER));
             case EntryOutcome.Decided(var response) -> response;
-            case EntryOutcome.Shed _ -> {
-                var unavailable = response(source, EntryOutcome.unavailable(), path);
-                var headers = new HashMap<>(unavailable.headers());
-                headers.putAll(Backpressure.HEADERS);
-                yield new EntryResponse(unavailable.status(), headers, unavailable.body());
-            }
+            case EntryOutcome.Shed _ ->
+                    withHeaders(
+                            response(source, EntryOutcome.unavailable(), path),
+                            Backpressure.HEADERS);
             case EntryOutcome.Retry _, EntryOutcome.Pending _ ->
                     response(source, EntryOutcome.unavailable(), path);
             case EntryOutcome.Rejected(var problem, var detail, var retryAfter) ->
@@ -195,6 +190,12 @@ public class EntryService {
                                     problems.rejection(problem, detail, path, source.address()),
                                     UTF_8));
         };
+    }
+
+    private static EntryResponse withHeaders(EntryResponse response, Map<String, String> added) {
+        var headers = new HashMap<>(response.headers());
+        headers.putAll(added);
+        return new EntryResponse(response.status(), headers, response.body());
     }
 
     private static Map<String, String> retryAfter(Duration wait) {

@@ -2,8 +2,8 @@ package com.winemall.settings;
 
 import java.util.Map;
 
-/// The response header that marks a 503 as deliberate load shedding by the gateway or a service.
-/// The gateway's metrics count these responses separately from failures (ADR 72).
+/// The response header that marks a 503 as a deliberate rejection by the gateway or a service. The
+/// gateway's metrics count these responses separately from failures (ADR 72).
 public final class Backpressure {
 
     public static final String HEADER = "X-Backpressure";

@@ -5,7 +5,7 @@ import com.winemall.starter.LoadedAtStart;
 import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.database.dataloss.HeartbeatTopicClient;
 import com.winemall.starter.database.dataloss.HeartbeatTopicClient.DataLossState;
-import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.BackpressureException;
 import com.winemall.starter.web.ProblemException;
 import java.util.HashSet;
 import java.util.List;
@@ -49,8 +49,7 @@ public class DataLossGate extends LoadedAtStart {
     /// @throws ProblemException `SELLING_STOPPED`
     public void requireNoDataLoss() {
         if (isSellingStopped()) {
-            throw new ProblemException(
-                    CommonProblem.SELLING_STOPPED,
+            throw BackpressureException.sellingStopped(
                     "The shop takes no orders, entries or payments until its staff have checked its records; try again later");
         }
     }
@@ -59,8 +58,7 @@ public class DataLossGate extends LoadedAtStart {
     ///   loss
     public void requireNoCouponDataLoss() {
         if (hasOpenLoss(COUPONS)) {
-            throw new ProblemException(
-                    CommonProblem.SELLING_STOPPED,
+            throw BackpressureException.sellingStopped(
                     "Coupons cannot be used until the shop's staff have checked its records; order without the coupon, or try again later");
         }
     }

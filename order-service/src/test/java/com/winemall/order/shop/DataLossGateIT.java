@@ -98,8 +98,10 @@ class DataLossGateIT {
                                 shop.admin.post(
                                         sale + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))
-                .allSatisfy(response ->
-                        assertThat(response.expect(503).code()).isEqualTo("SELLING_STOPPED"));
+                .allSatisfy(response -> {
+                    response.assertProblem(503, "SELLING_STOPPED");
+                    assertThat(response.header("X-Backpressure")).isEqualTo("true");
+                });
         shop.customer.post(unpaid + "/cancellation", "{}").expect(202);
 
         var resolution =
