@@ -6,6 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
+import com.winemall.audit.SubjectKind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +21,8 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class AuditResultRepository {
 
-    /// A newly broken invariant is rechecked soon, in case it is a false positive.
+    /// A newly broken invariant is rechecked soon, in case it is a false positive. So is a service
+    /// for as long as it does not respond, because it is probably restarting.
     static final Duration RECHECK_DELAY = Duration.ofSeconds(30);
 
     private final JdbcClient jdbc;
@@ -49,6 +51,10 @@ class AuditResultRepository {
                 jdbc.sql("select rule from shop_audit_check where not holds")
                         .query(String.class)
                         .set();
+        boolean isServiceDown =
+                checks.stream()
+                        .filter(check -> check.ruleId().subjectKind() == SubjectKind.SERVICE)
+                        .anyMatch(check -> !AuditCheckpointRepository.hasRun(check));
         var now = clock.instant();
         jdbc.sql(
                         """
@@ -57,7 +63,7 @@ class AuditResultRepository {
                             due_at = case when :recheck then least(due_at, :recheckAt) else due_at end
                         """)
                 .param("now", utc(now))
-                .param("recheck", !brokenBefore.containsAll(broken))
+                .param("recheck", isServiceDown || !brokenBefore.containsAll(broken))
                 .param("recheckAt", utc(now.plus(RECHECK_DELAY)))
                 .update();
         jdbc.sql("delete from shop_audit_check").update();

@@ -253,6 +253,21 @@ class ScheduledAuditJobIT {
     }
 
     @Test
+    void the_audit_is_retried_soon_until_every_service_responds() {
+        var down = List.of(Check.notRun(AuditRule.ORDER_SERVICE_RESPONDS, "no response"));
+        results.save(down);
+        runsWithoutResult();
+
+        results.save(down);
+        var whileDown = dueIn();
+        runsWithoutResult();
+        results.save(List.of());
+
+        assertThat(whileDown).isEqualTo(RECHECK);
+        assertThat(dueIn()).isEqualTo(INTERVAL);
+    }
+
+    @Test
     void operators_can_read_the_last_result() {
         results.save(List.of(Check.notRun(OF_ORDERS, "one is wrong")));
 
