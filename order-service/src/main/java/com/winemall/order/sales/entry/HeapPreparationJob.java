@@ -25,6 +25,9 @@ class HeapPreparationJob {
     /// Leaves time for the collection to finish before the opening, even on a slow machine.
     private static final Duration LEAD_MIN = Duration.ofSeconds(5);
 
+    /// The window is two intervals wide, so that a delayed run cannot skip it.
+    private static final Duration LEAD_MAX = LEAD_MIN.plusSeconds(2L * INTERVAL_SECONDS);
+
     private static final double NEARLY_FULL = 0.6;
 
     private final SaleRepository sales;
@@ -50,15 +53,13 @@ class HeapPreparationJob {
         }
     }
 
-    /// Returns whether this is the last run that is early enough for the next opening. An opening
+    /// Returns whether the next opening is between [#LEAD_MIN] and [#LEAD_MAX] away. An opening
     /// that is closer, or has just passed, must not be disturbed for a later one.
     static boolean isDue(List<Instant> openings, Instant now) {
-        var earliest = now.plus(LEAD_MIN);
         return openings.stream()
                 .filter(it -> it.isAfter(now.minus(LEAD_MIN)))
                 .min(Instant::compareTo)
-                .filter(it -> it.isAfter(earliest))
-                .filter(it -> !it.isAfter(earliest.plusSeconds(INTERVAL_SECONDS)))
+                .filter(it -> it.isAfter(now.plus(LEAD_MIN)) && !it.isAfter(now.plus(LEAD_MAX)))
                 .isPresent();
     }
 }

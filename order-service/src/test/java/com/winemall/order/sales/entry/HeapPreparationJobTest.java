@@ -11,9 +11,9 @@ class HeapPreparationJobTest {
     private static final Instant NOW = Instant.parse("2027-01-04T12:00:00Z");
 
     @Test
-    void the_heap_is_collected_five_to_ten_seconds_before_an_opening() {
+    void the_heap_is_collected_five_to_fifteen_seconds_before_an_opening() {
         assertThat(IntStream.rangeClosed(-20, 20).filter(HeapPreparationJobTest::isDue))
-                .containsExactly(6, 7, 8, 9, 10);
+                .containsExactly(6, 7, 8, 9, 10, 11, 12, 13, 14, 15);
     }
 
     @Test
