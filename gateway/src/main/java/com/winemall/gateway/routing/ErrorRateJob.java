@@ -1,9 +1,9 @@
 package com.winemall.gateway.routing;
 
+import com.winemall.settings.GatewayErrorsReport;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -24,7 +24,6 @@ class ErrorRateJob {
     private static final Logger log = LoggerFactory.getLogger(ErrorRateJob.class);
     private static final Upstream NOTIFICATIONS =
             new Upstream(UpstreamService.NOTIFICATION_SERVICE, TimeoutProfile.LIVE);
-    private static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final ServiceClient serviceClient;
     private final ErrorRate errorRate;
@@ -41,7 +40,7 @@ class ErrorRateJob {
     void start() {
         if (enabled) {
             reporting =
-                    Mono.delay(INTERVAL)
+                    Mono.delay(GatewayErrorsReport.INTERVAL)
                             .filter(_ -> errorRate.sampleIsHigh())
                             .flatMap(_ -> report())
                             .doOnError(failure ->
@@ -60,7 +59,7 @@ class ErrorRateJob {
     }
 
     private Mono<ServiceClient.Response> report() {
-        return serviceClient.post(NOTIFICATIONS, "/alerts/gateway-errors", Map.of(), new byte[0]);
+        return serviceClient.post(NOTIFICATIONS, GatewayErrorsReport.PATH, Map.of(), new byte[0]);
     }
 
     /// The share of 5xx responses among the admitted requests, in a sliding window.

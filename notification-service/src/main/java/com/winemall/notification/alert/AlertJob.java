@@ -2,6 +2,7 @@ package com.winemall.notification.alert;
 
 import com.winemall.notification.email.EmailQueryRepository;
 import com.winemall.notification.staff.AdministratorNoticeJob;
+import com.winemall.settings.GatewayErrorsReport;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.monitoring.AlertApi;
@@ -47,8 +48,9 @@ class AlertJob {
 
     private static final String GATEWAY = "gateway";
 
-    /// A gateway reports every 15 seconds, so a longer gap means that its errors have paused.
-    private static final Duration GATEWAY_REPORT_GAP_MAX = Duration.ofSeconds(40);
+    /// Tolerates one lost report. A longer gap means that the errors have paused.
+    private static final Duration GATEWAY_REPORT_GAP_MAX =
+            GatewayErrorsReport.INTERVAL.multipliedBy(2).plusSeconds(10);
 
     private final ServiceClientFactory clients;
     private final AlertRepository alerts;

@@ -1,5 +1,6 @@
 package com.winemall.notification.alert;
 
+import com.winemall.settings.GatewayErrorsReport;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import org.springframework.http.HttpStatus;
@@ -19,7 +20,7 @@ class GatewayErrorsController {
     }
 
     @RolesAllowed(AccessRules.SERVICE)
-    @PostMapping("/alerts/gateway-errors")
+    @PostMapping(GatewayErrorsReport.PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void report() {
         job.observeGatewayErrors();

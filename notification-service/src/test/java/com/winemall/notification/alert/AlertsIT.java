@@ -15,6 +15,7 @@ import com.winemall.notification.email.EmailQueryRepository;
 import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.sending.EmailSending;
 import com.winemall.notification.staff.AdministratorNoticeJob;
+import com.winemall.settings.GatewayErrorsReport;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.monitoring.AlertApi.ActiveAlerts;
@@ -37,7 +38,6 @@ import org.springframework.transaction.support.TransactionOperations;
 class AlertsIT {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final String GATEWAY_ERRORS = "/alerts/gateway-errors";
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
@@ -67,6 +67,7 @@ class AlertsIT {
         USERS.send(
                 new CustomerRegistered(
                         administrator, 1, address, "Jane", "en", TestClock.now(), confirmed));
+        await().until(() -> count("customer where id = '" + administrator + "'") == 1);
         SERVICES.administrators = List.of(administrator);
         evaluateAfter(MINUTE);
     }
@@ -126,7 +127,7 @@ class AlertsIT {
 
     @Test
     void gateway_errors_fire_after_two_minutes_of_reports_and_end_with_them() {
-        http.post().uri(GATEWAY_ERRORS).exchange().expectStatus().isUnauthorized();
+        http.post().uri(GatewayErrorsReport.PATH).exchange().expectStatus().isUnauthorized();
         reportGatewayErrors(4);
         assertThat(firing()).isEmpty();
 
@@ -269,7 +270,7 @@ class AlertsIT {
         for (int i = 0; i < halfMinutes; i++) {
             TestClock.RUNNING.advance(Duration.ofSeconds(30));
             http.post()
-                    .uri(GATEWAY_ERRORS)
+                    .uri(GatewayErrorsReport.PATH)
                     .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
                     .exchange()
                     .expectStatus()
@@ -298,6 +299,8 @@ class AlertsIT {
     }
 
     private List<String> awaitSubjects(int count) {
+        var notices = context.getBean(AdministratorNoticeJob.class);
+        notices.handleDue(notices.batchMax());
         return sending.await()
                 .until(
                         () -> SES.emailsTo(address).stream().map(it -> it.subject()).toList(),
