@@ -112,14 +112,14 @@ final class Cohort {
         showProgress("backordered", orders.size());
     }
 
-    /// All customers pay.
+    /// All customers pay, and retry while the shop or the payment provider is unavailable.
     ///
     /// @return how many were not rejected
     int payConcurrently() throws InterruptedException {
         return concurrently(
                 "paid",
                 customer ->
-                        mall.pay(path(customer), customer.accessToken(), "tok_ok")
+                        Demo.retry(() -> mall.pay(path(customer), customer.accessToken(), "tok_ok"))
                                 .expect(200, 202)
                                 .body());
     }

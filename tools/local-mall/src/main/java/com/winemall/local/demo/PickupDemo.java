@@ -118,7 +118,7 @@ public final class PickupDemo extends Demo {
     private void pay(String order, String customer) throws InterruptedException {
         var path = "/api/orders/" + order;
         await("bottle reserved", () -> statusAt(path, customer).equals("NOTPAYED"));
-        mall.pay(path, customer, "tok_ok").expect(200, 202);
+        retry(() -> mall.pay(path, customer, "tok_ok")).expect(200, 202);
         await("payment settled", () -> !statusAt(path, customer).equals("PAYING"));
         printAndCheck("order paid by card", "PREPARING", statusAt(path, customer));
     }

@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
@@ -25,9 +24,6 @@ public final class ReleaseDemo extends Demo {
     private static final int PAYERS = 50;
     private static final int FREED = UNITS - PAYERS;
     private static final long SALE_PRICE = 29_000;
-    private static final int UNAVAILABLE = 503;
-    private static final int PAYMENT_ATTEMPTS_MAX = 30;
-    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /// From the end of an unpaid order to the admission of the next customer on the waitlist.
     private static final Duration OFFER_TIME_MAX = Duration.ofSeconds(2);
@@ -176,19 +172,12 @@ public final class ReleaseDemo extends Demo {
         }
     }
 
-    /// After a 503 no money has moved: the customer tries again.
     private void pay(ClickResult result) {
         var path = "/api/orders/" + result.received();
         var token = result.customer().accessToken();
-        var response = mall.pay(path, token, "tok_ok");
-        for (int attempt = 1;
-                attempt < PAYMENT_ATTEMPTS_MAX && response.status() == UNAVAILABLE;
-                attempt++) {
-            LockSupport.parkNanos(RETRY_DELAY.toNanos());
-            response = mall.pay(path, token, "tok_ok");
-        }
-        if (response.status() >= UNAVAILABLE) {
-            out.println("  payment not accepted: status  " + response.status());
+        var response = retry(() -> mall.pay(path, token, "tok_ok"));
+        if (response.status() >= 500) {
+            out.println("  payment not accepted: status " + response.status());
         }
     }
 
