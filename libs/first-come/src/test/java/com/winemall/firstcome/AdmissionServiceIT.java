@@ -411,10 +411,10 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_range_of_waitlist_positions_ends_when_its_pool_closes() {
+    void a_range_of_waitlist_positions_ends_when_its_pool_closes(
+            @Autowired PoolReconciliationJob reconciliation) {
         var end = TestClock.now().minusSeconds(5).truncatedTo(ChronoUnit.MICROS);
-        var pool = open(new PoolTerms(UUID.randomUUID(), 1, 1, true, 0, end.minusSeconds(60), end));
-        await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
+        var terms = new PoolTerms(UUID.randomUUID(), 1, 1, true, 0, end.minusSeconds(60), end);
         var clicks =
                 IntStream.rangeClosed(-4, 1)
                         .mapToObj(it ->
@@ -424,12 +424,17 @@ class AdmissionServiceIT {
                                         end.plusMillis(it),
                                         Lottery.WINDOW_MIN))
                         .toList();
+        // The job would close the pool before the entries are decided.
+        reconciliation.stop();
+        try {
+            var entered = scripts.enter(open(terms), clicks, null, UUID::toString, () -> "seed");
 
-        var entered = scripts.enter(pool, clicks, null, UUID::toString, () -> "seed");
-
-        assertThat(entered.replies())
-                .extracting(it -> it.text(0))
-                .containsExactly("ADMITTED", "JOINED", "JOINED", "JOINED", "CLOSED", "CLOSED");
+            assertThat(entered.replies())
+                    .extracting(it -> it.text(0))
+                    .containsExactly("ADMITTED", "JOINED", "JOINED", "JOINED", "CLOSED", "CLOSED");
+        } finally {
+            reconciliation.start();
+        }
     }
 
     /// Random batches, in which people click more than once, are decided while no commit can end.

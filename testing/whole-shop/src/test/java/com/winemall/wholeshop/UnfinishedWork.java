@@ -348,6 +348,8 @@ final class UnfinishedWork {
             click(page, "Pay");
             assertHeading(page, "Thank you! Your order is confirmed");
 
+            // The order page may still be opening its WebSocket, which needs the cookies.
+            page.navigate(SHOP_URL + "/terms");
             page.context().clearCookies();
             page.evaluate("localStorage.removeItem('passkey')");
             page.navigate(SHOP_URL + "/login?then=/orders");
