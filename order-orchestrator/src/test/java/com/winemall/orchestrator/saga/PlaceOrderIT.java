@@ -40,6 +40,7 @@ import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
+import com.winemall.starter.messaging.outbox.ResendWatermark;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
@@ -409,9 +410,10 @@ class PlaceOrderIT {
         mall.publish(mall.timedOut(order));
         mall.awaitCommand(order, ReleaseStock.class);
 
-        // Long after the hold has expired.
+        // Long after the hold has expired. After LAG_MAX, a resend does not wait for Kafka's
+        // offsets.
         for (int attempt = 2; attempt <= 7; attempt++) {
-            clock.advance(Duration.ofMinutes(1));
+            clock.advance(Duration.ofMinutes(1).plus(ResendWatermark.LAG_MAX));
             mall.awaitCommands(attempt, order, ReleaseStock.class);
         }
         assertThat(saga(order).state()).isEqualTo(SagaState.ROLLBACK_STOCK);

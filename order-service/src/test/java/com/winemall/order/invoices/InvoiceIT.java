@@ -136,7 +136,7 @@ class InvoiceIT {
     void only_the_customer_support_and_accounting_read_a_document() {
         setInvoicing(true);
         var order = shop.paid();
-        var id = awaitDocuments(order, 1).text("/invoices/0/id");
+        var id = issueDocuments(order, 1).text("/invoices/0/id");
         var pdf = "/api/invoices/" + id + "/pdf";
 
         var own = shop.customer.get(pdf).expect(200);
@@ -187,14 +187,14 @@ class InvoiceIT {
         var given = putAddress(shop.customer, order, "Bistro A").expect(200);
         assertThat(given.text("/billingAddress/vatNumber")).isEqualTo("FR40303265045");
         shop.pay(order);
-        awaitDocuments(order, 1);
+        issueDocuments(order, 1);
 
         putAddress(shop.customer, order, "Bistro B").expect(200);
-        awaitDocuments(order, 3);
+        issueDocuments(order, 3);
         assertThat(putAddress(shop.customer, order, "Bistro B").at("pending").asBoolean())
                 .isFalse();
         putAddress(shop.customer, order, "Bistro C").expect(200);
-        awaitDocuments(order, 5);
+        issueDocuments(order, 5);
         putAddress(shop.customer, order, "Bistro D").assertProblem(409, "BILLING_ADDRESS_FIXED");
         putAddress(shop.newStaff("SUPPORT"), order, "Bistro E").expect(200);
 
@@ -211,11 +211,11 @@ class InvoiceIT {
         setInvoicing(true);
         try (var topic = TestTopic.open(Topics.ORDER_INVOICES)) {
             var order = shop.paid();
-            awaitDocuments(order, 1);
+            issueDocuments(order, 1);
 
             putAddress(shop.customer, order, "Bistro").expect(200);
 
-            awaitDocuments(order, 3);
+            issueDocuments(order, 3);
             assertThat(topic.await(3, it -> it.orderId().equals(order)))
                     .extracting(InvoiceIssued::number, InvoiceIssued::corrects)
                     .containsExactlyInAnyOrder(
@@ -468,7 +468,7 @@ class InvoiceIT {
         setInvoicing(true);
         var order = shop.paid();
         shop.refund(order, 5_000).expect(201);
-        var month = awaitDocuments(order, 2).text("/invoices/1/date").substring(0, 7);
+        var month = issueDocuments(order, 2).text("/invoices/1/date").substring(0, 7);
         var accountant = shop.newStaff("ACCOUNTING");
 
         var newest = accountant.get("/api/invoices?size=1&month=" + month);
@@ -588,6 +588,17 @@ class InvoiceIT {
                 .atMost(FIRST_RENDERING)
                 .until(
                         () -> shop.get(order, "/invoices").expect(200),
+                        it -> it.at("invoices").size() == count);
+    }
+
+    /// Like [#awaitDocuments], without waiting for the next run of the job.
+    private TestResponse issueDocuments(OrderId order, int count) {
+        return await().atMost(FIRST_RENDERING)
+                .until(
+                        () -> {
+                            issuer.handle(new InvoiceTaskRepository.Task(order, 0, 0));
+                            return shop.get(order, "/invoices").expect(200);
+                        },
                         it -> it.at("invoices").size() == count);
     }
 

@@ -2,9 +2,7 @@ package com.winemall.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.deque.html.axecore.args.AxeRunOptions;
 import com.deque.html.axecore.playwright.AxeBuilder;
-import com.deque.html.axecore.results.Rule;
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
@@ -18,13 +16,31 @@ import java.util.Map;
 /// text over another.
 final class Accessibility {
 
-    private static final List<String> WCAG =
-            List.of("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice");
     private static final int PHONE_WIDTH = 320;
 
     private static final int COMMON_PHONE_WIDTH = 360;
     private static final int TEXT_PIXELS = 16;
     private static final double LAYOUT_SHIFT_MAX = 0.1;
+
+    /// An init script reaches the browser once. [AxeBuilder#analyze] would send and run axe's 560
+    /// KB twice for each page.
+    private static final String DEFINE_AXE =
+            "window.loadAxe = () => {" + AxeBuilder.getAxeScript() + "\n};";
+
+    /// The elements that violate a rule of axe. Frames are not checked.
+    private static final String AXE_VIOLATIONS =
+            """
+            async () => {
+              loadAxe();
+              const { violations } = await axe.run(document, {
+                runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
+                resultTypes: ["violations"],
+                iframes: false,
+              });
+              return violations.flatMap(({ id, nodes }) =>
+                nodes.map((it) => `${id}: ${it.html} ${it.failureSummary}`));
+            }\
+            """;
 
     /// The sum of all shifts since the page was opened.
     private static final String LAYOUT_SHIFT =
@@ -134,6 +150,9 @@ final class Accessibility {
                         .setColorScheme(scheme)
                         .setReducedMotion(ReducedMotion.REDUCE));
         page.evaluate("language => localStorage.setItem('language', language)", language);
+        if (page.evaluate("typeof loadAxe").equals("undefined")) {
+            page.addInitScript(DEFINE_AXE);
+        }
         Map<String, Object> violations = new LinkedHashMap<>();
         var browser = page.context().newCDPSession(page);
         for (var path : paths) {
@@ -163,9 +182,7 @@ final class Accessibility {
                 }
             }
             page.evaluate(Console.SHOW_ALL);
-            for (var violation : violations(page)) {
-                violations.put(path + " " + violation.getId(), violation.getNodes());
-            }
+            note(page, AXE_VIOLATIONS, path + " violates rules of axe", violations);
             noteOverlaps(page, path + " on a desktop", violations);
             page.setViewportSize(PHONE_WIDTH, 640);
             var width = page.evaluate("document.documentElement.scrollWidth");
@@ -213,17 +230,5 @@ final class Accessibility {
     private static void setTextSize(CDPSession browser, int pixels) {
         var sizes = JsonParser.parseString("{\"fontSizes\":{\"standard\":%d}}".formatted(pixels));
         browser.send("Page.setFontSizes", sizes.getAsJsonObject());
-    }
-
-    /// axe's legacy mode is faster. It skips frames of other origins, which these pages lack.
-    private static List<Rule> violations(Page page) {
-        var options = new AxeRunOptions();
-        options.setResultTypes(List.of("violations"));
-        return new AxeBuilder(page)
-                .setLegacyMode(true)
-                .options(options)
-                .withTags(WCAG)
-                .analyze()
-                .getViolations();
     }
 }

@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,6 +34,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 abstract class BrowserTest {
 
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(15);
+
+    /// The name of the staff whom [#logInAs] logs in.
+    static final String STAFF_NAME = "Park Minsu";
+
+    /// The tests share these, because each invitation takes an email and several password hashes.
+    private static final Map<String, Login> STAFF_BY_ROLE = new ConcurrentHashMap<>();
 
     Shop shop;
     Merchant merchant;
@@ -120,6 +127,15 @@ abstract class BrowserTest {
         page.getByLabel("Password").fill(login.password());
         button("Log in").click();
         page.waitForURL(address + "/");
+    }
+
+    /// Logs the browser in as a member of the staff whom all tests share.
+    ///
+    /// @param role the role, `CELLAR` or `SUPPORT`
+    void logInAs(String role) {
+        logIn(
+                STAFF_BY_ROLE.computeIfAbsent(
+                        role, it -> giveRole(shop.newShopper(STAFF_NAME, "en").login(), it)));
     }
 
     /// Returns a new member of the staff, who loses the role when the test ends.

@@ -283,6 +283,7 @@ class CheckoutPagesIT extends ShoppingTest {
 
     @Test
     void a_slow_decision_still_leads_to_the_payment() {
+        page.clock().install();
         logInAndCheckOut();
         page.routeWebSocket("**/live", _ -> {});
         for (var url : List.of(".*/api/orders$", ".*/api/orders/[\\w-]+$")) {
@@ -294,6 +295,8 @@ class CheckoutPagesIT extends ShoppingTest {
         assertThat(heading("Checking availability")).isVisible();
 
         page.unrouteAll();
+        // The page polls an undecided order every ten seconds.
+        page.clock().runFor(11_000);
 
         assertThat(heading("Test payment")).isVisible();
     }

@@ -10,7 +10,6 @@ import com.microsoft.playwright.Response;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
-import com.winemall.shop.Login;
 import com.winemall.shop.Order;
 import com.winemall.shop.Sale;
 import com.winemall.shop.Shopper;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
@@ -48,15 +46,9 @@ abstract class ConsoleTest extends BrowserTest {
     /// The name of the shop's first administrator.
     static final String ADMINISTRATOR = "Administrator";
 
-    /// The name of the staff with other roles.
-    static final String STAFF_NAME = "Park Minsu";
-
     static final Map<String, ?> PICKUP =
             Map.of("type", "PICKUP", "storeId", "0199a0b0-0000-7000-8000-000000000101");
     static final Map<String, ?> DELIVERY = deliveryTo("Lee Jun", "010-0000-0000", "1 Home-ro");
-
-    /// The tests share these, because each invitation takes an email and several password hashes.
-    private static final Map<String, Login> STAFF_BY_ROLE = new ConcurrentHashMap<>();
 
     /// The addresses of the requests that got 403.
     final List<String> forbidden = new CopyOnWriteArrayList<>();
@@ -88,12 +80,6 @@ abstract class ConsoleTest extends BrowserTest {
     void openAs(String role, String path) {
         logInAs(role);
         open(path);
-    }
-
-    void logInAs(String role) {
-        logIn(
-                STAFF_BY_ROLE.computeIfAbsent(
-                        role, it -> giveRole(newCustomer(STAFF_NAME).login(), it)));
     }
 
     /// Logs the browser in as the administrator, with a token that has all of its 15 minutes left.

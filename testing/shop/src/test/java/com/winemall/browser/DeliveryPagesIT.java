@@ -188,19 +188,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_winner_who_reloads_gets_the_same_choices() {
-        openAndConnect(releaseForARegular());
-        button("Order one bottle").click();
-        assertLastChoicesArePreselected();
-
-        page.reload();
-
-        assertLastChoicesArePreselected();
-        assertPaymentStarts();
-    }
-
-    @Test
-    void a_winner_whose_connection_closes_before_the_push_gets_the_same_choices() {
+    void a_winner_gets_the_same_choices_without_the_push_and_after_a_reload() {
         var release = releaseForARegular();
         List<String> frames = new ArrayList<>();
         page.routeWebSocket(
@@ -224,6 +212,10 @@ class DeliveryPagesIT extends ShoppingTest {
 
         assertLastChoicesArePreselected();
         assertThat(requests).anyMatch(url -> url.endsWith("/checkout"));
+
+        page.reload();
+
+        assertLastChoicesArePreselected();
         assertPaymentStarts();
     }
 
@@ -406,6 +398,7 @@ class DeliveryPagesIT extends ShoppingTest {
                 Map.of("lines", List.of(wine.line(6)), "reason", "Broken", "restock", false));
 
         visit(pageOf(order.awaitStatus("CANCELLED")));
+        assertThat(heading("We had to cancel your order")).isVisible();
         assertThat(page.locator("aside .line"))
                 .containsText(Pattern.compile("6 bottles at 39,000.*6 bottles refunded"));
         assertThat(page.locator("aside .total")).hasCount(0);

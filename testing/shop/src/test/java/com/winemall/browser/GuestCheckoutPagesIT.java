@@ -30,14 +30,11 @@ class GuestCheckoutPagesIT extends ShoppingTest {
     void a_guest_buys_in_two_browsers_mistypes_once_and_claims_both_orders() {
         var wine = addWine(7);
         open(wine);
-        screenshot("1-wine");
         checkOutAsGuest(email);
-        screenshot("2-checkout");
         orderAndPay("250,000 won");
         pay();
         assertThat(page.locator("main h1")).hasCSS("outline-style", "none");
         assertThat(page.getByText("We send your order emails to " + email)).isVisible();
-        screenshot("3-confirmation");
         var firstOrder = shop.awaitLink(email, "/orders/");
 
         changeDevice();
@@ -49,7 +46,6 @@ class GuestCheckoutPagesIT extends ShoppingTest {
         page.locator("[name=email]").fill(email);
         button("Update address").click();
         assertThat(page.getByText("We send your order emails to " + email)).isVisible();
-        screenshot("4-corrected");
         eventually().until(() -> shop.mailbox().to(email).size() == 2);
 
         changeDevice();
@@ -58,15 +54,12 @@ class GuestCheckoutPagesIT extends ShoppingTest {
         assertThat(page.locator("[type=password]")).hasCount(0);
         button("Email me a login link").click();
         assertThat(page.getByText("We sent a link to " + email)).isVisible();
-        screenshot("5-order-link");
         signUpWithLink(email);
         assertThat(button("Add to my account")).isVisible();
-        screenshot("6-offer");
         button("Add to my account").click();
         assertThat(heading(PAID)).isVisible();
         open("/orders");
         assertThat(heading("Guest orders with your email address")).isVisible();
-        screenshot("7-orders");
         button("Add to my account").click();
         assertThat(page.locator(".lines .line")).hasCount(2);
 
@@ -103,7 +96,6 @@ class GuestCheckoutPagesIT extends ShoppingTest {
         button("Apply").click();
         button("Email me a login link").click();
         assertThat(page.getByText("We sent a link to " + email)).isVisible();
-        screenshot("limited-code");
 
         signUpWithLink(email);
 
@@ -123,7 +115,6 @@ class GuestCheckoutPagesIT extends ShoppingTest {
         page.locator("[name=email]").fill(email);
         button("Save address").click();
         eventually().until(() -> !shop.mailbox().to(email).isEmpty());
-        screenshot("console-guest");
         open("/console/pickup");
         page.getByRole(AriaRole.ROW)
                 .filter(
@@ -132,7 +123,6 @@ class GuestCheckoutPagesIT extends ShoppingTest {
                 .getByText("Hand over on ID")
                 .click();
         page.getByLabel("I have checked the ID").check();
-        screenshot("console-hand-over");
         page.locator("main form.stack button").click();
         order.awaitStatus("COLLECTED");
         open("/console/orders/" + order.id());
@@ -162,9 +152,5 @@ class GuestCheckoutPagesIT extends ShoppingTest {
         open("/terms");
         page.context().clearCookies();
         page.evaluate("localStorage.clear(); sessionStorage.clear()");
-    }
-
-    private void screenshot(String name) {
-        saveScreenshot("first-purchase/" + name);
     }
 }

@@ -288,7 +288,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         submit(Console.openAction(page, "Correct entry"));
 
-        assertThat(page.getByText("Voided by Customer 1")).isVisible();
+        assertThat(page.getByText("Voided by " + STAFF_NAME)).isVisible();
         assertThat(order.status()).isEqualTo("NOTPAYED");
         assertThat(Console.mainAction(page)).hasText("Record payment");
     }
@@ -454,7 +454,6 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         choose("debit.xml", statement);
         assertThat(page.getByText("1 order is on hold")).isVisible();
         assertThat(debit).containsText("This debit names an order");
-        saveScreenshot("debit/1-listed");
         debit.getByText("Dismiss", new Locator.GetByTextOptions().setExact(true)).click();
         assertThat(page.getByText("1 transfer dismissed.")).containsText("does not release");
 
@@ -465,12 +464,10 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         open("/console" + pageOf(order));
         assertThat(page.getByText("Disputed: do not ship")).isVisible();
         assertThat(button("Release hold")).isVisible();
-        saveScreenshot("debit/2-order");
 
         logIn(order.customer().login());
         open(order);
         assertThat(heading("Your order is under review")).isVisible();
-        saveScreenshot("debit/3-customer");
     }
 
     @Test
@@ -484,7 +481,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
                                 page, address, List.of(pageOf(order)), "ko", ColorScheme.LIGHT))
                 .isEmpty();
 
-        logIn(newStaff("SUPPORT"));
+        logInAs("SUPPORT");
         var paths = List.of("/console" + pageOf(order), "/console/transfers");
         assertThat(Accessibility.violations(page, address, paths, "ko", ColorScheme.LIGHT))
                 .isEmpty();

@@ -1,7 +1,6 @@
 package com.winemall.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -73,11 +72,13 @@ class OpeningPagesIT extends ConsoleTest {
     void the_account_of_the_first_administrator_takes_the_language_of_the_browser() {
         hideTheShop();
 
-        signInWithKoreanAccount(true);
+        // The request passes a route, whose handler runs only while the test waits in Playwright.
+        page.waitForResponse(
+                it -> it.request().method().equals("PATCH"), () -> signInWithKoreanAccount(true));
 
         assertThat(heading("Setup checklist")).isVisible();
-        page.waitForCondition(() -> sentChanges().contains("/api/users/me {\"locale\":\"en\"}"));
-        eventually().until(() -> languageOfAccount().equals("en"));
+        assertThat(sentChanges()).contains("/api/users/me {\"locale\":\"en\"}");
+        assertThat(languageOfAccount()).isEqualTo("en");
     }
 
     @Test

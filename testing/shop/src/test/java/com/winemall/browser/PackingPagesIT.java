@@ -294,7 +294,6 @@ class PackingPagesIT extends ConsoleTest {
                         it -> it.startsWith(arrived.path() + "/delivery?deliveredOn=" + yesterday));
         assertThat(List.of(arrived.status(), tooNew.status()))
                 .containsExactly("DELIVERED", "SHIPPING");
-        saveScreenshot("deliveries");
     }
 
     @Test
@@ -308,20 +307,17 @@ class PackingPagesIT extends ConsoleTest {
         confirm();
         assertThat(heading("We have received your withdrawal")).isVisible();
         assertThat(line).containsText("your withdrawal (2 bottles)");
-        saveScreenshot("withdrawal/1-customer");
         customer.awaitEmails("WITHDRAWAL_CONFIRMED");
 
         openAs("SUPPORT", "/console/withdrawals");
         assertThat(row(numberOf(order))).containsText("This order has not left the shop.");
         assertThat(button(row(numberOf(order)), "Mark as received")).hasCount(0);
-        saveScreenshot("withdrawal/2-returns");
 
         open("/console/orders/" + order.id());
         var hold = page.getByText("Customer has withdrawn");
         assertThat(hold).isVisible();
         assertThat(page.getByText("This order has not left the shop.")).isVisible();
         assertThat(button("Mark as received")).hasCount(0);
-        saveScreenshot("withdrawal/3-order");
         var form = openAction(page, "Refund");
         form.getByLabel("Merlot").fill("2");
         form.getByLabel("Write off as broken").check();
@@ -345,14 +341,12 @@ class PackingPagesIT extends ConsoleTest {
         button(line, "Return this wine").click();
         assertThat(dialog()).containsText("You can still send your request");
         assertThat(dialog()).not().containsText("we will refund");
-        saveScreenshot("withdrawal/4-late-request");
         confirm();
         assertThat(line).containsText("(2 bottles) and will review it");
 
         openAs("SUPPORT", "/console/withdrawals");
         var request = row(numberOf(order));
         assertThat(request).containsText("Requested after the deadline.");
-        saveScreenshot("withdrawal/5-late-in-returns");
         button(request, "Decline").click();
         dialog().getByLabel("Reason").fill("The return window has ended.");
         confirm();

@@ -266,7 +266,7 @@ abstract class ShoppingTest extends BrowserTest {
                 forbidden.add(response.url());
             }
         });
-        logIn(newStaff(role));
+        logInAs(role);
         open(path);
     }
 

@@ -75,6 +75,9 @@ class StorefrontIT extends ShoppingTest {
     private static final String ADMITTED = "You came 1st. One bottle is reserved for you";
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
+    /// A page without a connection polls an open release and an undecided order within this time.
+    private static final long POLL_INTERVAL_MAX_MILLIS = 10_000;
+
     @Test
     void every_page_is_accessible_and_fits_a_phone() {
         checkEveryPage("ko", ColorScheme.LIGHT);
@@ -149,19 +152,6 @@ class StorefrontIT extends ShoppingTest {
 
         assertThat(heading("Test payment")).isVisible();
         assertThat(customer.login().get("/api/orders").body().get("content")).hasSize(1);
-    }
-
-    @Test
-    void an_order_that_ended_with_all_its_bottles_refunded_has_a_page() {
-        var wine = addWine(2);
-        var order = logIn().buy(wine, 2);
-        merchant.post(
-                order.path() + "/refunds",
-                Map.of("lines", List.of(wine.line(2)), "reason", "Broken", "restock", false));
-
-        open(order.awaitStatus("CANCELLED"));
-
-        assertThat(heading("We had to cancel your order")).isVisible();
     }
 
     @Test
@@ -490,14 +480,15 @@ class StorefrontIT extends ShoppingTest {
 
     @Test
     void a_page_that_cannot_connect_polls_obeys_retry_after_and_enters_with_a_request() {
-        logIn();
+        var customer = logIn();
         var release = openRelease(Map.of());
+        page.clock().install();
         page.routeWebSocket("**/live", WebSocketRoute::close);
-        List<Instant> polls = new CopyOnWriteArrayList<>();
+        List<Long> polls = new CopyOnWriteArrayList<>();
         page.route(
                 "**" + release.path(),
                 route -> {
-                    polls.add(Instant.now());
+                    polls.add(((Number) page.evaluate("Date.now()")).longValue());
                     assertThat(route.request().headers()).containsEntry("priority", "u=7");
                     if (polls.size() == 1) {
                         route.fulfill(
@@ -509,15 +500,18 @@ class StorefrontIT extends ShoppingTest {
                     }
                 });
         open(release);
+        assertThat(page.locator(".stock b")).hasText("60");
 
         shop.newShopper().enter(release).expect(201);
+        page.clock().fastForward(POLL_INTERVAL_MAX_MILLIS);
         assertThat(page.locator(".stock b")).hasText("59");
         page.unroute("**" + release.path());
-        button("Order one bottle").click();
+        page.waitForResponse("**/entries", button("Order one bottle")::click);
+        customer.orderOf(customer.entryIn(release)).awaitStatus("NOTPAYED");
+        page.clock().fastForward(POLL_INTERVAL_MAX_MILLIS);
 
         assertThat(heading("You came 2nd. One bottle is reserved for you")).isVisible();
-        assertThat(Duration.between(polls.get(0), polls.get(1)))
-                .isGreaterThan(Duration.ofSeconds(3));
+        assertThat(polls.get(1) - polls.get(0)).isGreaterThan(3_000);
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.winemall.starter.clients.ShopService;
 import com.winemall.test.Backends;
 import com.winemall.test.RunningClock;
 import com.winemall.test.TestClock;
+import com.winemall.user.password.CheapHashingCosts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -90,6 +91,7 @@ final class Programs implements AutoCloseable {
     private void prepareService(GenericApplicationContext context) {
         context.registerBean(RunningClock.class);
         context.registerBean(FailingWine.class);
+        context.registerBean(CheapHashingCosts.class);
         contexts.add(context);
     }
 
@@ -115,6 +117,8 @@ final class Programs implements AutoCloseable {
         arguments.add("winemall.shop.url=" + shopUrl());
         // An audit at the moment of an advance would report the rows that it has just made overdue.
         arguments.add("winemall.audit.schedule.interval=0s");
+        // As in production. The local mall's day costs each audit 144 calls to the provider.
+        arguments.add("winemall.payments.reconciliation.audit-window=1h");
 
         arguments.add("spring.datasource.username=postgres");
         arguments.add("spring.datasource.password=postgres");

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
@@ -68,9 +67,19 @@ public final class BadRecords implements AutoCloseable {
         await("consumers of exactly the topics with a good message")
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(groupsByTopic()).containsOnlyKeys(good.keySet()));
-        var groups = groupsByTopic();
-        groups.forEach((topic, consumerGroups) ->
-                assertDeadLetters(topic, consumerGroups, Objects.requireNonNull(good.get(topic))));
+        List<Probe> probes = new ArrayList<>();
+        groupsByTopic()
+                .forEach((topic, groups) ->
+                        probes.add(
+                                new Probe(topic, groups, Objects.requireNonNull(good.get(topic)))));
+
+        // Each step covers all topics, so that the pauses of their consumers overlap. Once the
+        // first
+        // records are handled, all consumers have their partitions.
+        assertGoodIsHandled(probes);
+        probes.stream().flatMap(it -> sendBad(it).stream()).toList().forEach(TestTopic::confirmed);
+        assertGoodIsHandled(probes);
+        probes.forEach(this::assertDeadLetters);
     }
 
     /// The shop's settings have no dead letters, because each message replaces the earlier ones.
@@ -80,25 +89,28 @@ public final class BadRecords implements AutoCloseable {
         return groups;
     }
 
-    private void assertDeadLetters(String topic, Set<String> consumerGroups, Message good) {
-        var marker = UUID.randomUUID().toString();
-        var type = Topic.nameOf(good.getClass());
-        var json = JSON.writeValueAsBytes(good);
-        // Once this record is handled, all consumers have their partitions.
-        assertHandled(topic, consumerGroups, sent(topic, marker, json, headers(type)), TIMEOUT);
+    private void assertGoodIsHandled(List<Probe> probes) {
+        var records = probes.stream().map(this::sendGood).toList();
+        for (int i = 0; i < probes.size(); i++) {
+            assertHandled(probes.get(i).topic(), probes.get(i).groups(), records.get(i), TIMEOUT);
+        }
+    }
 
-        var bad = bad(type, (ObjectNode) JSON.readTree(json));
-        var sent =
-                Stream.concat(
-                                bad.stream()
-                                        .map(it -> send(topic, marker, it.value(), it.headers())),
-                                Stream.of(send(topic, marker, json, headers(type))))
-                        .toList()
-                        .stream()
-                        .map(TestTopic::confirmed)
-                        .toList();
-        assertHandled(topic, consumerGroups, sent.getLast(), TIMEOUT);
+    private RecordMetadata sendGood(Probe probe) {
+        return sent(probe.topic(), probe.marker(), probe.json(), headers(probe.type()));
+    }
 
+    private List<Future<RecordMetadata>> sendBad(Probe probe) {
+        return probe.invalidRecords().stream()
+                .map(it -> send(probe.topic(), probe.marker(), it.value(), it.headers()))
+                .toList();
+    }
+
+    private void assertDeadLetters(Probe probe) {
+        var topic = probe.topic();
+        var marker = probe.marker();
+        var consumerGroups = probe.groups();
+        var bad = probe.invalidRecords();
         var letters = awaitLetters(marker, bad.size() * consumerGroups.size());
         assertThat(letters)
                 .as("dead letters of %s", topic)
@@ -238,6 +250,28 @@ public final class BadRecords implements AutoCloseable {
 
     private static String textOf(JsonNode letter, String field) {
         return letter.path(field).asString("");
+    }
+
+    /// The records for one topic.
+    ///
+    /// @param marker their key, which keeps them in one partition and finds their dead letters
+    private record Probe(String topic, Set<String> groups, Message good, String marker) {
+
+        Probe(String topic, Set<String> groups, Message good) {
+            this(topic, groups, good, UUID.randomUUID().toString());
+        }
+
+        String type() {
+            return Topic.nameOf(good.getClass());
+        }
+
+        byte[] json() {
+            return JSON.writeValueAsBytes(good);
+        }
+
+        List<InvalidRecord> invalidRecords() {
+            return bad(type(), (ObjectNode) JSON.readTree(json()));
+        }
     }
 
     /// @param description the description shown if the assertion fails

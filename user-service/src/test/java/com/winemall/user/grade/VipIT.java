@@ -419,11 +419,11 @@ class VipIT {
     /// Waits until these orders are handled, by sending a record after them to the same partition
     /// and waiting for its effect.
     private void awaitHandled(OrderPaid... sent) {
-        for (var order : sent) {
-            var mark = api.aUser();
-            orders.sendAfter(order, paid(mark, 100));
-            await().atMost(TIMEOUT).until(() -> countVips(List.of(mark)) == 1);
+        var marks = Stream.generate(api::aUser).limit(sent.length).toList();
+        for (int i = 0; i < sent.length; i++) {
+            orders.sendAfter(sent[i], paid(marks.get(i), 100));
         }
+        await().atMost(TIMEOUT).until(() -> countVips(marks) == marks.size());
     }
 
     private long countVips(List<Account> users) {

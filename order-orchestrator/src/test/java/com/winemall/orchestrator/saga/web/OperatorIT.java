@@ -32,6 +32,7 @@ import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.saga.SagaPhase;
 import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.starter.messaging.outbox.ResendWatermark;
 import com.winemall.test.SlowConsumer;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -158,7 +159,7 @@ class OperatorIT {
         mall.awaitOutcome(ended, OrderCanceled.class);
         var accepted = mall.bringTo(SagaState.ORDER_COMPLETED, orderOf(customer));
         var silent = mall.bringTo(SagaState.CHECK_STOCK, orderOf(customer));
-        clock.advance(REPLY_TIMEOUT);
+        advancePast(REPLY_TIMEOUT);
         mall.awaitCommands(2, silent, ReserveStock.class);
         var paused = mall.bringTo(SagaState.CHECK_STOCK, orderOf(customer));
         move(paused, "pause", null).expectStatus().isAccepted();
@@ -340,7 +341,7 @@ class OperatorIT {
     void a_backorder_is_stuck_only_if_there_is_no_reply_at_all() {
         var order = mall.bringTo(SagaState.AWAIT_STOCK, mall.anOrderThatWaits());
         for (int attempt = 2; attempt <= 7; attempt++) {
-            clock.advance(REPLY_TIMEOUT.multipliedBy(1 << (attempt - 2)));
+            advancePast(REPLY_TIMEOUT.multipliedBy(1 << (attempt - 2)));
             mall.awaitCommands(attempt, order, ReserveStock.class);
             mall.reply("asked " + attempt, awaited(order, 1));
             mall.awaitOutcomes(attempt, order, OrderBackordered.class);
@@ -720,6 +721,11 @@ class OperatorIT {
 
     private OrderPlaced orderOf(CustomerId customer) {
         return mall.orderOf(customer, null, WhenOutOfStock.CANCEL);
+    }
+
+    /// Advances so far that the resend does not wait for Kafka's offsets, which takes a second.
+    private void advancePast(Duration timeout) {
+        clock.advance(timeout.plus(ResendWatermark.LAG_MAX));
     }
 
     /// The reason lacks the unread commands if Kafka is slow to count them, so it is read again.

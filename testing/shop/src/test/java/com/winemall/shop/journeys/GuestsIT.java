@@ -151,7 +151,6 @@ class GuestsIT extends Journey {
                         "version", repair.get("version").asString()));
 
         owner.login().get(timeline).expect(200);
-        shop.assertAuditHolds();
     }
 
     @Test

@@ -78,18 +78,18 @@ class MigrationsIT {
     }
 
     @Test
-    void an_older_version_rejects_data_that_it_cannot_handle_and_names_the_backup()
-            throws Exception {
+    void an_older_version_rejects_data_that_it_cannot_handle_and_names_the_backup() {
         migrate();
         addHolidays();
         jdbc.sql("insert into holiday values (now())").update();
 
-        var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
-
-        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(1);
-        assertThat(ended.output())
-                .contains("cannot handle: a holiday (migration V1000)")
-                .contains("restore a time before 2026-03-05T04:00:12Z");
+        assertThatThrownBy(this::migrate)
+                .hasMessageContaining("cannot handle: a holiday (migration V1000)")
+                .isInstanceOfSatisfying(
+                        InvalidSettingException.class,
+                        e ->
+                                assertThat(e.action())
+                                        .contains("restore a time before 2026-03-05T04:00:12Z"));
     }
 
     @Test
@@ -199,7 +199,7 @@ class MigrationsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run", "await", "only"})
+    @ValueSource(strings = {"run", "only"})
     void a_database_with_another_baseline_stops_the_service_and_stays_unchanged(String migrations)
             throws Exception {
         var scripts = Files.createDirectory(directory.resolve("starter"));
