@@ -17,6 +17,7 @@
   </licenses>
 
   <modules>
+    <module>testing/javadoc</module>
     <module>libs/contracts</module>
     <module>libs/settings</module>
     <module>testing/embedded</module>
@@ -52,8 +53,9 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- the platform -->
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-cloud.version>2026.0.1</spring-cloud.version>
+    <!-- The newest sesv2 that resolves from every Maven mirror we build with. -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <!-- The newest sns-message-manager that resolves from every Maven mirror we build with. -->
     <aws-sns.version>2.47.4</aws-sns.version>
@@ -127,7 +129,7 @@
     <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
-    <!-- 3.8 needs Maven 3.9, and Debian 12 has 3.8.7. -->
+    <!-- Newer versions of the enforcer, Failsafe and Surefire need Maven 3.9, and Debian 12 has 3.8.7. -->
     <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
     <maven-failsafe-plugin.version>3.6.1</maven-failsafe-plugin.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
@@ -212,6 +214,11 @@
       <dependency>
         <groupId>com.winemall</groupId>
         <artifactId>frontend</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.winemall</groupId>
+        <artifactId>javadoc-reader</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
