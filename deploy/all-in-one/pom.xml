@@ -54,6 +54,11 @@
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>
+      <artifactId>javadoc-reader</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.winemall</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,4 +1,4 @@
-# Generated from libs/contracts: mvn -pl libs/contracts test -Dtest=AsyncApiTest -Dwinemall.asyncapi.write=true
+# Generated from libs/contracts: mvn -pl libs/contracts -am test -Dtest=AsyncApiTest -Dwinemall.asyncapi.write=true
 asyncapi: "3.0.0"
 info:
   title: WineMall
@@ -830,9 +830,9 @@ components:
               $ref: "#/components/schemas/OrderLine"
           promoCode:
             $ref: "#/components/schemas/PromoCode"
-          mailbox:
+          mailboxHash:
             type: string
-            description: "the keyed hash of the customer's confirmed mailbox, by which a discount code counts its uses per customer; absent without a promo code or a confirmed address"
+            description: "The keyed hash of the customer's confirmed mailbox, by which a discount code counts its uses per customer; absent without a promo code or a confirmed address."
           whenOutOfStock:
             $ref: "#/components/schemas/WhenOutOfStock"
           saleId:
@@ -840,15 +840,15 @@ components:
           paymentWindow:
             type: string
             format: duration
-            description: "the time to pay, counted from the payment request"
+            description: "The time to pay, counted from the payment request."
           unattendedPaymentWindow:
             type: string
             format: duration
-            description: the time to pay if the order was backordered
+            description: The time to pay if the order was backordered.
           waitUntil:
             type: string
             format: date-time
-            description: when the order leaves the backorder queue without stock
+            description: When the order leaves the backorder queue without stock.
           placedAt:
             type: string
             format: date-time
@@ -856,23 +856,23 @@ components:
             title: DeliveryRate
             allOf:
               - $ref: "#/components/schemas/DeliveryRate"
-            description: "the delivery rate, fixed when the order is placed; absent if the order is not shipped or delivery is free"
+            description: "The delivery rate, fixed when the order is placed; absent if the order is not shipped or delivery is free."
           zone:
             type: string
-            description: "the shop's time zone, such as Asia/Seoul; a window of an hour or more never ends at night there"
+            description: "The shop's time zone, such as Asia/Seoul; a window of an hour or more never ends at night there."
           won:
             type: boolean
-            description: "true if the order was won in a ballot, and otherwise absent"
-          pricing:
+            description: "True if the order was won in a ballot, and otherwise absent."
+          priceRequest:
             title: PriceRequest
             allOf:
               - $ref: "#/components/schemas/PriceRequest"
-            description: absent unless the order can get an automatic discount or has a promo code
-          agreedTerms:
+            description: Absent unless the order can get an automatic discount or has a promo code.
+          agreedPriceTerms:
             title: PriceTerms
             allOf:
               - $ref: "#/components/schemas/PriceTerms"
-            description: the price terms of the lapsed order that this one reinstates; otherwise absent
+            description: The price terms of the lapsed order that this one reinstates; otherwise absent.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -892,7 +892,7 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             promoCode: K7QW-3MXP-9TRE
-            mailbox: kX3vQ9tLm2Zr
+            mailboxHash: kX3vQ9tLm2Zr
             whenOutOfStock: BACKORDER
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             paymentWindow: PT5M
@@ -958,14 +958,14 @@ components:
             waitUntil: "2026-01-02T03:04:05.006007Z"
             placedAt: "2026-01-02T03:04:05.006007Z"
             zone: UTC
-            pricing:
+            priceRequest:
               groups:
                 - "00000000-0000-0000-0000-00000000000c"
               cases:
                 - caseId: "00000000-0000-0000-0000-00000000000c"
                   quantity: 1
               hasPromoCode: true
-            agreedTerms:
+            agreedPriceTerms:
               wines:
                 - productId: "0199a0b0-0000-7000-8000-000000000003"
                   type: RED
@@ -1017,7 +1017,7 @@ components:
             title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
-            description: the account that owns the order from now on
+            description: The account that owns the order from now on.
           claimedAt:
             type: string
             format: date-time
@@ -1065,7 +1065,7 @@ components:
           customerVersion:
             type: integer
             format: int64
-            description: the version of the guest that has the new address
+            description: The version of the guest that has the new address.
           correctedAt:
             type: string
             format: date-time
@@ -1111,11 +1111,11 @@ components:
           paymentDueAt:
             type: string
             format: date-time
-            description: the new deadline
+            description: The new deadline.
           heldUntil:
             type: string
             format: date-time
-            description: when the stock hold expires
+            description: When the stock hold expires.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1132,7 +1132,7 @@ components:
             heldUntil: "2026-01-02T03:30:00Z"
     PaymentPageOpened:
       name: PaymentPageOpened
-      description: "The customer has gone to the payment provider's page, 15 seconds or more after ordering. The order keeps its status, and the saga does not read this event."
+      description: "The customer has gone to the payment provider's page, 15 seconds or more after ordering, which postpones the payment request email. The order keeps its status, and the saga does not read this event."
       headers:
         type: object
         properties:
@@ -1160,7 +1160,7 @@ components:
           paymentDueAt:
             type: string
             format: date-time
-            description: the payment deadline
+            description: The payment deadline.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1210,13 +1210,13 @@ components:
           amount:
             type: integer
             format: int64
-            description: "the outstanding balance, in minor units"
+            description: "The outstanding balance, in minor units."
           paymentDueAt:
             type: string
             format: date-time
           code:
             type: string
-            description: the pick-up code shown by the customer at the counter; it and the store are absent for a transfer
+            description: The pick-up code shown by the customer at the counter; it and the store are absent for a transfer.
           storeName:
             $ref: "#/components/schemas/LocalizedText"
           storeAddress:
@@ -1230,7 +1230,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the reserved lines
+            description: The reserved lines.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1311,19 +1311,19 @@ components:
           amount:
             type: integer
             format: int64
-            description: "the outstanding balance, in minor units; 0 if a paid order is no longer underpaid"
+            description: "The outstanding balance, in minor units; 0 if a paid order is no longer underpaid."
           paymentDueAt:
             type: string
             format: date-time
-            description: the payment deadline; absent for a paid order with an outstanding balance
+            description: The payment deadline; absent for a paid order with an outstanding balance.
           code:
             type: string
-            description: "the pick-up code shown by the customer at the counter, if the order has one"
+            description: "The pick-up code shown by the customer at the counter, if the order has one."
           newAccount:
             title: TransferAccount
             allOf:
               - $ref: "#/components/schemas/TransferAccount"
-            description: the new bank account; present only if it has changed
+            description: The new bank account; present only if it has changed.
           revisedAt:
             type: string
             format: date-time
@@ -1331,11 +1331,11 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the order's remaining lines
+            description: The order's remaining lines.
           discount:
             type: integer
             format: int64
-            description: "the discount on these lines, in minor units"
+            description: "The discount on these lines, in minor units."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1448,14 +1448,14 @@ components:
           missing:
             type: integer
             format: int64
-            description: the outstanding balance afterwards
+            description: The outstanding balance afterwards.
           surplus:
             type: integer
             format: int64
-            description: the overpayment that staff must refund afterwards
+            description: The overpayment that staff must refund afterwards.
           by:
             type: string
-            description: the name of the staff member
+            description: The name of the staff member.
           recordedAt:
             type: string
             format: date-time
@@ -1463,7 +1463,7 @@ components:
             title: OrderId
             allOf:
               - $ref: "#/components/schemas/OrderId"
-            description: the new order to which this lapsed order's payment was moved; otherwise absent
+            description: The new order to which this lapsed order's payment was moved; otherwise absent.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1566,11 +1566,11 @@ components:
           units:
             type: integer
             format: int32
-            description: "the sum over all lines, in which a case counts once"
+            description: "The sum over all lines, in which a case counts once."
           total:
             type: integer
             format: int64
-            description: the order total in minor units
+            description: The order total in minor units.
           paidAt:
             type: string
             format: date-time
@@ -1578,7 +1578,7 @@ components:
             $ref: "#/components/schemas/Purchase"
           repeated:
             type: boolean
-            description: true if staff have withdrawn an earlier payment of the order; otherwise absent
+            description: True if staff have withdrawn an earlier payment of the order; otherwise absent.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1803,10 +1803,10 @@ components:
             title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
-            description: "the cancellation reason: CUSTOMER_REQUEST, OPERATOR, OVERDUE or AMOUNT_MISMATCH. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_POS"
+            description: "The cancellation reason: CUSTOMER_REQUEST, OPERATOR, OVERDUE or AMOUNT_MISMATCH. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_POS."
           note:
             type: string
-            description: the customer's or operator's comment
+            description: The customer's or operator's comment.
           requestedAt:
             type: string
             format: date-time
@@ -1814,10 +1814,10 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/OrderLine"
-            description: the refunded units that are not restocked; absent if there are none
+            description: The refunded units that are not restocked; absent if there are none.
           message:
             type: string
-            description: the operator's message to the customer
+            description: The operator's message to the customer.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1877,26 +1877,26 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the cancelled or refunded units; empty if only units that were written off are for sale again
+            description: The cancelled or refunded units; empty if only units that were written off are for sale again.
           remaining:
             type: array
             items:
               $ref: "#/components/schemas/AdjustedLine"
-            description: the remaining quantity of each wine
+            description: The remaining quantity of each wine.
           total:
             type: integer
             format: int64
-            description: "the remaining total, in minor units"
+            description: "The remaining total, in minor units."
           adjustedAt:
             type: string
             format: date-time
           repriced:
             type: integer
             format: int64
-            description: "the price increase of the remaining items, in minor units, because they no longer reach the coupon minimum or the free delivery threshold; absent if there is none"
+            description: "The price increase of the remaining items, in minor units, because they no longer reach the coupon minimum or the free delivery threshold; absent if there is none."
           promoCodeLapsed:
             type: boolean
-            description: "whether the order has lost all of its discount in this way, so that its coupon is to be returned"
+            description: "Whether the order has lost all of its discount in this way, so that its coupon is to be returned."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1998,23 +1998,23 @@ components:
             $ref: "#/components/schemas/CustomerId"
           byStaff:
             type: boolean
-            description: whether staff made the change rather than the customer
+            description: Whether staff made the change rather than the customer.
           changedAt:
             type: string
             format: date-time
           deliveryAddress:
             type: string
-            description: "the delivery or store address on one line, without name and phone"
+            description: "The delivery or store address on one line, without name and phone."
           storeName:
             title: LocalizedText
             allOf:
               - $ref: "#/components/schemas/LocalizedText"
-            description: the store's name; pick-up only
+            description: The store's name; pick-up only.
           storeAddress:
             title: LocalizedText
             allOf:
               - $ref: "#/components/schemas/LocalizedText"
-            description: the store's address; pick-up only
+            description: The store's address; pick-up only.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2082,17 +2082,17 @@ components:
             format: date-time
           corrected:
             type: boolean
-            description: whether an earlier event had the wrong carrier or tracking number
+            description: Whether an earlier event had the wrong carrier or tracking number.
           parcels:
             type: array
             items:
               $ref: "#/components/schemas/Parcel"
-            description: all parcels of the order; at least one
+            description: All parcels of the order; at least one.
           lines:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the shipped lines
+            description: The shipped lines.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2423,7 +2423,7 @@ components:
             title: OrderId
             allOf:
               - $ref: "#/components/schemas/OrderId"
-            description: the order with which the box began
+            description: The order with which the box began.
           addedAt:
             type: string
             format: date-time
@@ -2478,7 +2478,7 @@ components:
             title: WithdrawalReason
             allOf:
               - $ref: "#/components/schemas/WithdrawalReason"
-            description: the return reason; absent means a change of mind
+            description: The return reason; absent means a change of mind.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2544,10 +2544,10 @@ components:
             $ref: "#/components/schemas/PricedLine"
           rejected:
             type: boolean
-            description: "true if staff have rejected it, and false if the customer keeps the wine"
+            description: "True if staff have rejected it, and false if the customer keeps the wine."
           message:
             type: string
-            description: the reason that staff wrote for the customer
+            description: The reason that staff wrote for the customer.
           endedAt:
             type: string
             format: date-time
@@ -2620,7 +2620,7 @@ components:
             $ref: "#/components/schemas/CustomerId"
           code:
             type: string
-            description: the pick-up code
+            description: The pick-up code.
           storeName:
             $ref: "#/components/schemas/LocalizedText"
           storeAddress:
@@ -2630,13 +2630,13 @@ components:
           collectBy:
             type: string
             format: date-time
-            description: "the pick-up deadline, after which the order is cancelled"
+            description: "The pick-up deadline, after which the order is cancelled."
           readyAt:
             type: string
             format: date-time
           extended:
             type: boolean
-            description: "whether the order was ready before, and has a later `collectBy` now"
+            description: "Whether the order was ready before, and has a later `collectBy` now."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2757,46 +2757,46 @@ components:
           amount:
             type: integer
             format: int64
-            description: the refund amount in minor units
+            description: The refund amount in minor units.
           refundedAt:
             type: string
             format: date-time
           settlement:
             type: string
-            description: "how staff paid it, in their words for the customer; absent if the payment provider did"
+            description: "How staff paid it, in their words for the customer; absent if the payment provider did."
           message:
             type: string
-            description: the staff message to the customer
+            description: The staff message to the customer.
           inFull:
             type: boolean
-            description: whether the payment is now fully refunded
+            description: Whether the payment is now fully refunded.
           removed:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: "the units that this refund is for, which are none if only the price was lowered"
+            description: "The units that this refund is for, which are none if only the price was lowered."
           kept:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the units that the order still has
+            description: The units that the order still has.
           repriced:
             type: integer
             format: int64
-            description: "the price increase described in `OrderAdjusted`, which is deducted from the refund"
+            description: "The price increase described in `OrderAdjusted`, which is deducted from the refund."
           deduction:
             type: integer
             format: int64
-            description: "the amount that staff chose not to refund for the removed units, in minor units; absent if there is none"
+            description: "The amount that staff chose not to refund for the removed units, in minor units; absent if there is none."
           delivery:
             type: integer
             format: int64
-            description: the part of the amount that is for the delivery; absent if there is none
+            description: The part of the amount that is for the delivery; absent if there is none.
           bought:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the units that were paid for; absent if the order still has all of them
+            description: The units that were paid for; absent if the order still has all of them.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2932,13 +2932,13 @@ components:
           amount:
             type: integer
             format: int64
-            description: the refund amount in minor units
+            description: The refund amount in minor units.
           reason:
             type: string
-            description: the reason given by the payment provider
+            description: The reason given by the payment provider.
           wasConfirmed:
             type: boolean
-            description: whether `OrderRefunded` was sent for it before
+            description: Whether `OrderRefunded` was sent for it before.
           failedAt:
             type: string
             format: date-time
@@ -2986,14 +2986,14 @@ components:
           amount:
             type: integer
             format: int64
-            description: the disputed amount in minor units
+            description: The disputed amount in minor units.
           reason:
             type: string
-            description: the reason given by the payment provider
+            description: The reason given by the payment provider.
           respondBy:
             type: string
             format: date-time
-            description: the deadline for evidence; absent if the provider names none
+            description: The deadline for evidence; absent if the provider names none.
           disputedAt:
             type: string
             format: date-time
@@ -3048,10 +3048,10 @@ components:
           amount:
             type: integer
             format: int64
-            description: the chargeback amount in minor units
+            description: The chargeback amount in minor units.
           inFull:
             type: boolean
-            description: whether nothing of the payment remains
+            description: Whether nothing of the payment remains.
           chargedBackAt:
             type: string
             format: date-time
@@ -3098,12 +3098,12 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "the 1-based number of the cancelled wine, or 0 if the whole offer was cancelled"
+            description: "The 1-based number of the cancelled wine, or 0 if the whole offer was cancelled."
           saleName:
             type: string
           message:
             type: string
-            description: the merchant's message
+            description: The merchant's message.
           at:
             type: string
             format: date-time
@@ -3230,11 +3230,11 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/OfferedShare"
-            description: one share per wine offered to the customer
+            description: One share per wine offered to the customer.
           minimumBottles:
             type: integer
             format: int32
-            description: the minimum order size in bottles; absent if there is none
+            description: The minimum order size in bottles; absent if there is none.
           until:
             type: string
             format: date-time
@@ -3243,7 +3243,7 @@ components:
             format: date-time
           message:
             type: string
-            description: "the merchant's message about the offer, if any"
+            description: "The merchant's message about the offer, if any."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3348,7 +3348,7 @@ components:
           minimumBottles:
             type: integer
             format: int32
-            description: the minimum order size in bottles; absent if there is none
+            description: The minimum order size in bottles; absent if there is none.
           until:
             type: string
             format: date-time
@@ -3495,14 +3495,14 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "the value of `at` in microseconds since the Unix epoch, so that each change has a number of its own"
+            description: "The value of `at` in microseconds since the Unix epoch, so that each change has a number of its own."
           saleName:
             type: string
           items:
             type: array
             items:
               $ref: "#/components/schemas/EnteredItem"
-            description: the wines that the entry requests
+            description: The wines that the entry requests.
           listClosesAt:
             type: string
             format: date-time
@@ -3511,7 +3511,7 @@ components:
             format: date-time
           receipt:
             type: string
-            description: a compact JWS with which the customer can prove the entry
+            description: A compact JWS with which the customer can prove the entry.
           at:
             type: string
             format: date-time
@@ -3567,7 +3567,7 @@ components:
           ticket:
             type: integer
             format: int64
-            description: the value of `at` in microseconds since the Unix epoch
+            description: The value of `at` in microseconds since the Unix epoch.
           saleName:
             type: string
           at:
@@ -3618,18 +3618,18 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "the notice number; always 0, because each customer is notified once"
+            description: "The notice number; always 0, because each customer is notified once."
           saleName:
             type: string
           listHash:
             type: string
-            description: "the SHA-256 hash of the list's last line, in hexadecimal"
+            description: "The SHA-256 hash of the list's last line, in hexadecimal."
           drawAt:
             type: string
             format: date-time
           receipt:
             type: string
-            description: a compact JWS of that hash
+            description: A compact JWS of that hash.
           at:
             type: string
             format: date-time
@@ -3680,16 +3680,16 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "the notice number; always 0, because each customer is notified once"
+            description: "The notice number; always 0, because each customer is notified once."
           saleName:
             type: string
           until:
             type: string
             format: date-time
-            description: the time until which unpaid bottles pass to the next lots
+            description: The time until which unpaid bottles pass to the next lots.
           excluded:
             type: boolean
-            description: "whether staff have excluded the entry, so that it can win nothing later"
+            description: "Whether staff have excluded the entry, so that it can win nothing later."
           at:
             type: string
             format: date-time
@@ -3753,16 +3753,16 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "the number of the wine, from 1"
+            description: "The number of the wine, from 1."
           saleName:
             type: string
           getsSome:
             type: boolean
-            description: whether the customer has an order for a part of the win
+            description: Whether the customer has an order for a part of the win.
           until:
             type: string
             format: date-time
-            description: the time until which a lot without an order can receive released bottles
+            description: The time until which a lot without an order can receive released bottles.
           at:
             type: string
             format: date-time
@@ -3826,16 +3826,16 @@ components:
           ticket:
             type: integer
             format: int64
-            description: the value of `at` in microseconds since the Unix epoch
+            description: The value of `at` in microseconds since the Unix epoch.
           saleName:
             type: string
           reason:
             type: string
-            description: the reason given by staff
+            description: The reason given by staff.
           until:
             type: string
             format: date-time
-            description: the deadline for reversing the exclusion
+            description: The deadline for reversing the exclusion.
           at:
             type: string
             format: date-time
@@ -3883,7 +3883,7 @@ components:
           ticket:
             type: integer
             format: int64
-            description: the value of `at` in microseconds since the Unix epoch
+            description: The value of `at` in microseconds since the Unix epoch.
           saleName:
             type: string
           at:
@@ -3990,7 +3990,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/Position"
-            description: the customers' positions; never empty
+            description: The customers' positions; never empty.
           at:
             type: string
             format: date-time
@@ -3998,7 +3998,7 @@ components:
             title: LocalizedText
             allOf:
               - $ref: "#/components/schemas/LocalizedText"
-            description: the title of the wine; absent if it is not known
+            description: The title of the wine; absent if it is not known.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4055,7 +4055,7 @@ components:
             format: uuid
           number:
             type: string
-            description: "the invoice or credit note number, as printed"
+            description: "The invoice or credit note number, as printed."
           kind:
             $ref: "#/components/schemas/InvoiceKind"
           orderId:
@@ -4065,10 +4065,10 @@ components:
           total:
             type: integer
             format: int64
-            description: "the total including VAT, in minor units; positive for credit notes too"
+            description: "The total including VAT, in minor units; positive for credit notes too."
           corrects:
             type: string
-            description: the number of the invoice that it corrects or replaces; otherwise absent
+            description: The number of the invoice that it corrects or replaces; otherwise absent.
           issuedAt:
             type: string
             format: date-time
@@ -4119,18 +4119,18 @@ components:
         properties:
           shop:
             type: string
-            description: "the partition key, which is the same in all messages"
+            description: "The partition key, which is the same in all messages."
           version:
             type: integer
             format: int64
           document:
             type: string
-            description: "the JSON of `SavedSettings` in `libs/settings`. It is a string, so that a consumer also stores the fields that only newer versions know."
+            description: "The JSON of `SavedSettings` in `libs/settings`. It is a string, so that a consumer also stores the fields that only newer versions know."
           newBankAccount:
             title: NewBankAccount
             allOf:
               - $ref: "#/components/schemas/NewBankAccount"
-            description: the new bank account; present only in the first message about the change that has saved it
+            description: The new bank account; present only in the first message about the change that has saved it.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4194,47 +4194,47 @@ components:
             title: PromoCode
             allOf:
               - $ref: "#/components/schemas/PromoCode"
-            description: the code in the order; without a discount if the coupon was no longer valid when the order left the backorder queue
+            description: The code in the order; without a discount if the coupon was no longer valid when the order left the backorder queue.
           subtotal:
             type: integer
             format: int64
-            description: the subtotal in minor units
+            description: The subtotal in minor units.
           discount:
             type: integer
             format: int64
-            description: the discount in minor units
+            description: The discount in minor units.
           total:
             type: integer
             format: int64
-            description: "the amount to pay in minor units: subtotal - discount + delivery cost"
+            description: "The amount to pay in minor units: subtotal - discount + delivery cost."
           reservedAfterWait:
             type: boolean
           paymentDueAt:
             type: string
             format: date-time
-            description: the payment deadline
+            description: The payment deadline.
           promoCodeMinimum:
             type: integer
             format: int64
-            description: "the subtotal that the redeemed coupon requires, in minor units; absent if there is none"
+            description: "The subtotal that the redeemed coupon requires, in minor units; absent if there is none."
           saleId:
             title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
-            description: the sale that the order comes from; absent for the catalogue
+            description: The sale that the order comes from; absent for the catalogue.
           won:
             type: boolean
-            description: "true if the order was won in a ballot, and otherwise absent"
+            description: "True if the order was won in a ballot, and otherwise absent."
           priceTerms:
             title: PriceTerms
             allOf:
               - $ref: "#/components/schemas/PriceTerms"
-            description: the terms whose savings are part of the discount; absent if there are none
-          promoCodeWines:
+            description: The terms whose savings are part of the discount; absent if there are none.
+          promoCodeEligibleProductIds:
             type: array
             items:
               $ref: "#/components/schemas/ProductId"
-            description: the wines that the promo code discounts; absent for all
+            description: The wines that the promo code discounts; absent for all.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4327,7 +4327,7 @@ components:
                   parts:
                     - productId: "0199a0b0-0000-7000-8000-000000000003"
                       quantity: 2
-            promoCodeWines:
+            promoCodeEligibleProductIds:
               - "0199a0b0-0000-7000-8000-000000000003"
         - name: minimum
           payload:
@@ -4390,7 +4390,7 @@ components:
           position:
             type: integer
             format: int32
-            description: the 1-based position in the backorder queue
+            description: The 1-based position in the backorder queue.
           waitUntil:
             type: string
             format: date-time
@@ -4485,13 +4485,13 @@ components:
           version:
             type: integer
             format: int64
-            description: "the saga version, which this outcome does not change"
+            description: "The saga version, which this outcome does not change."
           customerId:
             $ref: "#/components/schemas/CustomerId"
           orderVersion:
             type: integer
             format: int64
-            description: the order version after the adjustment
+            description: The order version after the adjustment.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4540,24 +4540,24 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/Shortage"
-            description: "the lines without enough stock, for STOCK_OUT and PRODUCT_NOT_FOUND"
+            description: "The lines without enough stock, for STOCK_OUT and PRODUCT_NOT_FOUND."
           promoCodeProblem:
             title: PromoCodeProblem
             allOf:
               - $ref: "#/components/schemas/PromoCodeProblem"
-            description: "the rejection reason, for PROMO_CODE_REJECTED"
+            description: "The rejection reason, for PROMO_CODE_REJECTED."
           note:
             type: string
-            description: the customer's or operator's comment
+            description: The customer's or operator's comment.
           at:
             type: string
             format: date-time
           message:
             type: string
-            description: the operator's message to the customer
+            description: The operator's message to the customer.
           replacement:
             type: boolean
-            description: true if this was a replacement order; otherwise absent
+            description: True if this was a replacement order; otherwise absent.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4674,20 +4674,20 @@ components:
           quantity:
             type: integer
             format: int32
-            description: "the allotted units, including those that `ReduceAllotment` has removed"
+            description: "The allotted units, including those that `ReduceAllotment` has removed."
           price:
             type: integer
             format: int64
-            description: the unit price in minor units
+            description: The unit price in minor units.
           wine:
             title: LocalizedText
             allOf:
               - $ref: "#/components/schemas/LocalizedText"
-            description: the wine's title; absent only if the reply is resent after the sale has ended and its wine was deleted
+            description: The wine's title; absent only if the reply is resent after the sale has ended and its wine was deleted.
           unitMl:
             type: integer
             format: int32
-            description: the millilitres in one unit; absent if the title is absent
+            description: The millilitres in one unit; absent if the title is absent.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4737,7 +4737,7 @@ components:
           quantity:
             type: integer
             format: int32
-            description: all units that it has returned or written off so far
+            description: All units that it has returned or written off so far.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4777,11 +4777,11 @@ components:
           requested:
             type: integer
             format: int32
-            description: the quantity that the plan is to have from now on
+            description: The quantity that the plan is to have from now on.
           quantity:
             type: integer
             format: int32
-            description: the units that are still set aside
+            description: The units that are still set aside.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4821,7 +4821,7 @@ components:
           quantity:
             type: integer
             format: int32
-            description: all units that it has lost in this way so far
+            description: All units that it has lost in this way so far.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4906,7 +4906,7 @@ components:
           targetReleaseUnits:
             type: integer
             format: int32
-            description: "the target release's new total, counted as in `StockAllotted`, if the command named one"
+            description: "The target release's new total, counted as in `StockAllotted`, if the command named one."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4951,7 +4951,7 @@ components:
           heldUntil:
             type: string
             format: date-time
-            description: the earliest time at which the hold expires
+            description: The earliest time at which the hold expires.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5024,12 +5024,12 @@ components:
           version:
             type: integer
             format: int64
-            description: the version of the product's shortage; a newer message replaces the earlier ones
+            description: The version of the product's shortage; a newer message replaces the earlier ones.
           orders:
             type: array
             items:
               $ref: "#/components/schemas/OrderId"
-            description: the affected orders; empty once no units are missing
+            description: The affected orders; empty once no units are missing.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5123,20 +5123,20 @@ components:
           holdFor:
             type: string
             format: duration
-            description: the duration of the hold if the units are in stock now
+            description: The duration of the hold if the units are in stock now.
           holdForAfterBackorder:
             type: string
             format: duration
-            description: the duration of the hold once a backorder is filled
+            description: The duration of the hold once a backorder is filled.
           waitUntil:
             type: string
             format: date-time
-            description: when the order leaves the backorder queue without stock
-          pricing:
+            description: When the order leaves the backorder queue without stock.
+          priceRequest:
             title: PriceRequest
             allOf:
               - $ref: "#/components/schemas/PriceRequest"
-            description: what the reply's price terms depend on; absent if it needs none
+            description: What the reply's price terms depend on; absent if it needs none.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5188,7 +5188,7 @@ components:
             holdFor: PT5M
             holdForAfterBackorder: PT5M
             waitUntil: "2026-01-02T03:04:05.006007Z"
-            pricing:
+            priceRequest:
               groups:
                 - "00000000-0000-0000-0000-00000000000c"
               cases:
@@ -5264,12 +5264,12 @@ components:
           orderVersion:
             type: integer
             format: int64
-            description: the order version after the adjustment
+            description: The order version after the adjustment.
           remaining:
             type: array
             items:
               $ref: "#/components/schemas/AdjustedLine"
-            description: the remaining quantity of each wine
+            description: The remaining quantity of each wine.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5371,7 +5371,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/OrderLine"
-            description: the units that are not restocked; absent if there are none
+            description: The units that are not restocked; absent if there are none.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5428,7 +5428,7 @@ components:
           version:
             type: integer
             format: int32
-            description: "the plan version; a newer one replaces the plan, and an older one is ignored"
+            description: "The plan version; a newer one replaces the plan, and an older one is ignored."
           productId:
             $ref: "#/components/schemas/ProductId"
           quantity:
@@ -5438,7 +5438,7 @@ components:
             title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
-            description: the offer that the sale is an item of; absent if that is `saleId`
+            description: The offer that the sale is an item of; absent if that is `saleId`.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5490,16 +5490,16 @@ components:
           quantity:
             type: integer
             format: int32
-            description: "the allotted units, including those that `ReduceAllotment` has removed, so the value never decreases"
+            description: "The allotted units, including those that `ReduceAllotment` has removed, so the value never decreases."
           price:
             type: integer
             format: int64
-            description: the unit price in minor units; the list price if absent
+            description: The unit price in minor units; the list price if absent.
           offerId:
             title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
-            description: the offer that the sale is an item of; absent if that is `saleId`
+            description: The offer that the sale is an item of; absent if that is `saleId`.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5555,14 +5555,14 @@ components:
           returned:
             type: integer
             format: int32
-            description: the units to return to the stock
+            description: The units to return to the stock.
           writtenOff:
             type: integer
             format: int32
-            description: "the units that leave the stock, without being for sale in between"
+            description: "The units that leave the stock, without being for sale in between."
           reason:
             type: string
-            description: the reason for the latest write-off
+            description: The reason for the latest write-off.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5610,11 +5610,11 @@ components:
           quantity:
             type: integer
             format: int32
-            description: "the promised units, including those that orders have drawn"
+            description: "The promised units, including those that orders have drawn."
           at:
             type: string
             format: date-time
-            description: when the sale counted them; a command with an earlier time than the last one has no effect
+            description: When the sale counted them; a command with an earlier time than the last one has no effect.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5654,11 +5654,11 @@ components:
             title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
-            description: "the target release, which gets them instead if it is planned or open with this product"
+            description: "The target release, which gets them instead if it is planned or open with this product."
           writtenOff:
             type: integer
             format: int32
-            description: "the written-off units, as in `ReduceAllotment`, which this command may overtake; absent if there are none"
+            description: "The written-off units, as in `ReduceAllotment`, which this command may overtake; absent if there are none."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5712,10 +5712,10 @@ components:
           until:
             type: string
             format: date-time
-            description: the new expiry; a hold that already expires later is unchanged
+            description: The new expiry; a hold that already expires later is unchanged.
           despiteBackorders:
             type: boolean
-            description: "whether the shop has granted the time, so that backorders do not matter"
+            description: "Whether the shop has granted the time, so that backorders do not matter."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5769,7 +5769,7 @@ components:
           version:
             type: integer
             format: int64
-            description: "the pack size version, independent of the stock version"
+            description: "The pack size version, independent of the stock version."
           packSize:
             type: integer
             format: int32
@@ -5859,7 +5859,7 @@ components:
           available:
             type: integer
             format: int32
-            description: the units that are for sale now
+            description: The units that are for sale now.
           at:
             type: string
             format: date-time
@@ -6158,9 +6158,9 @@ components:
             $ref: "#/components/schemas/OrderId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
-          mailbox:
+          mailboxHash:
             type: string
-            description: the keyed hash of the customer's mailbox; absent if it is unconfirmed
+            description: The keyed hash of the customer's mailbox; absent if it is unconfirmed.
           promoCode:
             $ref: "#/components/schemas/PromoCode"
       bindings:
@@ -6176,7 +6176,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/check-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            mailbox: kX3vQ9tLm2Zr
+            mailboxHash: kX3vQ9tLm2Zr
             promoCode: K7QW-3MXP-9TRE
         - name: bare
           payload:
@@ -6211,20 +6211,20 @@ components:
             $ref: "#/components/schemas/OrderId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
-          mailbox:
+          mailboxHash:
             type: string
-            description: the keyed hash of the customer's mailbox; absent if it is unconfirmed
+            description: The keyed hash of the customer's mailbox; absent if it is unconfirmed.
           promoCode:
             $ref: "#/components/schemas/PromoCode"
           subtotal:
             type: integer
             format: int64
-            description: "the list price of all lines in minor units, which is compared with the minimum"
+            description: "The list price of all lines in minor units, which is compared with the minimum."
           lines:
             type: array
             items:
               $ref: "#/components/schemas/DiscountableLine"
-            description: "the lines after automatic discounts, from which the discount is calculated"
+            description: "The lines after automatic discounts, from which the discount is calculated."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6238,7 +6238,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            mailbox: kX3vQ9tLm2Zr
+            mailboxHash: kX3vQ9tLm2Zr
             promoCode: K7QW-3MXP-9TRE
             subtotal: 989000
             lines: []
@@ -6392,10 +6392,10 @@ components:
           position:
             type: integer
             format: int64
-            description: the 1-based waitlist position
+            description: The 1-based waitlist position.
           campaignName:
             type: string
-            description: "the campaign name; present only when the user has just joined, not when the waitlist has moved"
+            description: "The campaign name; present only when the user has just joined, not when the waitlist has moved."
           at:
             type: string
             format: date-time
@@ -6454,7 +6454,7 @@ components:
             type: string
           closed:
             type: boolean
-            description: whether the campaign ended; otherwise the user left
+            description: Whether the campaign ended; otherwise the user left.
           at:
             type: string
             format: date-time
@@ -6504,16 +6504,16 @@ components:
               $ref: "#/components/schemas/PricedLine"
           fromBackorder:
             type: boolean
-            description: whether the order was backordered
+            description: Whether the order was backordered.
           heldUntil:
             type: string
             format: date-time
-            description: when the hold expires
+            description: When the hold expires.
           priceTerms:
             title: PriceTerms
             allOf:
               - $ref: "#/components/schemas/PriceTerms"
-            description: "the discounts and mixed cases that apply; absent if there are none, and the order neither has a promo code nor was backordered"
+            description: "The discounts and mixed cases that apply; absent if there are none, and the order neither has a promo code nor was backordered."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6602,12 +6602,12 @@ components:
             title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
-            description: "the rejection reason: STOCK_OUT, PRODUCT_NOT_FOUND, WAIT_EXPIRED, INELIGIBLE, or OVERDUE if the order was already released"
+            description: "The rejection reason: STOCK_OUT, PRODUCT_NOT_FOUND, WAIT_EXPIRED, INELIGIBLE, or OVERDUE if the order was already released."
           shortages:
             type: array
             items:
               $ref: "#/components/schemas/Shortage"
-            description: the lines without enough stock
+            description: The lines without enough stock.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6680,7 +6680,7 @@ components:
           position:
             type: integer
             format: int32
-            description: the 1-based position in the backorder queue
+            description: The 1-based position in the backorder queue.
           waitUntil:
             type: string
             format: date-time
@@ -6769,7 +6769,7 @@ components:
           orderVersion:
             type: integer
             format: int64
-            description: the order version from the command
+            description: The order version from the command.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6973,16 +6973,16 @@ components:
           discount:
             type: integer
             format: int64
-            description: "the discount in minor units, at most the subtotal"
+            description: "The discount in minor units, at most the subtotal."
           minimumSubtotal:
             type: integer
             format: int64
-            description: "the coupon's minimum subtotal, in minor units; absent if it has none"
-          wines:
+            description: "The coupon's minimum subtotal, in minor units; absent if it has none."
+          eligibleProductIds:
             type: array
             items:
               $ref: "#/components/schemas/ProductId"
-            description: the wines that the discount is for; absent for all
+            description: The wines that the discount is for; absent for all.
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7001,7 +7001,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             discount: 50000
-            wines:
+            eligibleProductIds:
               - "0199a0b0-0000-7000-8000-000000000003"
         - name: minimum
           payload:
@@ -7112,7 +7112,7 @@ components:
             type: string
           locale:
             type: string
-            description: "the language of the user's emails, such as `ko` or `en`"
+            description: "The language of the user's emails, such as `ko` or `en`."
           at:
             type: string
             format: date-time
@@ -7227,7 +7227,7 @@ components:
               groups: []
               unclaimed: false
               unconfirmed: false
-              blockedMailbox: kX3vQ9tLm2Zr
+              blockedMailboxHash: kX3vQ9tLm2Zr
         - name: guest
           payload:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
@@ -7257,7 +7257,7 @@ components:
         required:
           - customerId
           - version
-          - mailbox
+          - mailboxHash
           - at
         properties:
           customerId:
@@ -7265,9 +7265,9 @@ components:
           version:
             type: integer
             format: int64
-          mailbox:
+          mailboxHash:
             type: string
-            description: "the keyed hash of the new mailbox, as in the JWT claim `mailbox`"
+            description: "The keyed hash of the new mailbox, as in the JWT claim `mailbox_hash`."
           at:
             type: string
             format: date-time
@@ -7283,7 +7283,7 @@ components:
           payload:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             version: 2
-            mailbox: kX3vQ9tLm2Zr
+            mailboxHash: kX3vQ9tLm2Zr
             at: "2026-01-02T03:04:05.006007Z"
     CustomerBecameVip:
       name: CustomerBecameVip
@@ -7358,10 +7358,10 @@ components:
             title: Contact
             allOf:
               - $ref: "#/components/schemas/Contact"
-            description: "the contact details, which may be kept only while the shop owes the customer money or wine; absent if a repair republishes the event after the account is gone"
+            description: "The contact details, which may be kept only while the shop owes the customer money or wine; absent if a repair republishes the event after the account is gone."
           sendConfirmation:
             type: boolean
-            description: "true if an administrator erased the account at the customer's request, which must be confirmed by an email to the contact; otherwise absent"
+            description: "True if an administrator erased the account at the customer's request, which must be confirmed by an email to the contact; otherwise absent."
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7422,15 +7422,15 @@ components:
             format: int64
           email:
             type: string
-            description: the address to which the link is sent
+            description: The address to which the link is sent.
           previousEmail:
             type: string
-            description: "the old address, which is notified that it will be replaced"
+            description: "The old address, which is notified that it will be replaced."
           locale:
             type: string
           token:
             type: string
-            description: the encrypted token for the link `/confirm?token=`
+            description: The encrypted token for the link `/confirm?token=`.
           at:
             type: string
             format: date-time
@@ -7492,10 +7492,10 @@ components:
             type: string
           token:
             type: string
-            description: the encrypted token for the link `/reset?token=`
+            description: The encrypted token for the link `/reset?token=`.
           first:
             type: boolean
-            description: true if the user has no password yet
+            description: True if the user has no password yet.
           at:
             type: string
             format: date-time
@@ -7541,7 +7541,7 @@ components:
             title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
-            description: "the user, or an unused ID if the address has no account yet"
+            description: "The user, or an unused ID if the address has no account yet."
           version:
             type: integer
             format: int64
@@ -7551,7 +7551,7 @@ components:
             type: string
           token:
             type: string
-            description: the encrypted token for the link `/login-link?token=`
+            description: The encrypted token for the link `/login-link?token=`.
           at:
             type: string
             format: date-time
@@ -7604,10 +7604,10 @@ components:
             type: string
           token:
             type: string
-            description: the encrypted token for the link `/claim?token=`
+            description: The encrypted token for the link `/claim?token=`.
           toGroup:
             type: boolean
-            description: "whether staff invite a whole group, so that the customer is not waiting for it"
+            description: "Whether staff invite a whole group, so that the customer is not waiting for it."
           at:
             type: string
             format: date-time
@@ -7660,7 +7660,7 @@ components:
             type: string
           token:
             type: string
-            description: the encrypted token for the link `/staff-invitation?token=`
+            description: The encrypted token for the link `/staff-invitation?token=`.
           at:
             type: string
             format: date-time
@@ -7745,30 +7745,30 @@ components:
             title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
-            description: "the administrator who made the change, or whose account has caused it"
+            description: "The administrator who made the change, or whose account has caused it."
           version:
             type: integer
             format: int64
           name:
             type: string
-            description: the name of that administrator
+            description: The name of that administrator.
           change:
             $ref: "#/components/schemas/SecurityChange"
           subjects:
             type: array
             items:
               type: string
-            description: "the names of the keys, or the address of the user, that the change is about"
+            description: "The names of the keys, or the address of the user, that the change is about."
           roles:
             type: array
             items:
               type: string
-            description: the roles granted to the API key or user
+            description: The roles granted to the API key or user.
           formerAdministrator:
             title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
-            description: "the user whom the change is about, if that user was an administrator before it. That user is notified as well."
+            description: "The user whom the change is about, if that user was an administrator before it. That user is notified as well."
           at:
             type: string
             format: date-time
@@ -7822,7 +7822,7 @@ components:
           subjectId:
             type: string
             format: uuid
-            description: the ID of the order or the customer
+            description: The ID of the order or the customer.
           at:
             type: string
             format: date-time
@@ -7923,27 +7923,27 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/CustomerGroupId"
-          description: the merchant's groups that the user is in
+          description: The merchant's groups that the user is in.
         unclaimed:
           type: boolean
-          description: "true if the merchant has imported the account, and its owner has not claimed it"
+          description: "True if the merchant has imported the account, and its owner has not claimed it."
         unconfirmed:
           type: boolean
-          description: true if the user signed up with the address and has not confirmed it
+          description: True if the user signed up with the address and has not confirmed it.
         marketing:
           title: MarketingDecision
           allOf:
             - $ref: "#/components/schemas/MarketingDecision"
-          description: "the marketing consent; absent if the user has not decided, or has yet to confirm their address"
+          description: "The marketing consent; absent if the user has not decided, or has yet to confirm their address."
         minor:
           type: boolean
-          description: true if the age check has found a minor and has not been passed since; otherwise absent
-        blockedMailbox:
+          description: True if the age check has found a minor and has not been passed since; otherwise absent.
+        blockedMailboxHash:
           type: string
-          description: "the keyed hash of the user's mailbox, as in the JWT claim `mailbox`, if staff have blocked the account; otherwise absent"
+          description: "The keyed hash of the user's mailbox, as in the JWT claim `mailbox_hash`, if staff have blocked the account; otherwise absent."
         guest:
           type: boolean
-          description: true if the address is only the contact for a guest's orders; otherwise absent
+          description: True if the address is only the contact for a guest's orders; otherwise absent.
       description: The account state that determines which emails a user receives and whether they can log in.
     AdjustedLine:
       title: AdjustedLine
@@ -7958,15 +7958,15 @@ components:
         quantity:
           type: integer
           format: int32
-          description: the units that the order still has
+          description: The units that the order still has.
         writtenOff:
           type: integer
           format: int32
-          description: "the removed units that are not restocked, or not until they are returned"
+          description: "The removed units that are not restocked, or not until they are returned."
         packSize:
           type: integer
           format: int32
-          description: "the bottles in one unit; absent for single bottles, and 0 for goods"
+          description: "The bottles in one unit; absent for single bottles, and 0 for goods."
       description: "The remaining quantity of one wine after a partial cancellation or refund. Neither the quantity nor its sum with the written-off units ever increases, so a stale message cannot undo a newer one."
     CampaignId:
       title: CampaignId
@@ -8004,13 +8004,13 @@ components:
       properties:
         email:
           type: string
-          description: the email address
+          description: The email address.
         name:
           type: string
-          description: the customer's name
+          description: The customer's name.
         locale:
           type: string
-          description: "a language code, such as `ko` or `en`"
+          description: "A language code, such as `ko` or `en`."
       description: The contact details of a customer whose account was deleted.
     CustomerGroupId:
       title: CustomerGroupId
@@ -8031,11 +8031,11 @@ components:
         upTo:
           type: integer
           format: int32
-          description: the maximum number of bottles in the parcel; absent if unlimited
+          description: The maximum number of bottles in the parcel; absent if unlimited.
         cost:
           type: integer
           format: int64
-          description: "the price, in minor units of the shop's currency"
+          description: "The price, in minor units of the shop's currency."
       description: The delivery price of one parcel.
     DeliveryRate:
       title: DeliveryRate
@@ -8045,16 +8045,16 @@ components:
       properties:
         zone:
           type: string
-          description: the zone name; absent if the shop has a flat rate
+          description: The zone name; absent if the shop has a flat rate.
         prices:
           type: array
           items:
             $ref: "#/components/schemas/DeliveryPrice"
-          description: "the prices, from the smallest parcel to the largest"
+          description: "The prices, from the smallest parcel to the largest."
         freeFrom:
           type: integer
           format: int64
-          description: "the free delivery threshold: a subtotal in minor units, before any coupon"
+          description: "The free delivery threshold: a subtotal in minor units, before any coupon."
       description: "The delivery rate of one zone (ADR 83). An order keeps the rate of its zone, and both the saga and order-service compute with it."
     DiscountableLine:
       title: DiscountableLine
@@ -8068,14 +8068,14 @@ components:
           $ref: "#/components/schemas/ProductId"
         type:
           type: string
-          description: "the wine type, such as `RED`; absent if it is unknown"
+          description: "The wine type, such as `RED`; absent if it is unknown."
         amount:
           type: integer
           format: int64
-          description: "the line's price after automatic discounts, in minor units"
+          description: "The line's price after automatic discounts, in minor units."
         fullPrice:
           type: boolean
-          description: "whether the wine is neither reduced, nor discounted automatically or in a mixed case"
+          description: "Whether the wine is neither reduced, nor discounted automatically or in a mixed case."
       description: An order line as a promo code sees it.
     EnteredItem:
       title: EnteredItem
@@ -8091,7 +8091,7 @@ components:
         packSize:
           type: integer
           format: int32
-          description: the bottles in one unit; absent for single bottles
+          description: The bottles in one unit; absent for single bottles.
       description: The quantity of one wine that a ballot entry requests.
     InvoiceKind:
       title: InvoiceKind
@@ -8130,16 +8130,16 @@ components:
       properties:
         agreed:
           type: boolean
-          description: false if the consent was withdrawn
+          description: False if the consent was withdrawn.
         at:
           type: string
           format: date-time
         imported:
           type: boolean
-          description: true if the decision comes from the merchant's file; no email confirms it
+          description: True if the decision comes from the merchant's file; no email confirms it.
         unsubscribeToken:
           type: string
-          description: "the token for the link `/api/marketing/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
+          description: "The token for the link `/api/marketing/unsubscribe?token=`. It can withdraw the consent, and do nothing else."
       description: A user's latest email marketing consent decision.
     MixedCase:
       title: MixedCase
@@ -8159,16 +8159,17 @@ components:
         price:
           type: integer
           format: int64
+          description: The price of one case.
         quantity:
           type: integer
           format: int32
-          description: the number of cases ordered
+          description: The number of cases ordered.
         parts:
           type: array
           items:
             $ref: "#/components/schemas/Part"
-          description: the units of each wine in one case
-      description: '@param price the price of one case'
+          description: The units of each wine in one case.
+      description: "A selection of wines at one price, and how many of it the customer orders."
     NewBankAccount:
       title: NewBankAccount
       type: object
@@ -8187,7 +8188,7 @@ components:
           type: string
         savedBy:
           type: string
-          description: the name of the administrator
+          description: The name of the administrator.
         at:
           type: string
           format: date-time
@@ -8207,19 +8208,19 @@ components:
         quantity:
           type: integer
           format: int32
-          description: the offered units; 0 if the customer can only request some
+          description: The offered units; 0 if the customer can only request some.
         price:
           type: integer
           format: int64
-          description: the unit price in minor units
+          description: The unit price in minor units.
         packSize:
           type: integer
           format: int32
-          description: the bottles in one unit; absent for single bottles
+          description: The bottles in one unit; absent for single bottles.
         unitMl:
           type: integer
           format: int32
-          description: "the millilitres in one unit, for the price per litre"
+          description: "The millilitres in one unit, for the price per litre."
       description: A customer's share of one wine of an allocation.
     OrderId:
       title: OrderId
@@ -8241,12 +8242,12 @@ components:
         unitPrice:
           type: integer
           format: int64
-          description: "the unit price agreed with the customer, in minor units; absent for the list price"
+          description: "The unit price agreed with the customer, in minor units; absent for the list price."
         itemId:
           title: SaleId
           allOf:
             - $ref: "#/components/schemas/SaleId"
-          description: the offer item whose allotment supplies the line; absent for the order's `saleId`
+          description: The offer item whose allotment supplies the line; absent for the order's `saleId`.
       description: A quantity of one wine.
     OrderedCase:
       title: OrderedCase
@@ -8258,11 +8259,11 @@ components:
         caseId:
           type: string
           format: uuid
-          description: the mixed case ID
+          description: The mixed case ID.
         quantity:
           type: integer
           format: int32
-          description: the number of cases
+          description: The number of cases.
       description: A number of one mixed case.
     Parcel:
       title: Parcel
@@ -8272,10 +8273,10 @@ components:
       properties:
         trackingNumber:
           type: string
-          description: the carrier's tracking number
+          description: The carrier's tracking number.
         trackingUrl:
           type: string
-          description: the URL of the tracking page; absent if the carrier is unknown
+          description: The URL of the tracking page; absent if the carrier is unknown.
       description: One parcel of a shipment.
     Part:
       title: Part
@@ -8311,11 +8312,11 @@ components:
         ticket:
           type: integer
           format: int64
-          description: "the number with which the customer joined, as in [SaleNotice#ticket]"
+          description: "The number with which the customer joined, as in `SaleNotice#ticket`."
         position:
           type: integer
           format: int64
-          description: the 1-based waitlist position
+          description: The 1-based waitlist position.
       description: One customer on the waitlist.
     PriceRequest:
       title: PriceRequest
@@ -8329,15 +8330,15 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/CustomerGroupId"
-          description: the customer's groups
+          description: The customer's groups.
         cases:
           type: array
           items:
             $ref: "#/components/schemas/OrderedCase"
-          description: "the mixed cases, whose bottles are among the order's lines"
+          description: "The mixed cases, whose bottles are among the order's lines."
         hasPromoCode:
           type: boolean
-          description: "whether the order has a promo code, which may be limited to some wines"
+          description: "Whether the order has a promo code, which may be limited to some wines."
       description: "What an order's prices depend on besides its lines. An order without one gets the list price or the agreed price, and no automatic discount."
     PriceTerms:
       title: PriceTerms
@@ -8351,18 +8352,18 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Wine"
-          description: what the terms need to know about each wine of the order
+          description: What the terms need to know about each wine of the order.
         rules:
           type: array
           items:
             $ref: "#/components/schemas/Rule"
-          description: the automatic discounts that the customer could get
+          description: The automatic discounts that the customer could get.
         cases:
           type: array
           items:
             $ref: "#/components/schemas/MixedCase"
-          description: the mixed cases that the order's lines fill
-      description: "The automatic discounts and mixed cases under which an order was priced. [#savingsOn] is the one pricing function of the quote, the order and all later changes (ADR 124). Amounts are in minor units."
+          description: The mixed cases that the order's lines fill.
+      description: "The automatic discounts and mixed cases under which an order was priced. `savingsOn` is the one pricing function of the quote, the order and all later changes (ADR 124). Amounts are in minor units."
     PricedLine:
       title: PricedLine
       type: object
@@ -8379,14 +8380,14 @@ components:
         unitPrice:
           type: integer
           format: int64
-          description: the unit price in minor units
+          description: The unit price in minor units.
         quantity:
           type: integer
           format: int32
         packSize:
           type: integer
           format: int32
-          description: "the bottles in one unit; absent for single bottles, and 0 for goods"
+          description: "The bottles in one unit; absent for single bottles, and 0 for goods."
       description: An order line with the title and price that the wine had when its stock was reserved.
     ProductId:
       title: ProductId
@@ -8426,41 +8427,41 @@ components:
         discount:
           type: integer
           format: int64
-          description: "the total discount, in minor units"
+          description: "The total discount, in minor units."
         deliveryCost:
           type: integer
           format: int64
-          description: "the delivery cost charged, in minor units; absent if there was none"
+          description: "The delivery cost charged, in minor units; absent if there was none."
         storeName:
           title: LocalizedText
           allOf:
             - $ref: "#/components/schemas/LocalizedText"
-          description: "the pick-up store; absent if it is shipped, or staff decide"
+          description: "The pick-up store; absent if it is shipped, or staff decide."
         storeAddress:
           $ref: "#/components/schemas/LocalizedText"
         toAddress:
           type: boolean
-          description: whether it is shipped to the address in the order
+          description: Whether it is shipped to the address in the order.
         termsVersion:
           type: string
-          description: "the version of the merchant's terms that the customer was shown, or else that were in force"
+          description: "The version of the merchant's terms that the customer was shown, or else that were in force."
         deliveryAddress:
           type: string
-          description: "the delivery address on one line, without name and phone; absent unless it is shipped"
+          description: "The delivery address on one line, without name and phone; absent unless it is shipped."
         replaces:
           title: OrderId
           allOf:
             - $ref: "#/components/schemas/OrderId"
-          description: the order whose bottles this one replaces at no charge; otherwise absent
+          description: The order whose bottles this one replaces at no charge; otherwise absent.
         withdrawalDays:
           type: integer
           format: int32
-          description: "the return period in days, as agreed at the time of the order"
+          description: "The return period in days, as agreed at the time of the order."
         vat:
           title: PurchaseVat
           allOf:
             - $ref: "#/components/schemas/PurchaseVat"
-          description: the included VAT; absent if no rate was configured at the time of the order
+          description: The included VAT; absent if no rate was configured at the time of the order.
       description: "The items and delivery details of a purchase, for the contract that is emailed to the customer."
     PurchaseVat:
       title: PurchaseVat
@@ -8471,14 +8472,14 @@ components:
       properties:
         percent:
           type: number
-          description: "the VAT rate, as a percentage of the net price"
+          description: "The VAT rate, as a percentage of the net price."
         amount:
           type: integer
           format: int64
-          description: the VAT amount in minor units
+          description: The VAT amount in minor units.
         export:
           type: boolean
-          description: true if the purchase is free of VAT because it is exported; otherwise absent
+          description: True if the purchase is free of VAT because it is exported; otherwise absent.
       description: The VAT included in a purchase total.
     ReplenishmentId:
       title: ReplenishmentId
@@ -8499,11 +8500,11 @@ components:
         percent:
           type: integer
           format: int32
-          description: "the discount, from 1 to 100"
+          description: "The discount, from 1 to 100."
         minimumBottles:
           type: integer
           format: int32
-          description: the bottles of the selected wines that an order needs
+          description: The bottles of the selected wines that an order needs.
         wines:
           $ref: "#/components/schemas/WineSelection"
       description: An automatic discount.
@@ -8541,20 +8542,20 @@ components:
           title: ProductId
           allOf:
             - $ref: "#/components/schemas/ProductId"
-          description: the product ID
+          description: The product ID.
         title:
           title: LocalizedText
           allOf:
             - $ref: "#/components/schemas/LocalizedText"
-          description: the product title; absent if the product does not exist
+          description: The product title; absent if the product does not exist.
         requested:
           type: integer
           format: int32
-          description: the number of units ordered
+          description: The number of units ordered.
         available:
           type: integer
           format: int32
-          description: the number of units available at the time
+          description: The number of units available at the time.
       description: An order line that could not be reserved.
     TransferAccount:
       title: TransferAccount
@@ -8568,7 +8569,7 @@ components:
           type: string
         number:
           type: string
-          description: the account number or the IBAN
+          description: The account number or the IBAN.
         holder:
           type: string
       description: "The merchant's bank account, as shown to customers."
@@ -8591,10 +8592,11 @@ components:
           $ref: "#/components/schemas/ProductId"
         type:
           type: string
+          description: "The wine type, such as `RED`."
         reduced:
           type: boolean
-          description: whether the wine is sold below its regular price
-      description: "@param type the wine type, such as `RED`"
+          description: Whether the wine is sold below its regular price.
+      description: The facts about an ordered product that decide which discounts apply to it.
     WineSelection:
       title: WineSelection
       type: object
@@ -8606,12 +8608,12 @@ components:
           type: array
           items:
             type: string
-          description: "the wine types, such as `RED`"
+          description: "The wine types, such as `RED`."
         productIds:
           type: array
           items:
             $ref: "#/components/schemas/ProductId"
-          description: "individual wines, in addition to those of the types"
+          description: "Individual wines, in addition to those of the types."
       description: "The wines to which an automatic discount or a discount code applies. If both lists are empty, it applies to all."
     WithdrawalReason:
       title: WithdrawalReason

@@ -5011,7 +5011,7 @@ paths:
   /api/notifications/{id}/resend:
     post:
       description: |-
-        Returns `WRONG_STATUS` unless the email is `SENT`, `FAILED`, `IN_DOUBT` or `SUPPRESSED`, and for a reminder past its deadline. Returns `EMAIL_OUTDATED` if a later email supersedes it, as when a payment request is followed by a newer one or its order is paid or ends.
+        Returns `WRONG_STATUS` unless the email is `SENT`, `FAILED`, `IN_DOUBT` or `SUPPRESSED`, and for an expired reminder or link. Returns `EMAIL_OUTDATED` if a later email supersedes it, as when a payment request is followed by a newer one or its order is paid or ends.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
@@ -8322,7 +8322,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/PriceQuery"
+              $ref: "#/components/schemas/PriceQuoteRequest"
         required: true
       responses:
         "200":
@@ -21155,10 +21155,6 @@ components:
       type: object
       description: An automatic discount.
       properties:
-        endsAt:
-          type: string
-          format: date-time
-          description: The exclusive end time; absent if the rule does not end.
         groupId:
           type: string
           format: uuid
@@ -21178,10 +21174,14 @@ components:
           type: integer
           format: int32
           description: "The discount, in percent."
-        startsAt:
+        validFrom:
           type: string
           format: date-time
           description: The start time; absent if the rule applies from its creation.
+        validUntil:
+          type: string
+          format: date-time
+          description: The exclusive end time; absent if the rule does not end.
         wines:
           $ref: "#/components/schemas/WineSelection"
           description: The wines that count towards the minimum and get the discount.
@@ -24645,10 +24645,6 @@ components:
       type: object
       description: A request to create or replace an automatic discount.
       properties:
-        endsAt:
-          type: string
-          format: date-time
-          description: The exclusive end time; omit it for no end.
         groupId:
           type: string
           format: uuid
@@ -24669,10 +24665,14 @@ components:
           description: "The discount, in percent."
           maximum: 100
           minimum: 1
-        startsAt:
+        validFrom:
           type: string
           format: date-time
           description: The start time; omit it to start now.
+        validUntil:
+          type: string
+          format: date-time
+          description: The exclusive end time; omit it for no end.
         wines:
           $ref: "#/components/schemas/WineSelection"
           description: "The wines that count towards the minimum and get the discount,\
@@ -28391,61 +28391,6 @@ components:
       - outcome
       - productId
       - title
-    PriceQuery:
-      type: object
-      description: A basket to be priced.
-      properties:
-        cases:
-          type: array
-          description: The mixed cases that the lines fill.
-          items:
-            $ref: "#/components/schemas/PriceQueryCase"
-          maxItems: 100
-          minItems: 0
-          x-nullable: true
-        lines:
-          type: array
-          description: "All units, including those of the mixed cases."
-          items:
-            $ref: "#/components/schemas/PriceQueryLine"
-          maxItems: 100
-          minItems: 0
-      required:
-      - lines
-    PriceQueryCase:
-      type: object
-      description: A mixed case in a basket.
-      properties:
-        caseId:
-          type: string
-          format: uuid
-          description: The mixed case ID.
-        quantity:
-          type: integer
-          format: int32
-          description: The number of cases.
-          maximum: 999
-          minimum: 1
-      required:
-      - caseId
-      - quantity
-    PriceQueryLine:
-      type: object
-      description: A wine in a basket.
-      properties:
-        productId:
-          type: string
-          format: uuid
-          description: The product ID.
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units.
-          maximum: 999
-          minimum: 1
-      required:
-      - productId
-      - quantity
     PriceQuote:
       type: object
       description: What a basket costs before promo codes and delivery.
@@ -28477,6 +28422,61 @@ components:
       - saving
       - savings
       - subtotal
+    PriceQuoteRequest:
+      type: object
+      description: A basket to be priced.
+      properties:
+        cases:
+          type: array
+          description: The mixed cases that the lines fill.
+          items:
+            $ref: "#/components/schemas/PriceQuoteRequestCase"
+          maxItems: 100
+          minItems: 0
+          x-nullable: true
+        lines:
+          type: array
+          description: "All units, including those of the mixed cases."
+          items:
+            $ref: "#/components/schemas/PriceQuoteRequestLine"
+          maxItems: 100
+          minItems: 0
+      required:
+      - lines
+    PriceQuoteRequestCase:
+      type: object
+      description: A mixed case in a basket.
+      properties:
+        caseId:
+          type: string
+          format: uuid
+          description: The mixed case ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of cases.
+          maximum: 999
+          minimum: 1
+      required:
+      - caseId
+      - quantity
+    PriceQuoteRequestLine:
+      type: object
+      description: A wine in a basket.
+      properties:
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units.
+          maximum: 999
+          minimum: 1
+      required:
+      - productId
+      - quantity
     PriceRule:
       type: object
       description: The rule that calculates new prices from old ones.
@@ -33645,7 +33645,7 @@ components:
       type: object
       description: An order's returns and return deadline.
       properties:
-        graceUntil:
+        lateRequestsUntil:
           type: string
           format: date-time
           description: Until when late requests are recorded; absent if `until` is.

@@ -1949,13 +1949,13 @@ export interface components {
             wines?: components["schemas"]["WineSelection"];
         };
         DiscountRuleView: {
-            endsAt?: string;
             groupId?: string;
             id: string;
             minimumBottles: number;
             name: components["schemas"]["LocalizedText"];
             percent: number;
-            startsAt?: string;
+            validFrom?: string;
+            validUntil?: string;
             wines: components["schemas"]["WineSelection"];
         };
         DraftCompletion: {
@@ -2753,12 +2753,12 @@ export interface components {
             until: string;
         };
         NewDiscountRule: {
-            endsAt?: string;
             groupId?: string;
             minimumBottles: number;
             name: components["schemas"]["DiscountName"];
             percent: number;
-            startsAt?: string;
+            validFrom?: string;
+            validUntil?: string;
             wines: components["schemas"]["WineSelection"];
         };
         NewEntry: {
@@ -3590,24 +3590,24 @@ export interface components {
             status?: "DRAFT" | "PUBLISHED" | "ARCHIVED";
             title: components["schemas"]["LocalizedText"];
         };
-        PriceQuery: {
-            cases?: components["schemas"]["PriceQueryCase"][];
-            lines: components["schemas"]["PriceQueryLine"][];
-        };
-        PriceQueryCase: {
-            caseId: string;
-            quantity: number;
-        };
-        PriceQueryLine: {
-            productId: string;
-            quantity: number;
-        };
         PriceQuote: {
             lines: components["schemas"]["QuotedLine"][];
             next?: components["schemas"]["NextDiscount"];
             saving: number;
             savings: components["schemas"]["NamedSaving"][];
             subtotal: number;
+        };
+        PriceQuoteRequest: {
+            cases?: components["schemas"]["PriceQuoteRequestCase"][];
+            lines: components["schemas"]["PriceQuoteRequestLine"][];
+        };
+        PriceQuoteRequestCase: {
+            caseId: string;
+            quantity: number;
+        };
+        PriceQuoteRequestLine: {
+            productId: string;
+            quantity: number;
         };
         PriceRule: {
             amount?: number;
@@ -4723,7 +4723,7 @@ export interface components {
             message: string;
         };
         Withdrawals: {
-            graceUntil?: string;
+            lateRequestsUntil?: string;
             until?: string;
             withdrawals: components["schemas"]["Withdrawal"][];
         };
@@ -8054,7 +8054,7 @@ export interface operations {
     priceQuoteQuote: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["PriceQuery"];
+                "application/json": components["schemas"]["PriceQuoteRequest"];
             };
         };
         responses: {

@@ -22,15 +22,13 @@ type Rule = Api["DiscountRuleView"];
 const words = text.discountRules;
 
 function ruleIn(fields: Fields) {
-  const { validFrom, validUntil } = validityIn(fields);
   return {
     name: textOf(fields, "name")!,
     percent: Number(fields["percent"]),
     minimumBottles: Number(fields["minimumBottles"]),
     wines: wineSelectionIn(fields),
     groupId: fields["groupId"] || undefined,
-    startsAt: validFrom,
-    endsAt: validUntil,
+    ...validityIn(fields),
   };
 }
 
@@ -61,8 +59,8 @@ export function DiscountRulesPage() {
           { title: words.minimum, cell: (it) => number(it.minimumBottles), isAmount: true },
           { title: text.wines, cell: ({ wines }) => describeSelection(wines) },
           { title: words.group, cell: ({ groupId }) => groupName(groupId, groups) },
-          { title: text.discountCodes.from, cell: ({ startsAt }) => startsAt && day(startsAt) },
-          { title: text.until, cell: ({ endsAt }) => endsAt && day(endsAt) },
+          { title: text.discountCodes.from, cell: ({ validFrom }) => validFrom && day(validFrom) },
+          { title: text.until, cell: ({ validUntil }) => validUntil && day(validUntil) },
           {
             title: text.action,
             cell: (rule, update, isOver) =>
@@ -132,7 +130,7 @@ function RuleFields({ saved, groups }: { saved?: Rule; groups: Groups }) {
         options={[...groupIds].map((id): Option => [id, groupName(id, groups)])}
         chosen={saved?.groupId ?? ""}
       />
-      <ValidityFields from={saved?.startsAt} until={saved?.endsAt} />
+      <ValidityFields from={saved?.validFrom} until={saved?.validUntil} />
     </>
   );
 }

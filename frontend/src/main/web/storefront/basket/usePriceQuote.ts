@@ -11,18 +11,22 @@ import { user } from "../../common/user";
  * @param subtotal the sum of the list prices on the page. A quote with another sum is ignored
  * @param isOrdering keeps the quote while an order starts the customer's session
  */
-export function usePriceQuote(query: Api["PriceQuery"], subtotal: number, isOrdering: boolean) {
+export function usePriceQuote(
+  request: Api["PriceQuoteRequest"],
+  subtotal: number,
+  isOrdering: boolean,
+) {
   const userId = user.use()?.id;
   const customer = useRef(userId);
   if (!isOrdering) customer.current = userId;
-  const key = JSON.stringify([query, subtotal, customer.current]);
+  const key = JSON.stringify([request, subtotal, customer.current]);
   const [result, setResult] = useState<{ key: string; quote: PriceQuote }>();
   useEffect(() => {
-    if (query.lines.length === 0) return;
+    if (request.lines.length === 0) return;
     let isCurrent = true;
     retryWhileUnavailable(async () => {
       if (!isCurrent) return;
-      const quote = await call("POST", "/api/price-quotes", { body: query });
+      const quote = await call("POST", "/api/price-quotes", { body: request });
       if (isCurrent) setResult({ key, quote });
     }).catch(problemOf);
     return () => void (isCurrent = false);

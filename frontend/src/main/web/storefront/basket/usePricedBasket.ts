@@ -13,8 +13,8 @@ export function usePricedBasket(basket: BasketLine[], isOrdering: boolean) {
   const lines = mergedLines(singles, cases);
   const mixedCases = cases.map(({ mixedCase, quantity }) => ({ caseId: mixedCase.id, quantity }));
   const { subtotal } = pricesOf(lines);
-  const query = { lines: lines.map(unitsOf), cases: mixedCases };
-  const quote = usePriceQuote(query, subtotal, isOrdering);
+  const request = { lines: lines.map(unitsOf), cases: mixedCases };
+  const quote = usePriceQuote(request, subtotal, isOrdering);
   return {
     /** All bottles, including those of the cases. */
     lines,

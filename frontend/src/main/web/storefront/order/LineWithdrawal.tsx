@@ -74,7 +74,7 @@ export function LineWithdrawal({ order, reload, line, of }: Props) {
       ))}
 
       <Failure of={cancellation.problem} />
-      {!isPast(of.data?.graceUntil) && !order.refunded && !order.replaces && left > 0 && (
+      {!isPast(of.data?.lateRequestsUntil) && !order.refunded && !order.replaces && left > 0 && (
         <ReduceLineButton
           order={order}
           line={line}

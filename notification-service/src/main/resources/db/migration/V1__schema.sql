@@ -27,7 +27,7 @@ create table customer (
     marketing_opted_out  boolean not null default false,
     -- Whether the age check has found a minor, who gets no email that offers wine.
     minor                boolean not null default false,
-    constraint customer_pk primary key (id),
+    constraint customer_pkey primary key (id),
     constraint customer_deleted_is_anonymous check (
         case when deleted
              then num_nonnulls(email, name, locale) = 0
@@ -36,7 +36,7 @@ create table customer (
 );
 
 create index customer_email on customer (lower(email));
-create index customer_consent_renewal on customer (consent_renewal_at)
+create index customer_consent_renewal_at on customer (consent_renewal_at)
     where consent_renewal_at is not null;
 -- This index is empty while the audit holds, so the audit need not read the table.
 create index customer_deleted_with_address on customer (id) where deleted and email is not null;
@@ -82,12 +82,12 @@ create table email (
     -- When the first attempt was due.
     first_due_at   timestamptz not null,
     created_at     timestamptz not null,
-    constraint email_pk primary key (id),
-    constraint email_once_for_cause_and_addressee
+    constraint email_pkey primary key (id),
+    constraint email_once_per_cause_and_addressee
         unique nulls not distinct (cause, kind, customer_id, address),
-    constraint email_source_is_complete check (num_nulls(source_service, source_version) <> 1),
+    constraint email_source_is_whole check (num_nulls(source_service, source_version) <> 1),
     constraint email_has_one_addressee check (num_nonnulls(customer_id, address) = 1),
-    constraint email_status_known check (
+    constraint email_status_is_known check (
         status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING', 'SENT', 'FAILED', 'IN_DOUBT',
                    'WITHDRAWN', 'SUPPRESSED', 'RECIPIENT_DELETED')),
     -- An email in doubt may keep its claim, so that an instance that was only slow can store its result.
@@ -98,17 +98,15 @@ create table email (
             else claim is null
         end),
     constraint email_in_doubt_was_submitted check (status <> 'IN_DOUBT' or submitted_at is not null),
-    constraint email_sent_has_message_id check (status <> 'SENT' or message_id is not null),
-    constraint email_suppressed_has_reason check (status <> 'SUPPRESSED' or last_error is not null)
+    constraint email_sent_has_a_message_id check (status <> 'SENT' or message_id is not null),
+    constraint email_suppressed_has_a_reason check (status <> 'SUPPRESSED' or last_error is not null)
 ) with (autovacuum_vacuum_scale_factor = 0.05, autovacuum_analyze_scale_factor = 0.05, fillfactor = 50);
 
-create index email_due on email (priority, due_at) where status in ('PENDING', 'SENDING');
--- Few emails are being sent at any time, whereas email_due also has the backlog and all reminders.
+create index email_due_at on email (priority, due_at) where status in ('PENDING', 'SENDING');
+-- Few emails are being sent at any time, whereas email_due_at also has the backlog and all reminders.
 create index email_sending on email (due_at) where status = 'SENDING';
 create index email_at_rest on email (status, id)
-    where status in ('WAITING_FOR_ADDRESS', 'FAILED', 'IN_DOUBT', 'RECIPIENT_DELETED');
--- The email list, for the rare statuses that email_at_rest lacks.
-create index email_dropped on email (status, id) where status in ('SUPPRESSED', 'WITHDRAWN');
+    where status in ('WAITING_FOR_ADDRESS', 'FAILED', 'IN_DOUBT', 'RECIPIENT_DELETED', 'SUPPRESSED', 'WITHDRAWN');
 create index email_customer on email (customer_id, created_at);
 create index email_address on email (lower(address)) where address is not null;
 create index email_awaited on email (id) where awaited;
@@ -133,7 +131,7 @@ create table order_recipient (
     order_version    bigint      not null,
     customer_id      uuid        not null,
     customer_version bigint,               -- see email.customer_version
-    constraint order_recipient_pk primary key (order_id)
+    constraint order_recipient_pkey primary key (order_id)
 );
 
 -- The requests of staff to send an email again, with what had become of the email before.
@@ -146,8 +144,8 @@ create table email_resend (
     previous_attempts   integer     not null,
     previous_message_id text,
     previous_error      text,
-    constraint email_resend_pk primary key (id),
-    constraint email_resend_of_email foreign key (email_id) references email (id)
+    constraint email_resend_pkey primary key (id),
+    constraint email_resend_email_id_fkey foreign key (email_id) references email (id)
 );
 
 create index email_resend_email on email_resend (email_id);
@@ -158,7 +156,7 @@ create index email_resend_email on email_resend (email_id);
 create table settled_cause (
     cause      text        not null,
     settled_at timestamptz not null,
-    constraint settled_cause_pk primary key (cause)
+    constraint settled_cause_pkey primary key (cause)
 );
 
 -- Notices for all administrators. A row waits here until user-service has listed them, and is
@@ -176,7 +174,7 @@ create table administrator_notice (
 create table email_rate_limit (
     id           boolean     not null default true,
     next_slot_at timestamptz not null,
-    constraint email_rate_limit_pk primary key (id),
+    constraint email_rate_limit_pkey primary key (id),
     constraint email_rate_limit_is_one_row check (id)
 );
 
@@ -188,10 +186,10 @@ create table email_quota (
     holder bytea       not null, -- SHA-256 of a mailbox, or of a customer's id
     emails bigint      not null,
     since  timestamptz not null,
-    constraint email_quota_pk primary key (holder)
+    constraint email_quota_pkey primary key (holder)
 );
 
-create index email_quota_age on email_quota (since);
+create index email_quota_since on email_quota (since);
 
 -- Module bounce
 
@@ -207,10 +205,10 @@ create table email_suppression (
     lifted_at     timestamptz,
     lifted_by     text,
     lifted_reason text,
-    constraint email_suppression_pk primary key (id),
-    constraint email_suppression_cause_known check (cause in ('BOUNCE', 'COMPLAINT')),
+    constraint email_suppression_pkey primary key (id),
+    constraint email_suppression_cause_is_known check (cause in ('BOUNCE', 'COMPLAINT')),
     constraint email_suppression_address_is_lower_case check (address = lower(address)),
-    constraint email_suppression_is_lifted_or_not check (
+    constraint email_suppression_lift_is_whole check (
         num_nonnulls(lifted_at, lifted_by, lifted_reason) in (0, 3))
 );
 
@@ -222,17 +220,17 @@ create unique index email_suppression_once_in_force on email_suppression (addres
 create table sns_message (
     id          text        not null,
     received_at timestamptz not null,
-    constraint sns_message_pk primary key (id)
+    constraint sns_message_pkey primary key (id)
 );
 
-create index sns_message_age on sns_message (received_at);
+create index sns_message_received_at on sns_message (received_at);
 
 -- Module order
 
 -- The addresses of staff that get an email for each order that is paid after they were added.
 create table new_order_recipient (
     address text        not null, -- in lower case
-    since   timestamptz not null default now(),
+    since   timestamptz not null,
     constraint new_order_recipient_pkey primary key (address)
 );
 
@@ -246,8 +244,8 @@ create table restock (
     title      jsonb, -- by language
     available  integer,
     at         timestamptz,
-    constraint restock_pk primary key (product_id),
-    constraint restock_is_complete check (
+    constraint restock_pkey primary key (product_id),
+    constraint restock_is_whole check (
         num_nonnulls(title, available, at) = case version when 0 then 0 else 3 end)
 );
 
@@ -261,8 +259,8 @@ create table restock_subscription (
     ordered_at  timestamptz,
     since       timestamptz not null,
     emails      integer     not null default 0,
-    constraint restock_subscription_pk primary key (product_id, customer_id),
-    constraint restock_subscription_state_known check (state in ('SUBSCRIBED', 'OPTED_OUT'))
+    constraint restock_subscription_pkey primary key (product_id, customer_id),
+    constraint restock_subscription_state_is_known check (state in ('SUBSCRIBED', 'OPTED_OUT'))
 );
 
 create index restock_subscription_customer on restock_subscription (customer_id);
@@ -277,7 +275,7 @@ create table tracked_release (
     product_ids  uuid[]      not null,
     last_opening timestamptz not null, -- when it opens to all customers
     openings     json        not null,
-    constraint tracked_release_pk primary key (id)
+    constraint tracked_release_pkey primary key (id)
 );
 
 -- The customers who have pressed "Remind me".
@@ -289,8 +287,8 @@ create table release_reminder (
     grade       text        not null,
     -- The openings of the release at the time of the request.
     openings    json        not null,
-    constraint release_reminder_pk primary key (release_id, customer_id),
-    constraint release_reminder_of_release
+    constraint release_reminder_pkey primary key (release_id, customer_id),
+    constraint release_reminder_release_id_fkey
         foreign key (release_id) references tracked_release (id) on delete cascade
 );
 
@@ -301,7 +299,7 @@ create table expected_peak (
     release_id uuid        not null,
     customers  bigint      not null, -- how many wanted to be notified of the release
     ends_at    timestamptz not null,
-    constraint expected_peak_pk primary key (release_id)
+    constraint expected_peak_pkey primary key (release_id)
 );
 
 -- Module announcement
@@ -322,14 +320,14 @@ create table announcement (
     sent          integer     not null,
     waiting       integer     not null,
     changed_by    text        not null,
-    constraint announcement_pk primary key (id),
-    constraint announcement_status_known check (
+    constraint announcement_pkey primary key (id),
+    constraint announcement_status_is_known check (
         status in ('DRAFT', 'SCHEDULED', 'SENDING', 'SENT', 'STOPPED')),
     constraint announcement_has_its_time check ((status = 'DRAFT') = (send_at is null)),
-    constraint announcement_stopped_has_reason check ((status = 'STOPPED') = (stop_reason is not null))
+    constraint announcement_stopped_has_a_reason check ((status = 'STOPPED') = (stop_reason is not null))
 );
 
-create index announcement_due on announcement (due_at) where due_at is not null;
+create index announcement_due_at on announcement (due_at) where due_at is not null;
 
 -- The sales whose times an announcement has named. A row goes when its sale is over.
 create table announced_sale (
@@ -337,7 +335,7 @@ create table announced_sale (
     content json    not null,           -- an email with the sale as it was last seen
     moves   integer not null default 0, -- how often its times have changed
     checked boolean not null,           -- false if emails may have been sent since the last comparison
-    constraint announced_sale_pk primary key (id)
+    constraint announced_sale_pkey primary key (id)
 );
 
 -- Module alert
@@ -350,7 +348,7 @@ create table alert (
     last_seen_at timestamptz not null,
     -- Null while the alert is pending. All firing rows of a rule have the same value.
     firing_since timestamptz,
-    constraint alert_pk primary key (name, service)
+    constraint alert_pkey primary key (name, service)
 );
 
 -- Module webhook

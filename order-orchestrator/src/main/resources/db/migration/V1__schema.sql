@@ -94,7 +94,7 @@ create table archived_saga (
     -- An array of the log entries from which the timeline is made, with the field names of saga_log.
     timeline           jsonb       not null,
 
-    constraint archived_saga_pk primary key (order_id)
+    constraint archived_saga_pkey primary key (order_id)
 );
 
 -- Replies whose sagas were not visible when they arrived. They are parked to unblock the poll.
@@ -141,7 +141,7 @@ create table shop_audit (
     leased_until  timestamptz not null default '-infinity', -- or the end of the last run
     percent       integer     not null default 0,
 
-    constraint shop_audit_pk primary key (id),
+    constraint shop_audit_pkey primary key (id),
     constraint shop_audit_is_one_row check (id)
 );
 
@@ -155,7 +155,7 @@ create table shop_audit_check (
     holds    boolean not null,
     detail   text    not null,
 
-    constraint shop_audit_check_pk primary key (position)
+    constraint shop_audit_check_pkey primary key (position)
 );
 
 -- One row for each violation of a rule, from the audit that finds it to the one that no longer does.
@@ -175,11 +175,11 @@ create table audit_finding (
     resolved_at     timestamptz,
 
     constraint audit_finding_pkey primary key (id),
-    constraint audit_finding_acknowledged_with_a_reason
+    constraint audit_finding_acknowledged_has_a_reason
         check (num_nulls(acknowledged_at, acknowledged_by, reason) in (0, 3))
 );
 
-create unique index audit_finding_unresolved on audit_finding (rule, subject)
+create unique index audit_finding_one_unresolved on audit_finding (rule, subject)
     where resolved_at is null;
 
 -- Module databases

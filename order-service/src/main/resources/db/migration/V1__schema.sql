@@ -24,7 +24,7 @@ create table customer_order (
     when_out_of_stock    text        not null,
     wait_until           timestamptz not null,
     minimum_bottles      integer     not null default 0, -- that its sale demands
-    unattended_payment_seconds  bigint,     -- the time to pay if the customer may be away; null for the shop's
+    unattended_payment_seconds bigint,     -- the time to pay if the customer may be away; null for the shop's
     traceparent          text,       -- of the sampled trace in which it was placed
     gift_message         text,       -- printed on the packing slip
 
@@ -40,8 +40,8 @@ create table customer_order (
     -- Its bill.
     lines                jsonb       not null,
     promo_code           text,
-    mailbox              text,       -- a keyed hash, by which uses of the promo code are counted; see Checkout
-    pricing              jsonb,      -- see PriceRequest
+    mailbox_hash         text,       -- by which uses of the promo code are counted; see Checkout
+    price_request        jsonb,      -- see PriceRequest
     subtotal             bigint      not null default 0,
     discount             bigint      not null default 0,
     delivery_cost        bigint      not null default 0,
@@ -68,7 +68,7 @@ create table customer_order (
     cancel_reason        text,       -- of a cancellation that waits for the saga, or has a staff note or message
     cancel_note          text,       -- for staff
     cancel_message       text,       -- for the customer
-    hold                 text,       -- why its payment blocks fulfilment; other holds have their own columns
+    payment_hold         text,       -- why its payment blocks fulfilment; other holds have their own columns
     held_for_review      boolean     not null default false,
     held_for_blocked_mailbox boolean not null default false,
     is_short             boolean     not null default false, -- a row of shortage names it
@@ -95,22 +95,22 @@ create table customer_order (
     pickup               jsonb,      -- its stay in a store
     received_at          timestamptz, -- when it was delivered or collected
 
-    constraint order_status_is_known
+    constraint customer_order_status_is_known
         check (status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING', 'PREPARING', 'SHIPPING',
                           'DELIVERED', 'READY', 'COLLECTED', 'STOCK_OUT', 'TIMEOUT', 'CANCELLED')),
-    constraint order_ended_has_a_reason
+    constraint customer_order_ended_has_a_reason
         check (status not in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') or reason is not null),
-    constraint order_to_pay_has_a_deadline
+    constraint customer_order_to_pay_has_a_deadline
         check (status <> 'NOTPAYED' or payment_due_at is not null),
-    constraint order_amounts_add_up
+    constraint customer_order_amounts_add_up
         check (discount between 0 and subtotal and delivery_cost >= 0
                and total = subtotal - discount + delivery_cost),
-    constraint order_shipment_is_whole check ((carrier is null) = (parcels is null)),
-    constraint order_shipped_has_a_shipment
+    constraint customer_order_shipment_is_whole check ((carrier is null) = (parcels is null)),
+    constraint customer_order_shipped_has_a_shipment
         check (status not in ('SHIPPING', 'DELIVERED') or carrier is not null),
-    constraint order_received_has_its_time
+    constraint customer_order_received_has_its_time
         check (status not in ('DELIVERED', 'COLLECTED') or received_at is not null),
-    constraint order_in_store_has_a_pickup
+    constraint customer_order_in_store_has_a_pickup
         check (status not in ('READY', 'COLLECTED') or pickup is not null)
 ) with (fillfactor = 50);
 
@@ -123,7 +123,7 @@ create index customer_order_offline_payment on customer_order (status) where off
 create index customer_order_unbalanced on customer_order (number) where money_balance <> 0;
 create index customer_order_in_doubt on customer_order (id) where in_doubt;
 
--- The regular audit queries recently changed rows. A BRIN index supports that, and adds almost no
+-- The scheduled audit queries recently changed rows. A BRIN index supports that, and adds almost no
 -- write cost.
 create index customer_order_updated_at on customer_order using brin (updated_at)
     with (pages_per_range = 32, autosummarize = on);
@@ -182,8 +182,8 @@ create table payment (
     refunded        bigint      not null default 0, -- by partial refunds
     reference       text,       -- the provider's id; null until the provider has sent it
     test            boolean     not null default false, -- made in trial mode
-    method             text        not null default 'PROVIDER', -- see PaymentMethod
-    constraint payment_is_of_an_order foreign key (order_id) references customer_order (id),
+    method          text        not null default 'PROVIDER', -- see PaymentMethod
+    constraint payment_order_id_fkey foreign key (order_id) references customer_order (id),
     constraint payment_status_is_known
         check (status in ('AUTHORIZING', 'FAILED', 'AUTHORIZED', 'CAPTURING', 'CAPTURED', 'RETURNING',
                           'RETURNED')),
@@ -211,10 +211,10 @@ create table payment_extension (
     granted        integer     not null,
     status         text        not null, -- of the last request
     payment_due_at timestamptz not null, -- the deadline in the last request
-    constraint payment_extension_pk primary key (order_id),
-    constraint payment_extension_of_order foreign key (order_id) references customer_order (id),
-    constraint payment_extension_status_known check (status in ('REQUESTED', 'GRANTED', 'REJECTED')),
-    constraint payment_extension_granted_were_requested check (granted between 0 and number)
+    constraint payment_extension_pkey primary key (order_id),
+    constraint payment_extension_order_id_fkey foreign key (order_id) references customer_order (id),
+    constraint payment_extension_status_is_known check (status in ('REQUESTED', 'GRANTED', 'REJECTED')),
+    constraint payment_extension_granted_within_number check (granted between 0 and number)
 );
 
 -- Partial cancellations and refunds: the lines, money or both removed from an order.
@@ -241,17 +241,17 @@ create index order_adjustment_due_at on order_adjustment (due_at) where due_at i
 
 -- Refunds of captured payments.
 create table refund (
-    id           uuid        primary key, -- of its adjustment, or of the order that has ended
-    order_id     uuid        not null references customer_order (id),
-    amount       bigint      not null,
-    state        text        not null,
-    attempt      integer     not null,
-    error        text,
-    settlement   text,       -- how staff paid it
-    settled_by   text,
-    requested_at timestamptz not null,
-    since        timestamptz not null, -- when it got its state, or its attempt began
-    due_at       timestamptz,
+    id            uuid        primary key, -- of its adjustment, or of the order that has ended
+    order_id      uuid        not null references customer_order (id),
+    amount        bigint      not null,
+    state         text        not null,
+    attempt       integer     not null,
+    error         text,
+    settlement    text,       -- how staff paid it
+    settled_by    text,
+    requested_at  timestamptz not null,
+    since         timestamptz not null, -- when it got its state, or its attempt began
+    due_at        timestamptz,
     change_number bigint      not null, -- see number_change
     constraint refund_amount_is_positive check (amount > 0),
     constraint refund_in_flight_is_due
@@ -345,7 +345,7 @@ create table order_note (
 create table staff_involvement (
     subject_id uuid        not null, -- an order, or a customer
     at         timestamptz not null,
-    constraint staff_involvement_pk primary key (subject_id, at)
+    constraint staff_involvement_pkey primary key (subject_id, at)
 );
 
 -- The disputes of payments, as the payment provider reports them.
@@ -396,7 +396,7 @@ create table withdrawn_payment (
     paid_at      timestamptz not null,
     withdrawn_at timestamptz not null,
     amount       bigint      not null,
-    method          text        not null,
+    method       text        not null,
     bill         jsonb       not null,
     country      text,
     vat_percent  numeric,
@@ -425,10 +425,10 @@ create index destination_change_at on destination_change (at);
 
 -- What the provider has charged for an order that was paid at pick-up or by transfer.
 create table duplicate_payment (
-    order_id uuid        primary key references customer_order (id),
-    amount   bigint      not null,
+    order_id      uuid        primary key references customer_order (id),
+    amount        bigint      not null,
     is_unrefunded boolean     not null, -- the provider cannot refund it
-    found_at timestamptz not null
+    found_at      timestamptz not null
 );
 
 -- Returns (withdrawals, in consumer law).
@@ -471,28 +471,28 @@ create index former_customer_with_contact on former_customer (customer_id) where
 
 -- The last time that staff have blocked a customer's account, copied from user-service's events.
 create table account_block (
-    customer_id uuid primary key,
-    version     bigint not null, -- of the user
-    ended_at    timestamptz,     -- null while the account is blocked, and -infinity if it never was
-    mailbox     text             -- a keyed hash; null unless the account is blocked
+    customer_id  uuid primary key,
+    version      bigint not null, -- of the user
+    ended_at     timestamptz,     -- null while the account is blocked, and -infinity if it never was
+    mailbox_hash text            -- null unless the account is blocked
 );
 
-create index account_block_mailbox on account_block (mailbox) where mailbox is not null;
+create index account_block_mailbox_hash on account_block (mailbox_hash) where mailbox_hash is not null;
 
 -- The client networks of the recent orders of unconfirmed customers, who share their limits (ADR 113).
-create table unconfirmed_order (
+create table order_network (
     order_id  uuid        primary key,
     network   text        not null, -- see ClientNetwork
     placed_at timestamptz not null
 );
 
-create index unconfirmed_order_network on unconfirmed_order (network);
+create index order_network_network on order_network (network);
 
 -- The guest orders that an account with the same confirmed email address has declined to claim.
-create table declined_order (
+create table declined_guest_order (
     customer_id uuid not null, -- the account, not the guest
     order_id    uuid not null,
-    constraint declined_order_pkey primary key (customer_id, order_id)
+    constraint declined_guest_order_pkey primary key (customer_id, order_id)
 );
 
 -- Customers who may have more bottles in unpaid orders than the shop allows others.
@@ -501,7 +501,7 @@ create table unpaid_limit (
     bottles_max integer     not null,
     set_by      text        not null, -- the name of the administrator
     set_at      timestamptz not null,
-    constraint unpaid_limit_is_positive check (bottles_max > 0)
+    constraint unpaid_limit_bottles_max_is_positive check (bottles_max > 0)
 );
 
 -- A read model of product-service's pack sizes. A wine without a row is sold in single bottles.
@@ -510,16 +510,16 @@ create table pack_size (
     product_id uuid    primary key,
     bottles    integer not null,
     version    bigint  not null,
-    constraint pack_size_is_not_negative check (bottles >= 0)
+    constraint pack_size_bottles_are_not_negative check (bottles >= 0)
 );
 
 -- Order search (ADR 119)
 
 -- Read models that OrderProjectionJob fills from the change feed.
 create table projection_cursor (
-    is_only_row   boolean primary key default true,
+    id            boolean primary key default true,
     change_number bigint  not null, -- the last change that the read models include
-    constraint projection_cursor_has_one_row check (is_only_row)
+    constraint projection_cursor_is_one_row check (id)
 );
 
 insert into projection_cursor (change_number) values (0);
@@ -541,7 +541,7 @@ create table customer_spending (
 );
 
 create index customer_spending_spent on customer_spending (test, spent desc, customer_id);
-create index customer_spending_last_order on customer_spending (test, last_order_at desc, customer_id);
+create index customer_spending_last_order_at on customer_spending (test, last_order_at desc, customer_id);
 
 -- The keys by which OrderSearchSql finds an order: its number, its promo code, the IDs of its
 -- wines, and the ends of its tracking numbers. PL/pgSQL keeps its plans between statements.
@@ -610,7 +610,7 @@ create table sale (
     starts_at              timestamptz not null,
     ends_at                timestamptz not null,
     payment_window_seconds bigint,     -- for customers who may be away; null for the shop's
-    payment_methods            jsonb,      -- null for the shop's methods
+    payment_methods        jsonb,      -- null for the shop's methods
     leftover               text        not null default 'SALE',
     target_release_id      uuid        references sale (id), -- the release that gets the rest
     target_release_item_id uuid        references sale (id), -- its item of the same wine
@@ -655,14 +655,14 @@ create table sale (
     written_off            integer     not null default 0,
     written_off_at         timestamptz, -- of the last write-off, which a stock count may precede (ADR 88)
     write_off_reason       text,
-    pos_taken          integer     not null default 0,
-    pos_shortfall      integer     not null default 0,
+    pos_taken              integer     not null default 0,
+    pos_shortfall          integer     not null default 0,
     shrinkage_confirmed    boolean     not null default true,
 
     -- Its cancellation.
     cancelled_at           timestamptz,
     cancellation_message   text,
-    notified_until             uuid,       -- customers are notified in the order of their ids
+    notified_until         uuid,       -- customers are notified in the order of their ids
     notified               integer     not null default 0,
     cancellation_due_at    timestamptz, -- null once the cancellation is finished
 
@@ -688,7 +688,7 @@ create table sale (
 );
 
 create index sale_offer on sale (offer_id);
-create index sale_due on sale (least(due_at, cancellation_due_at))
+create index sale_due_at on sale (least(due_at, cancellation_due_at))
     where least(due_at, cancellation_due_at) is not null;
 
 -- The merchant's text and picture for a sale. They are not in its row, which each entry reads.
@@ -697,22 +697,22 @@ create table sale_story (
     words    jsonb, -- by language
     picture  text,  -- the name of a shop_picture
     constraint sale_story_pkey primary key (offer_id),
-    constraint sale_story_offer foreign key (offer_id) references sale (id) on delete cascade
+    constraint sale_story_offer_id_fkey foreign key (offer_id) references sale (id) on delete cascade
 );
 
 -- The requests with which staff have decided about the entrants of a release or a ballot. These
 -- users can no longer enter it.
-create table sale_decision (
-    id        uuid primary key,
-    offer_id  uuid not null,
-    user_id uuid not null
+create table staff_decision (
+    id          uuid primary key,
+    offer_id    uuid not null,
+    customer_id uuid not null
 );
 
-create index sale_decision_user on sale_decision (offer_id, user_id);
+create index staff_decision_customer on staff_decision (offer_id, customer_id);
 
--- All that the SQL of sales may know about orders. The order of an allocation request that staff have granted draws
--- from the stock, so it has no sale_id. An order that has ended keeps its units until its saga has
--- ended, too, which clears due_at. written_off has the units that did not come back then, for
+-- All that the SQL of sales may know about orders. The order of an allocation request that staff have
+-- granted draws from the stock, so it has no sale_id. An order that has ended keeps its units until its
+-- saga has ended, too, which clears due_at. written_off has the units that did not come back then, for
 -- example because they broke. The sale must not offer them again.
 --
 -- An order has a row for each line, whose sale_id is the item that it draws from. The join with sale
@@ -748,12 +748,12 @@ create table allocation_share (
     customer_id   uuid    not null,
     position      integer not null,
     quantity      integer not null,
-    requested        integer not null,
+    requested     integer not null,
     declined      boolean not null,
     removed       boolean not null default false,
-    constraint allocation_share_once_per_customer primary key (allocation_id, customer_id),
-    constraint allocation_share_is_not_negative check (quantity >= 0 and requested >= 0),
-    constraint allocation_share_of_a_sale foreign key (allocation_id) references sale (id)
+    constraint allocation_share_pkey primary key (allocation_id, customer_id),
+    constraint allocation_share_units_are_not_negative check (quantity >= 0 and requested >= 0),
+    constraint allocation_share_allocation_id_fkey foreign key (allocation_id) references sale (id)
 );
 
 create index allocation_share_customer on allocation_share (customer_id);
@@ -770,11 +770,11 @@ create table allocation_log (
     order_id      uuid        references customer_order (id),
     request_key   text,
     staff         text,
-    constraint allocation_log_once_per_number primary key (allocation_id, number),
+    constraint allocation_log_pkey primary key (allocation_id, number),
     constraint allocation_log_once_per_order unique (order_id, allocation_id),
     constraint allocation_log_draw_has_an_order
         check ((action in ('TAKEN', 'GRANTED', 'GRANTED_MANUALLY')) = (order_id is not null)),
-    constraint allocation_log_of_a_sale foreign key (allocation_id) references sale (id)
+    constraint allocation_log_allocation_id_fkey foreign key (allocation_id) references sale (id)
 );
 
 create index allocation_log_customer on allocation_log (allocation_id, customer_id);
@@ -789,25 +789,25 @@ create table ballot (
     list_closed_at timestamptz
 );
 
--- The entries of a ballot. The list is made of the entries that are not withdrawn.
+-- The list of a ballot is made of the entries that are not withdrawn.
 create table ballot_entry (
     offer_id         uuid        not null references sale (id),
     customer_id      uuid        not null,
     person           text        collate "C" not null, -- the hash that stands for the customer in public
     units            integer[]   not null, -- for each item of the offer
     accepts_fewer    boolean     not null,
-    mailbox          text,       -- a hash that includes the offer
+    mailbox_hash     text,       -- salted with the offer
     excluded_by      text,       -- the member of staff
     -- These two count only while excluded_by is set.
     excluded_at      timestamptz,
     exclusion_reason text,
     withdrawn        boolean     not null default false, -- the row stays, so that its exclusion does
     entered_at       timestamptz not null,
-    constraint ballot_entry_once_per_customer primary key (offer_id, customer_id)
+    constraint ballot_entry_pkey primary key (offer_id, customer_id)
 );
 
 create index ballot_entry_person on ballot_entry (offer_id, person);
-create index ballot_entry_with_mailbox on ballot_entry (offer_id) where mailbox is not null;
+create index ballot_entry_with_mailbox_hash on ballot_entry (offer_id) where mailbox_hash is not null;
 create index ballot_entry_with_reason on ballot_entry (offer_id) where exclusion_reason is not null;
 
 -- The chance of one entry for one wine; see BallotLot. Each row is updated when it gets its place.
@@ -826,7 +826,7 @@ create table ballot_lot (
     order_id      uuid    references customer_order (id) deferrable initially deferred,
     constraint ballot_lot_pkey primary key (sale_id, score),
     constraint ballot_lot_once_per_customer unique (customer_id, sale_id),
-    constraint ballot_lot_is_within_its_entry check (won between 0 and units and granted between 0 and units),
+    constraint ballot_lot_won_and_granted_within_units check (won between 0 and units and granted between 0 and units),
     constraint ballot_lot_with_an_order_has_units check (order_id is null or granted > 0)
 ) with (fillfactor = 85);
 
@@ -846,7 +846,7 @@ create table ballot_file (
 
 -- What the outcome file states about an order, with a row for each of its wines; see WonOrder.
 --
--- touched_at is when staff or an API key first touched the order, its money or its customer's
+-- staff_involved_at is when staff or an API key first touched the order, its money or its customer's
 -- account, between the closing of the list and the outcome (ADR 123). No place is known earlier.
 create view won_order as
 select id, coalesce((line ->> 'itemId')::uuid, sale_id) as sale_id, status, reason, placed_at, updated_at,
@@ -865,7 +865,7 @@ select id, coalesce((line ->> 'itemId')::uuid, sale_id) as sale_id, status, reas
         where subject_id in (customer_order.id, customer_id)
           and (subject_id = customer_order.id
                or at >= (select list_closed_at from ballot where offer_id = customer_order.sale_id))
-          and at < coalesce(outcome_at, 'infinity')) as touched_at
+          and at < coalesce(outcome_at, 'infinity')) as staff_involved_at
 from customer_order
 cross join jsonb_array_elements(lines) with ordinality as ordered (line, line_number)
 where origin = 'BALLOT';
@@ -905,18 +905,18 @@ create trigger won_order_changed after update on customer_order for each row
 
 -- How many more units the customers of a release would like. They are granted from what is left.
 create table allocation_request (
-    id          uuid        primary key,
-    sale_id     uuid        not null references sale (id),
-    customer_id uuid        not null,
-    quantity    integer     not null,
-    requested_at   timestamptz not null,
-    granted     integer,
-    order_id    uuid        references customer_order (id),
-    considered  boolean     not null default false, -- it was considered for the leftover
+    id           uuid        primary key,
+    sale_id      uuid        not null references sale (id),
+    customer_id  uuid        not null,
+    quantity     integer     not null,
+    requested_at timestamptz not null,
+    granted      integer,
+    order_id     uuid        references customer_order (id),
+    considered   boolean     not null default false, -- it was considered for the leftover
     constraint allocation_request_once_per_customer unique (sale_id, customer_id),
     constraint allocation_request_once_per_order unique (order_id),
-    constraint allocation_request_is_positive check (quantity > 0),
-    constraint allocation_request_granted_is_within_it check (granted between 1 and quantity),
+    constraint allocation_request_quantity_is_positive check (quantity > 0),
+    constraint allocation_request_granted_within_quantity check (granted between 1 and quantity),
     constraint allocation_request_granted_has_an_order check ((granted is null) = (order_id is null))
 );
 
@@ -930,24 +930,24 @@ create table sale_entry (
     order_id    uuid,
     number      bigint,
     decided_at  timestamptz not null,
-    constraint sale_entry_pk primary key (sale_id, id),
-    -- Customers who press a button again and again do not fill the disk.
+    constraint sale_entry_pkey primary key (sale_id, id),
+    -- Repeated attempts add no rows.
     constraint sale_entry_once unique nulls not distinct (sale_id, customer_id, outcome, order_id)
 );
 
--- Staff look up what became of one customer's entries.
+-- For the staff's lookup of one customer's entries.
 create index admission_person on admission (person);
 
--- What the orders of a reviewed release are compared by. Each value is a hash; see Trait.
+-- What the orders of a reviewed release are compared by. See MatchAttribute.
 create table order_review (
     order_id      uuid        primary key references customer_order,
     sale_id       uuid        not null,
     customer_id   uuid        not null,
-    mailbox       text,
-    phone         text,
-    address       text,
-    card          text,
-    card_is_known boolean     not null default false, -- the provider has responded, perhaps without a card
+    mailbox_hash  text,
+    phone_hash    text,
+    address_hash  text,
+    card_hash     text,
+    is_card_known boolean     not null default false, -- the provider has responded, perhaps without a card
     paid          boolean     not null default false, -- and not cancelled since
     due_at        timestamptz, -- when it is compared with the others next
     revision      bigint      not null default 0, -- one more for each change of the order
@@ -955,7 +955,7 @@ create table order_review (
     created_at    timestamptz not null
 );
 
-create index order_review_due on order_review (due_at) where due_at is not null;
+create index order_review_due_at on order_review (due_at) where due_at is not null;
 create index order_review_sale on order_review (sale_id);
 
 -- Module payments
@@ -973,7 +973,7 @@ create table payment_difference (
     found_at        timestamptz not null
 );
 
--- One row, by which the instances agree who compares.
+-- The schedule of the comparison, in one row that all instances share.
 create table payment_reconciliation (due_at timestamptz not null);
 insert into payment_reconciliation (due_at) values (now() + interval '12 hours');
 
@@ -1015,18 +1015,18 @@ create table bank_transfer (
     second_uploaded_by text,
     first_part_id      uuid,
     whole_amount       bigint,
-    constraint bank_transfer_has_one_entry unique (entry_id),
+    constraint bank_transfer_entry_once unique (entry_id),
     constraint bank_transfer_is_recorded_with_its_entry
         check ((state = 'RECORDED') = (entry_id is not null)),
     constraint bank_transfer_not_counted_has_no_entry
         check (entry_id is null or not_counted_reason is null and amount > 0),
-    constraint bank_transfer_second_text_has_uploader
+    constraint bank_transfer_second_text_has_an_uploader
         check ((second_text is null) = (second_uploaded_by is null)),
-    constraint bank_transfer_part_has_whole
+    constraint bank_transfer_part_has_a_whole
         check ((first_part_id is null) = (whole_amount is null) and whole_amount > amount)
 );
 
-create index bank_transfer_day on bank_transfer (booked_on);
+create index bank_transfer_booked_on on bank_transfer (booked_on);
 create index bank_transfer_state on bank_transfer (state);
 
 -- What the merchant has confirmed about the rows of a bank's spreadsheet (ADR 120).
@@ -1062,7 +1062,7 @@ create table invoice_task (
     constraint invoice_task_pkey primary key (order_id, test)
 );
 
-create index invoice_task_due on invoice_task (due_at);
+create index invoice_task_due_at on invoice_task (due_at);
 
 create table invoice_series (
     name        text    not null,
@@ -1094,19 +1094,19 @@ create table invoice (
     content          jsonb,      -- see Invoice
     pdf              bytea,
     constraint invoice_pkey primary key (id),
-    constraint invoice_position_is_unique unique (position),
-    constraint invoice_number_is_unique unique (number),
-    constraint invoice_number_in_series_is_unique unique (series, number_in_series),
-    constraint invoice_is_of_a_series foreign key (series) references invoice_series (name),
+    constraint invoice_position_once unique (position),
+    constraint invoice_number_once unique (number),
+    constraint invoice_number_in_series_once unique (series, number_in_series),
+    constraint invoice_series_fkey foreign key (series) references invoice_series (name),
     constraint invoice_is_whole_until_erased
         check (num_nulls(content, pdf) = case when erased_at is null then 0 else 2 end),
     constraint invoice_is_kept_for_its_time check (erased_at >= kept_until)
 );
 
 create index invoice_order on invoice (order_id);
-create index invoice_day on invoice (issued_on);
-create index invoice_issued on invoice (issued_at);
-create index invoice_expiry on invoice (kept_until) where erased_at is null;
+create index invoice_issued_on on invoice (issued_on);
+create index invoice_issued_at on invoice (issued_at);
+create index invoice_kept_until on invoice (kept_until) where erased_at is null;
 
 -- The only change that a document allows is the erasure of what it says about its buyer.
 create function refuse_change_of_invoice() returns trigger language plpgsql as $$
@@ -1145,8 +1145,8 @@ create table holiday_plan (
     open_at    timestamptz,
     message    jsonb       not null, -- by language
     constraint holiday_plan_pkey primary key (id),
-    constraint holiday_plan_is_one check (id),
-    constraint holiday_plan_ends_later check (open_at > closed_at)
+    constraint holiday_plan_is_one_row check (id),
+    constraint holiday_plan_ends_after_start check (open_at > closed_at)
 );
 
 insert into holiday_plan (message) values ('{}');
@@ -1156,7 +1156,6 @@ insert into holiday_plan (message) values ('{}');
 create table audited_data_loss (
     service    text        not null,
     noticed_at timestamptz not null,
-    audited_at timestamptz not null default now(),
     constraint audited_data_loss_pkey primary key (service, noticed_at)
 );
 
@@ -1165,7 +1164,7 @@ create table audited_data_loss (
 create table past_holiday (
     closed_at timestamptz primary key,
     open_at   timestamptz not null,
-    constraint past_holiday_ends_later check (open_at > closed_at)
+    constraint past_holiday_ends_after_start check (open_at > closed_at)
 );
 
 -- Module settings

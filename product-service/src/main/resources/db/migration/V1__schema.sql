@@ -111,8 +111,7 @@ create table product (
         check (type in ('RED', 'WHITE', 'ROSE', 'SPARKLING', 'DESSERT', 'FORTIFIED', 'GOODS'))
 );
 
-create unique index product_sku_is_unique on product (sku) where sku is not null;
-create index product_country on product (country);
+create unique index product_sku_once on product (sku) where sku is not null;
 create index product_family on product (family);
 create index product_featured on product (featured, id);
 create index product_price on product (price);
@@ -126,8 +125,8 @@ create table former_price (
     price       bigint      not null,
     -- Whether the wine was on sale at this price for at least a day. A cut is shown only after such a
     -- price, so that a mistyped one is not advertised.
-    established boolean     not null default false,
-    constraint former_price_ended_once primary key (product_id, ended_at)
+    established boolean     not null,
+    constraint former_price_pkey primary key (product_id, ended_at)
 );
 
 -- The merchant's own photos. They are apart from product, so that lists never read their content.
@@ -161,12 +160,12 @@ create table discount_rule (
     minimum_bottles integer     not null,
     wines           jsonb       not null, -- a WineSelection
     group_id        uuid,                 -- a customer group of user-service; null for all customers
-    starts_at       timestamptz,
-    ends_at         timestamptz,
+    valid_from      timestamptz,
+    valid_until     timestamptz,
     created_at      timestamptz not null,
     constraint discount_rule_percent_is_in_range check (percent between 1 and 100),
     constraint discount_rule_minimum_is_positive check (minimum_bottles > 0),
-    constraint discount_rule_ends_after_start check (ends_at >= starts_at)
+    constraint discount_rule_ends_after_start check (valid_until >= valid_from)
 );
 
 -- A mixed case has no stock of its own: an order reserves its wines.
@@ -244,10 +243,10 @@ create table search_term (
     product_id uuid             not null references product (id),
     term       text collate "C" not null,
     weight     smallint         not null, -- higher for the name than for a grape
-    constraint search_term_once primary key (product_id, term)
+    constraint search_term_pkey primary key (product_id, term)
 );
 
-create index search_term_products on search_term (term);
+create index search_term_term on search_term (term);
 
 -- The terms that any product has or had, among which a mistyped word is looked for. They need not be
 -- unique, so that two transactions that bring the same new term do not wait for each other.
@@ -342,7 +341,7 @@ create table product_import_wine (
     fingerprint  text        not null, -- of the wine as the import has left it
     held_back    boolean     not null, -- a draft only because of as_drafts
     stored_at    timestamptz not null,
-    kept_because text,                 -- a KeptWine.Reason
+    kept_reason  text,                 -- a KeptWine.Reason
     constraint product_import_wine_pkey primary key (import_id, product_id)
 );
 
@@ -355,7 +354,7 @@ create table product_import_draft (
     remarks   jsonb not null     -- its errors name the fields that it lacks
 );
 
-create index product_import_draft_by_import on product_import_draft (import_id);
+create index product_import_draft_import on product_import_draft (import_id);
 
 -- A photo that an import has named for a wine. The row of a stored photo stays as long as its wine,
 -- so that a later list does not download it again. There is no reference to product, because the
@@ -374,12 +373,12 @@ create table photo_download (
     http_status integer,
     hash        text,                 -- of the product_photo that it has added
     constraint photo_download_state_is_known check (state in ('WAITING', 'STORED', 'SKIPPED', 'FAILED')),
-    constraint photo_download_failure_has_reason check ((state = 'FAILED') = (failure is not null))
+    constraint photo_download_failed_has_a_failure check ((state = 'FAILED') = (failure is not null))
 );
 
 -- An address can be too long for an index.
 create unique index photo_download_once on photo_download (product_id, md5(address));
-create index photo_download_of_import on photo_download (import_id, state);
+create index photo_download_import on photo_download (import_id, state);
 create index photo_download_waiting on photo_download (host, id) where state = 'WAITING';
 
 -- The photos that staff have uploaded themselves.
@@ -393,26 +392,26 @@ where not exists (select from photo_download d where d.product_id = photo.produc
 -- The units of a product. A transaction locks this row before it changes the row, or a hold, an
 -- allotment or an earmark of the product. Rows are locked in the order of their ids.
 create table stock (
-    product_id uuid    primary key references product (id),
-    on_hand    integer not null,
-    held       integer not null default 0,
-    waiting    integer not null default 0, -- the number of backorders
-    backorder_seq  bigint  not null default 0, -- the last sequence number in the backorder queue
+    product_id       uuid    primary key references product (id),
+    on_hand          integer not null,
+    held             integer not null default 0,
+    waiting          integer not null default 0, -- the number of backorders
+    backorder_seq    bigint  not null default 0, -- the last sequence number in the backorder queue
     -- Units that were free when the first backorder came. They stay for sale; later ones go to backorders.
-    open_units integer not null default 0,
+    open_units       integer not null default 0,
     -- Whether the product is published and for sale. If not, new orders get no units.
-    for_sale   boolean not null default true,
-    on_sale_at timestamptz, -- when the wine was last put on sale; null if it has never been off sale
-    had_earmark boolean not null default false, -- a sale was planned, and its page still shows the wine
-    version    bigint  not null default 0, -- of the product's last event in product.events
+    for_sale         boolean not null default true,
+    on_sale_at       timestamptz, -- when the wine was last put on sale; null if it has never been off sale
+    had_earmark      boolean not null default false, -- a sale was planned, and its page still shows the wine
+    version          bigint  not null default 0, -- of the product's last event in product.events
     -- Units that paid orders lack, because they were sold at the POS. See Deficit.
     missing          integer not null default 0,
     short_orders     uuid[]  not null default '{}',
     shortage_version bigint  not null default 0,
-    constraint stock_missing_not_negative check (missing >= 0),
+    constraint stock_missing_is_not_negative check (missing >= 0),
     constraint stock_held_within_on_hand check (held >= 0 and held <= on_hand),
-    constraint stock_waiting_not_negative check (waiting >= 0),
-    constraint stock_open_units_not_negative check (open_units >= 0)
+    constraint stock_waiting_is_not_negative check (waiting >= 0),
+    constraint stock_open_units_are_not_negative check (open_units >= 0)
 );
 
 -- One order's units of one product. Rows are never deleted, because an ended hold is the
@@ -429,22 +428,22 @@ create table stock_hold (
     title              jsonb,      -- of the product at that moment, by language
     unit_price         bigint,     -- of the product at that moment
     expires_at         timestamptz,
-    backorder_seq          bigint,     -- the sequence number in the backorder queue
+    backorder_seq      bigint,     -- the sequence number in the backorder queue
     wait_until         timestamptz,
     hold_after_backorder bigint,   -- in milliseconds, from when the backorder is filled
     announced_position integer,
     reason             text,       -- of a rejection
     available          integer,    -- at the time of a rejection
     -- Units that were removed from a paid order: restocked, or written off.
-    restocked          integer     not null default 0,
-    written_off        integer     not null default 0,
+    restocked          integer     not null,
+    written_off        integer     not null,
     -- Whether the order was sent or collected, and the version of the order that says so.
     sent               boolean     not null default false,
     sent_at            timestamptz, -- null if a repair has set sent
     order_version      bigint      not null default 0,
     created_at         timestamptz not null,
     updated_at         timestamptz not null,
-    constraint stock_hold_once_per_order_and_product primary key (order_id, product_id),
+    constraint stock_hold_pkey primary key (order_id, product_id),
     constraint stock_hold_quantity_is_positive check (quantity > 0),
     constraint stock_hold_removed_within_quantity
         check (restocked >= 0 and written_off >= 0 and restocked + written_off <= quantity),
@@ -457,23 +456,23 @@ create table stock_hold (
 
 create index stock_hold_held on stock_hold (product_id, expires_at) where state = 'HELD';
 create index stock_hold_backorders on stock_hold (product_id, backorder_seq) where state = 'BACKORDERED';
-create index stock_hold_of_sale on stock_hold (sale_id) where sale_id is not null;
+create index stock_hold_sale on stock_hold (sale_id) where sale_id is not null;
 -- With stock_hold_held and stock_hold_backorders, this index covers all holds of a product.
 create index stock_hold_settled on stock_hold (product_id, state, sent, sent_at)
     where state not in ('HELD', 'BACKORDERED');
 
 -- Every change of on_hand, which is the sum of its movements.
 create table stock_movement (
-    id         bigint generated always as identity,
-    product_id uuid        not null references product (id),
-    kind       text        not null,
-    quantity   integer     not null, -- what on_hand changed by
-    reference  text        not null, -- the receipt's, or the order's id
-    reason     text,                 -- of a correction: units were counted wrong, broken or found
-    at         timestamptz not null,
+    id          bigint generated always as identity,
+    product_id  uuid        not null references product (id),
+    kind        text        not null,
+    quantity    integer     not null, -- what on_hand changed by
+    reference   text        not null, -- the receipt's, or the order's id
+    reason      text,                 -- of a correction: units were counted wrong, broken or found
+    at          timestamptz not null,
     recorded_by text,                -- the name of the member of staff or of the API key
     -- Movements are only read by product.
-    constraint stock_movement_of_product primary key (product_id, id),
+    constraint stock_movement_pkey primary key (product_id, id),
     constraint stock_movement_once_per_reference unique (product_id, kind, reference),
     constraint stock_movement_kind_is_known
         check (kind in ('INITIAL', 'RECEIVED', 'SOLD', 'RETURNED', 'CORRECTED', 'POS', 'SHORT')),
@@ -521,7 +520,7 @@ cross join lateral (
 -- The one allotment that each sale has or had, and its requests that were rejected. Rows are never
 -- deleted, so that a duplicate command gets its earlier reply.
 create table stock_allotment (
-    sale_id    uuid        not null,
+    sale_id     uuid        not null,
     command_id  text        not null, -- of AllotStock; for FORGONE, of ReturnAllotment
     state       text        not null,
     product_id  uuid,                 -- only for OPEN and RETURNED, like price and remaining
@@ -530,24 +529,24 @@ create table stock_allotment (
     remaining   integer,              -- units that no order has drawn; for RETURNED, those that were returned
     available   integer,              -- at the time of a rejection
     -- Units that were removed from an open sale: returned, or written off. quantity is without them.
-    returned    integer     not null default 0,
-    written_off integer     not null default 0,
-    taken       integer     not null default 0, -- sold at the POS; quantity is without them
-    restored    integer     not null default 0, -- of taken, those returned; they are in quantity again
+    returned    integer     not null,
+    written_off integer     not null,
+    taken       integer     not null, -- sold at the POS; quantity is without them
+    restored    integer     not null, -- of taken, those returned; they are in quantity again
     -- Units that a sale wrote off when the POS had just taken them. They were taken from other claims
     -- instead, and quantity still includes them (ADR 88).
-    written_off_elsewhere integer     not null default 0,
-    promised    integer     not null default 0, -- to the customers on an allocation's list
-    promised_at timestamptz not null default 'epoch',
+    written_off_elsewhere integer     not null,
+    promised    integer     not null, -- to the customers on an allocation's list
+    promised_at timestamptz not null,
     created_at  timestamptz not null,
     updated_at  timestamptz not null,
-    constraint stock_allotment_once_per_command primary key (sale_id, command_id),
+    constraint stock_allotment_pkey primary key (sale_id, command_id),
     constraint stock_allotment_state_is_known
         check (state in ('OPEN', 'RETURNED', 'REJECTED', 'FORGONE')),
     constraint stock_allotment_quantity_is_positive
         check (quantity >= 0 and returned >= 0 and written_off >= 0 and taken >= 0
                and quantity + returned + written_off + taken > 0),
-    constraint stock_allotment_elsewhere_not_negative check (written_off_elsewhere >= 0),
+    constraint stock_allotment_elsewhere_is_not_negative check (written_off_elsewhere >= 0),
     constraint stock_allotment_price_is_positive check (price > 0),
     constraint stock_allotment_has_its_units
         check (state not in ('OPEN', 'RETURNED')
@@ -562,14 +561,14 @@ create index stock_allotment_open on stock_allotment (product_id) where state = 
 -- Units that are set aside for a sale and not in its allotment yet. They count as held. Rows
 -- change under the lock of the product's stock row, and are deleted when the sale ends.
 create table stock_earmark (
-    sale_id   uuid    primary key,
+    sale_id    uuid    primary key,
     product_id uuid    not null references stock (product_id),
     command_id text    not null,
     version    integer not null, -- of the sale's plan
     requested  integer not null, -- 0 once the sale has its allotment
     units      integer not null, -- more than requested if more were received for the sale
     behind     bigint  not null, -- backorders up to this backorder_seq get missing units first
-    constraint stock_earmark_is_not_negative check (requested >= 0 and units >= 0)
+    constraint stock_earmark_units_are_not_negative check (requested >= 0 and units >= 0)
 );
 
 create index stock_earmark_product on stock_earmark (product_id);
@@ -582,8 +581,8 @@ create table offer_item (
 
 -- Module pos
 
-create index product_by_sku on product (ltrim(lower(sku), '0'));
-create index product_by_barcode on product (ltrim(barcode, '0'));
+create index product_sku on product (ltrim(lower(sku), '0'));
+create index product_barcode on product (ltrim(barcode, '0'));
 
 -- The differences that were recorded for a product, and its latest count. Rows change under the lock
 -- of the product's stock row. They are kept as long as the ledger, so that no old file counts again.
@@ -593,7 +592,7 @@ create table stock_report (
     reference  text        not null, -- of a count, the time that was stated
     quantity   integer     not null,
     at         timestamptz not null, -- when the units were sold or counted
-    constraint stock_report_once_per_reference primary key (product_id, kind, reference),
+    constraint stock_report_pkey primary key (product_id, kind, reference),
     constraint stock_report_kind_is_known check (kind in ('DIFFERENCES', 'COUNT'))
 );
 
@@ -604,16 +603,16 @@ create index stock_report_at on stock_report (product_id, at);
 
 -- The requests to the supplier. A product has at most one that is OPEN or ORDERED.
 create table replenishment (
-    id         uuid        primary key,
-    product_id uuid        not null references product (id),
-    quantity   integer     not null,
-    delivered  integer     not null default 0,
-    status     text        not null,
-    attempts   integer     not null default 0, -- requests sent to the supplier
-    last_error text,
+    id              uuid        primary key,
+    product_id      uuid        not null references product (id),
+    quantity        integer     not null,
+    delivered       integer     not null default 0,
+    status          text        not null,
+    attempts        integer     not null default 0, -- requests sent to the supplier
+    last_error      text,
     next_attempt_at timestamptz not null, -- when an open request is next sent
-    created_at timestamptz not null,
-    updated_at timestamptz not null,
+    created_at      timestamptz not null,
+    updated_at      timestamptz not null,
     constraint replenishment_quantity_is_positive check (quantity > 0),
     constraint replenishment_status_is_known
         check (status in ('OPEN', 'ORDERED', 'FULFILLED', 'FAILED')),
@@ -623,7 +622,7 @@ create table replenishment (
 
 create unique index replenishment_one_in_progress on replenishment (product_id)
     where status in ('OPEN', 'ORDERED');
-create index replenishment_due on replenishment (next_attempt_at) where status = 'OPEN';
+create index replenishment_next_attempt_at on replenishment (next_attempt_at) where status = 'OPEN';
 create index replenishment_product on replenishment (product_id, id);
 
 -- The supplier's deliveries. The id is the supplier's own, so a duplicate notice is counted once.
@@ -642,8 +641,7 @@ create index supplier_delivery_replenishment on supplier_delivery (replenishment
 
 -- The products whose advertisement is suspended because they have run out.
 create table ad_suspension (
-    product_id   uuid        primary key references product (id),
-    suspended_at timestamptz not null,
+    product_id      uuid        primary key references product (id),
     available_since timestamptz -- since when the product has stayed available; null while it is sold out
 );
 

@@ -27,7 +27,7 @@ create table user_account (
 
     -- No birth date is stored.
     adult                boolean     not null default false,
-    -- HMAC of what the agency calls the person. It is the same for all accounts of one person.
+    -- HMAC of the agency's identifier for the person. It is the same for all accounts of one person.
     identity_hash        bytea,
     -- If a person has had several accounts, each counts in the sales and campaigns that open in its period.
     period_from          timestamptz,
@@ -149,7 +149,7 @@ create table email_token (
         purpose in ('CONFIRM_EMAIL', 'RESET_PASSWORD', 'CLAIM_ACCOUNT', 'LOG_IN', 'RECOVER_ADMINISTRATOR'))
 );
 
-create index email_token_customer_id on email_token (customer_id);
+create index email_token_customer on email_token (customer_id);
 create index email_token_expires_at on email_token (expires_at);
 
 -- Returns the path of a link that recovers an administrator's account (ADR 97). Only operators call it.
@@ -192,7 +192,7 @@ create table marketing_decision (
     source      text        not null
 );
 
-create index marketing_decision_customer_id on marketing_decision (customer_id);
+create index marketing_decision_customer on marketing_decision (customer_id);
 
 -- Module grade
 
@@ -200,12 +200,12 @@ create index marketing_decision_customer_id on marketing_decision (customer_id);
 -- that event may arrive before the payment's.
 create table order_bottles (
     order_id    uuid primary key,
-    user_id     uuid references user_account (id) on delete cascade, -- null unless the order was large and paid
+    customer_id uuid references user_account (id) on delete cascade, -- null unless the order was large and paid
     bottles     integer     not null,
-    recorded_at timestamptz not null default now() -- when the order became known
+    recorded_at timestamptz not null -- when the order became known
 );
 
-create index order_bottles_user on order_bottles (user_id) where user_id is not null;
+create index order_bottles_customer on order_bottles (customer_id) where customer_id is not null;
 
 -- Module group
 
@@ -263,7 +263,7 @@ create table api_key (
     last_used_at timestamptz,
     revoked_at   timestamptz,
     revoked_by   text,
-    constraint api_key_hash_is_unique unique (key_hash),
+    constraint api_key_hash_once unique (key_hash),
     constraint api_key_roles_are_allowed check (roles <@ array['CELLAR', 'SUPPORT', 'ACCOUNTING'])
 );
 
@@ -306,7 +306,7 @@ create table passkey (
     constraint passkey_credential_once unique (credential_id)
 );
 
-create index passkey_customer_id on passkey (customer_id);
+create index passkey_customer on passkey (customer_id);
 
 -- The challenges that have added a passkey or begun a login. A challenge has no row until then.
 create table spent_passkey_challenge (
@@ -328,10 +328,10 @@ create table provider_link (
     -- The provider's refresh token, encrypted. It is kept only to end the link at the provider, and is
     -- absent if the provider has issued none, or needs none for that.
     sealed_token    text,
-    constraint provider_link_identity_once primary key (issuer, subject)
+    constraint provider_link_pkey primary key (issuer, subject)
 );
 
-create index provider_link_customer_id on provider_link (customer_id);
+create index provider_link_customer on provider_link (customer_id);
 
 -- Links that the shop has deleted, until their provider has ended them, too.
 create table provider_unlink (
@@ -341,7 +341,7 @@ create table provider_unlink (
     sealed_token text,
     requested_at timestamptz not null,
     due_at       timestamptz not null,
-    constraint provider_unlink_identity_once primary key (issuer, subject)
+    constraint provider_unlink_pkey primary key (issuer, subject)
 );
 
 -- A login at a provider between two requests of a browser.
@@ -356,18 +356,18 @@ create table provider_login (
 
 -- One login. All refresh tokens that followed from it end together.
 create table refresh_family (
-    id            uuid primary key,
-    customer_id   uuid        not null references user_account (id) on delete cascade,
-    provider      text, -- null for a login with a password or a passkey
-    user_agent    text, -- of the login request, by which users tell their logins apart
-    created_at    timestamptz not null,
-    ended_at      timestamptz,
-    ended_because text,
-    constraint refresh_family_ends_for_a_reason check ((ended_at is null) = (ended_because is null)),
-    constraint refresh_family_reason_is_known check (ended_because in ('REUSED', 'LOGGED_OUT', 'PASSWORD_CHANGED'))
+    id          uuid primary key,
+    customer_id uuid        not null references user_account (id) on delete cascade,
+    provider    text, -- null for a login with a password or a passkey
+    user_agent  text, -- of the login request, by which users tell their logins apart
+    created_at  timestamptz not null,
+    ended_at    timestamptz,
+    end_reason  text,
+    constraint refresh_family_ended_has_a_reason check ((ended_at is null) = (end_reason is null)),
+    constraint refresh_family_end_reason_is_known check (end_reason in ('REUSED', 'LOGGED_OUT', 'PASSWORD_CHANGED'))
 );
 
-create index refresh_family_customer_id on refresh_family (customer_id);
+create index refresh_family_customer on refresh_family (customer_id);
 create index refresh_family_created_at on refresh_family (created_at);
 -- The gateways poll for the logins that have just ended.
 create index refresh_family_ended_at on refresh_family (ended_at) where ended_at is not null;
@@ -383,7 +383,7 @@ create table refresh_token (
     spent_with_key text
 );
 
-create index refresh_token_family_id on refresh_token (family_id);
+create index refresh_token_family on refresh_token (family_id);
 create index refresh_token_expires_at on refresh_token (expires_at);
 
 -- Access tokens that the gateways reject although they have not expired. The user may be deleted.

@@ -3,7 +3,6 @@ package com.winemall.coupon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.coupon.redemption.CouponCommandHandler;
@@ -38,15 +37,7 @@ class AddedColumnsIT {
                     var customer = mall.aCustomer();
                     var order = mall.anOrder();
                     var code = mall.couponOf(campaign, customer);
-                    var redeem =
-                            new RedeemCoupon(
-                                    new CommandId(order + "/redeem"),
-                                    order,
-                                    customer,
-                                    null,
-                                    code,
-                                    5_000,
-                                    Lines.costing(5_000));
+                    var redeem = Commands.redeem(order, customer, code, 5_000);
                     assertThat(handler.handle(List.of(redeem)))
                             .containsExactly(
                                     new CouponRedeemed(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.topic.Topics;
@@ -46,15 +45,7 @@ class DataLossIT {
                 .isEqualTo("503 SELLING_STOPPED");
         try (var commands = TestTopic.open(Topics.COUPON_COMMANDS);
                 var replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES)) {
-            commands.send(
-                    new RedeemCoupon(
-                            new CommandId(order + "/redeem"),
-                            order,
-                            anna,
-                            null,
-                            code,
-                            10_000,
-                            Lines.costing(10_000)));
+            commands.send(Commands.redeem(order, anna, code, 10_000));
             commands.send(new ReturnCoupon(new CommandId(order + "/return"), order, code));
             replies.await(
                     reply -> reply instanceof CouponReturned && reply.orderId().equals(order));

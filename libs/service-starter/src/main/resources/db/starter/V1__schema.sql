@@ -12,7 +12,7 @@ create table outbox (
     type         text        not null,
     traceparent  text,
     payload      bytea       not null,
-    created_at   timestamptz not null default clock_timestamp(),
+    created_at   timestamptz not null,
     leased_until timestamptz not null,
     attempts     integer     not null default 0,
     last_error   text
@@ -26,8 +26,8 @@ create table idempotency_key (
     status      integer     not null,
     location    text,
     body        text        not null,
-    created_at  timestamptz not null default clock_timestamp(),
-    constraint idempotency_key_once_per_person primary key (person, key)
+    created_at  timestamptz not null,
+    constraint idempotency_key_pkey primary key (person, key)
 );
 
 create index idempotency_key_created_at on idempotency_key (created_at);
@@ -50,16 +50,16 @@ create table dead_letter (
     attempts         integer     not null,
     dead_lettered_at timestamptz not null,
     status           text        not null,
-    constraint dead_letter_pk primary key (id),
-    constraint dead_letter_once_for_record
+    constraint dead_letter_pkey primary key (id),
+    constraint dead_letter_once_per_record
         unique (topic, consumer, record_partition, record_offset, record_sent_at),
-    constraint dead_letter_status_known check (status in ('WAITING', 'REDRIVEN', 'DISCARDED'))
+    constraint dead_letter_status_is_known check (status in ('WAITING', 'REDRIVEN', 'DISCARDED'))
 );
 
-create index dead_letter_newest on dead_letter (dead_lettered_at, id);
+create index dead_letter_dead_lettered_at on dead_letter (dead_lettered_at, id);
 create index dead_letter_waiting on dead_letter (topic, consumer) where status = 'WAITING';
 
--- The operator actions on dead letters; a redrive that failed again has an error. 
+-- The operator actions on dead letters; a redrive that failed again has an error.
 create table dead_letter_action (
     id             bigint generated always as identity,
     dead_letter_id uuid        not null,
@@ -68,14 +68,14 @@ create table dead_letter_action (
     at             timestamptz not null,
     reason         text,
     error          text,
-    constraint dead_letter_action_pk primary key (id),
-    constraint dead_letter_action_of_letter foreign key (dead_letter_id) references dead_letter (id)
+    constraint dead_letter_action_pkey primary key (id),
+    constraint dead_letter_action_dead_letter_id_fkey foreign key (dead_letter_id) references dead_letter (id)
         on delete cascade,
-    constraint dead_letter_action_kind_known check (kind in ('REDRIVE', 'DISCARD')),
-    constraint dead_letter_action_discard_has_reason check ((kind = 'DISCARD') = (reason is not null))
+    constraint dead_letter_action_kind_is_known check (kind in ('REDRIVE', 'DISCARD')),
+    constraint dead_letter_action_discard_has_a_reason check ((kind = 'DISCARD') = (reason is not null))
 );
 
-create index dead_letter_action_letter on dead_letter_action (dead_letter_id);
+create index dead_letter_action_dead_letter on dead_letter_action (dead_letter_id);
 
 -- This service's read model of the settings that the merchant has saved (ADR 61). The row is missing until
 -- the first change. The document is stored as it was published, with any fields of newer versions.
@@ -84,7 +84,7 @@ create table shop_settings (
     version  bigint  not null,
     document text    not null,
     constraint shop_settings_pkey primary key (id),
-    constraint shop_settings_has_one_row check (id)
+    constraint shop_settings_is_one_row check (id)
 );
 
 -- The columns that the merchant chose for an import, which are used again for the next file with the
@@ -123,9 +123,9 @@ insert into database_identity default values;
 
 -- Each instance writes only its own rows, so no other instance can make up for a lost number.
 create table database_heartbeat (
-    instance  uuid        not null,
-    writer    text        not null,
-    number    bigint      not null,
+    instance   uuid        not null,
+    writer     text        not null,
+    number     bigint      not null,
     written_at timestamptz not null default now(),
     constraint database_heartbeat_pkey primary key (instance, writer)
 );
@@ -138,7 +138,7 @@ create table database_data_loss (
     resolved_by text,
     reason      text,
     constraint database_data_loss_pkey primary key (id),
-    constraint database_data_loss_resolved_with_reason check (num_nulls(resolved_at, resolved_by, reason) in (0, 3))
+    constraint database_data_loss_resolved_has_a_reason check (num_nulls(resolved_at, resolved_by, reason) in (0, 3))
 );
 create unique index database_data_loss_one_open on database_data_loss ((true)) where resolved_at is null;
 
@@ -165,5 +165,5 @@ create table handled_offsets (
     -- The newest timestamp of these records. A record that is newer is not one of them, whatever its offset.
     newest_sent_at   timestamptz    not null,
 
-    constraint handled_offsets_pk primary key (consumer, topic, record_partition)
+    constraint handled_offsets_pkey primary key (consumer, topic, record_partition)
 ) with (fillfactor = 50);

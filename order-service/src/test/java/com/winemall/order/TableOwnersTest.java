@@ -47,8 +47,8 @@ class TableOwnersTest {
                             "staff_involvement",
                             "former_customer",
                             "account_block",
-                            "unconfirmed_order",
-                            "declined_order",
+                            "order_network",
+                            "declined_guest_order",
                             "unpaid_limit",
                             "shortage",
                             "projection_cursor",
@@ -69,7 +69,7 @@ class TableOwnersTest {
                             "won_order",
                             "won_order_change",
                             "sale_entry",
-                            "sale_decision",
+                            "staff_decision",
                             "sale_story",
                             "order_review",
                             "pool",
@@ -135,7 +135,7 @@ class TableOwnersTest {
         assertThat(
                         violations(
                                 Path.of("orders/D.java"),
-                                "\"update customer_order set hold = null\""))
+                                "\"update customer_order set payment_hold = null\""))
                 .containsExactly("D.java of orders writes customer_order");
     }
 

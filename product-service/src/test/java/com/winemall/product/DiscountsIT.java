@@ -103,11 +103,11 @@ class DiscountsIT {
                                         Map.of(
                                                 "wines",
                                                 onlyRed,
-                                                "startsAt",
+                                                "validFrom",
                                                 now,
-                                                "endsAt",
+                                                "validUntil",
                                                 now.minusSeconds(1)))))
-                .containsOnly("endsAt");
+                .containsOnly("validUntil");
         assertThat(invalidFields(RULES, rule(Map.of("wines", badWines))))
                 .containsOnly("wines.types[0]", "wines.productIds[1]", "wines.productIds[2]");
     }
@@ -115,9 +115,9 @@ class DiscountsIT {
     @Test
     void a_rule_applies_only_between_its_dates() {
         var now = TestClock.now();
-        addRule(Map.of("percent", 30, "startsAt", now.plusSeconds(3_600)));
-        addRule(Map.of("percent", 20, "endsAt", now.minusSeconds(1)));
-        addRule(Map.of("startsAt", now.minusSeconds(60), "endsAt", now.plusSeconds(3_600)));
+        addRule(Map.of("percent", 30, "validFrom", now.plusSeconds(3_600)));
+        addRule(Map.of("percent", 20, "validUntil", now.minusSeconds(1)));
+        addRule(Map.of("validFrom", now.minusSeconds(60), "validUntil", now.plusSeconds(3_600)));
 
         assertThat(savingOn(null, 12)).isEqualTo(1_200);
     }
@@ -137,8 +137,8 @@ class DiscountsIT {
                 .containsExactly("10800");
         assertThat(savingOn(member, 1)).isEqualTo(50);
         assertThat(savingOn(null, 1)).isZero();
-        var pricing = new PriceRequest(List.of(new CustomerGroupId(group)), List.of(), false);
-        assertThat(termsOf(pricing, new OrderLine(red, 1)).rules())
+        var priceRequest = new PriceRequest(List.of(new CustomerGroupId(group)), List.of(), false);
+        assertThat(termsOf(priceRequest, new OrderLine(red, 1)).rules())
                 .extracting(Rule::percent)
                 .containsOnly(10, 5, 4);
         assertThat(termsOf(PLAIN, new OrderLine(red, 1)).rules())
@@ -289,10 +289,10 @@ class DiscountsIT {
                         group,
                         "wines",
                         Map.of("types", List.of("WHITE"), "productIds", List.of())));
-        var pricing = new PriceRequest(List.of(new CustomerGroupId(group)), List.of(), false);
+        var priceRequest = new PriceRequest(List.of(new CustomerGroupId(group)), List.of(), false);
 
-        assertThat(termsOf(pricing, new OrderLine(white, 1)).rules()).hasSize(1);
-        assertThat(termsOf(pricing, new OrderLine(red, 1))).isNull();
+        assertThat(termsOf(priceRequest, new OrderLine(white, 1)).rules()).hasSize(1);
+        assertThat(termsOf(priceRequest, new OrderLine(red, 1))).isNull();
     }
 
     @Test
@@ -337,7 +337,7 @@ class DiscountsIT {
         }
     }
 
-    private PriceTerms termsOf(@Nullable PriceRequest pricing, OrderLine... lines) {
+    private PriceTerms termsOf(@Nullable PriceRequest priceRequest, OrderLine... lines) {
         var plain = StockCommands.reserve(new OrderId(UUID.randomUUID()), null, lines);
         var command =
                 new ReserveStock(
@@ -350,7 +350,7 @@ class DiscountsIT {
                         plain.holdFor(),
                         plain.holdForAfterBackorder(),
                         plain.waitUntil(),
-                        pricing);
+                        priceRequest);
         return ((StockReserved) handler.handle(List.of(command)).getFirst().message()).priceTerms();
     }
 

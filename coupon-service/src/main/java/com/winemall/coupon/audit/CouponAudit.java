@@ -76,16 +76,16 @@ class CouponAudit {
                 select id, id || ' has ' || sum(uses) || ' uses, up to ' || max(uses)
                            || ' per customer'
                 from discount_code
-                join (select discount_code_id as id, mailbox, count(*) as uses,
+                join (select discount_code_id as id, mailbox_hash, count(*) as uses,
                              max(code_revision) as last_revision
                       from redemption
                       where state = 'REDEEMED' and discount_code_id is not null
                         and (:all or discount_code_id = any(:ids::uuid[]))
-                      group by discount_code_id, mailbox) used using (id)
+                      group by discount_code_id, mailbox_hash) used using (id)
                 group by id, uses_max, uses_per_customer, revision
                 having (sum(uses) > uses_max and max(last_revision) = revision)
                     or bool_or(uses > uses_per_customer and last_revision = revision
-                               and mailbox is not null)
+                               and mailbox_hash is not null)
                 """);
     }
 

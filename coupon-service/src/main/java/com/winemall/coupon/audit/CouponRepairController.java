@@ -57,16 +57,17 @@ class CouponRepairController implements CouponRepairApi {
     }
 
     private boolean redeemDiscountCode(UUID id, LostRedemption body, boolean preview) {
-        var mailbox = body.mailbox();
+        var mailboxHash = body.mailboxHash();
         var usage =
                 discountCodes
                         .lock(
                                 List.of(body.promoCode()),
-                                mailbox == null ? Set.of() : Set.of(mailbox))
+                                mailboxHash == null ? Set.of() : Set.of(mailboxHash))
                         .stream()
                         .findFirst()
                         .filter(it ->
-                                it.hasUseLeftFor(mailbox) && !repository.hasRedemption(id, null));
+                                it.hasUseLeftFor(mailboxHash)
+                                        && !repository.hasRedemption(id, null));
         if (usage.isPresent() && !preview) {
             repository.addDiscountCodeUse(id, usage.get().code(), body, clock.instant());
         }

@@ -71,10 +71,10 @@ class CouponRepairRepository {
             UUID orderId, DiscountCode code, CouponRepairApi.LostRedemption lost, Instant now) {
         jdbc.sql(
                         """
-                        insert into redemption (order_id, discount_code_id, redeemed_by, mailbox, state,
+                        insert into redemption (order_id, discount_code_id, redeemed_by, mailbox_hash, state,
                                                 discount, code_revision, minimum_subtotal, redeemed_at,
                                                 updated_at)
-                        values (:id, :code, :customer, :mailbox, 'REDEEMED', :discount, :revision,
+                        values (:id, :code, :customer, :mailboxHash, 'REDEEMED', :discount, :revision,
                                 :minimum, :now, :now)
                         """)
                 .param("id", orderId)
@@ -82,7 +82,7 @@ class CouponRepairRepository {
                 .param("revision", code.revision())
                 .param("minimum", code.terms().minimumSubtotal())
                 .param("customer", lost.customerId().value())
-                .param("mailbox", lost.mailbox())
+                .param("mailboxHash", lost.mailboxHash())
                 .param("discount", lost.discount())
                 .param("now", utc(now))
                 .update();

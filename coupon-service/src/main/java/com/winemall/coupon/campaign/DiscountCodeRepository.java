@@ -147,18 +147,19 @@ public class DiscountCodeRepository {
         return PageOf.of(content, paging, total);
     }
 
-    Optional<DiscountCodeUsage> find(PromoCode promoCode, Set<String> mailboxes) {
-        return read(CURRENT, List.of(promoCode), mailboxes).stream().findFirst();
+    Optional<DiscountCodeUsage> find(PromoCode promoCode, Set<String> mailboxHashes) {
+        return read(CURRENT, List.of(promoCode), mailboxHashes).stream().findFirst();
     }
 
     /// Locks the codes until the transaction ends. Their uses are counted by later statements,
     /// which see what was committed while this one waited for its locks.
-    public List<DiscountCodeUsage> lock(Collection<PromoCode> promoCodes, Set<String> mailboxes) {
-        return read(CURRENT + "for no key update", promoCodes, mailboxes);
+    public List<DiscountCodeUsage> lock(
+            Collection<PromoCode> promoCodes, Set<String> mailboxHashes) {
+        return read(CURRENT + "for no key update", promoCodes, mailboxHashes);
     }
 
     private List<DiscountCodeUsage> read(
-            String sql, Collection<PromoCode> promoCodes, Set<String> mailboxes) {
+            String sql, Collection<PromoCode> promoCodes, Set<String> mailboxHashes) {
         var codes =
                 promoCodes.stream()
                         .flatMap(it -> DiscountCode.normalise(it).stream())
@@ -177,7 +178,7 @@ public class DiscountCodeRepository {
                         new DiscountCodeUsage(
                                 code,
                                 code.usesMax() == null ? 0 : uses(code),
-                                usesBy(mailboxes, code)))
+                                usesBy(mailboxHashes, code)))
                 .toList();
     }
 
@@ -193,20 +194,20 @@ public class DiscountCodeRepository {
                 .single();
     }
 
-    private Map<String, Integer> usesBy(Set<String> mailboxes, DiscountCode code) {
+    private Map<String, Integer> usesBy(Set<String> mailboxHashes, DiscountCode code) {
         Map<String, Integer> uses = new HashMap<>();
         jdbc.sql(
                         """
-                        select mailbox, count(*) as uses
+                        select mailbox_hash, count(*) as uses
                         from redemption
                         where discount_code_id = :id and state = 'REDEEMED'
-                          and mailbox = any(:mailboxes::text[])
-                        group by mailbox
+                          and mailbox_hash = any(:mailboxHashes::text[])
+                        group by mailbox_hash
                         """)
                 .param("id", code.id().value())
-                .param("mailboxes", texts(mailboxes, mailbox -> mailbox))
+                .param("mailboxHashes", texts(mailboxHashes, hash -> hash))
                 .query(row -> {
-                    uses.put(row.getString("mailbox"), row.getInt("uses"));
+                    uses.put(row.getString("mailbox_hash"), row.getInt("uses"));
                 });
         return uses;
     }

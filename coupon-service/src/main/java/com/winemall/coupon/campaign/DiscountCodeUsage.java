@@ -11,52 +11,52 @@ import org.jspecify.annotations.Nullable;
 public final class DiscountCodeUsage {
 
     private final DiscountCode code;
-    private final Map<String, Integer> usesByMailbox;
+    private final Map<String, Integer> usesByMailboxHash;
     private int uses;
 
     /// @param uses the uses of all customers; ignored if the code has no total limit
-    /// @param usesByMailbox the uses of at least those mailboxes that will be checked
-    public DiscountCodeUsage(DiscountCode code, int uses, Map<String, Integer> usesByMailbox) {
+    /// @param usesByMailboxHash the uses of at least those mailboxes that will be checked
+    public DiscountCodeUsage(DiscountCode code, int uses, Map<String, Integer> usesByMailboxHash) {
         this.code = code;
         this.uses = uses;
-        this.usesByMailbox = new HashMap<>(usesByMailbox);
+        this.usesByMailboxHash = new HashMap<>(usesByMailboxHash);
     }
 
     public DiscountCode code() {
         return code;
     }
 
-    public boolean hasUseLeftFor(@Nullable String mailbox) {
-        return !isUsedUp() && !isUsedUpBy(mailbox);
+    public boolean hasUseLeftFor(@Nullable String mailboxHash) {
+        return !isUsedUp() && !isUsedUpBy(mailboxHash);
     }
 
     /// Whether the code has a limit per customer, which cannot count this one.
-    public boolean needsConfirmation(@Nullable String mailbox) {
-        return code.usesPerCustomer() != null && mailbox == null;
+    public boolean needsConfirmation(@Nullable String mailboxHash) {
+        return code.usesPerCustomer() != null && mailboxHash == null;
     }
 
     boolean isUsedUp() {
         return code.usesMax() != null && uses >= code.usesMax();
     }
 
-    boolean isUsedUpBy(@Nullable String mailbox) {
+    boolean isUsedUpBy(@Nullable String mailboxHash) {
         return code.usesPerCustomer() != null
-                && mailbox != null
-                && usesByMailbox.getOrDefault(mailbox, 0) >= code.usesPerCustomer();
+                && mailboxHash != null
+                && usesByMailboxHash.getOrDefault(mailboxHash, 0) >= code.usesPerCustomer();
     }
 
-    public void addUse(@Nullable String mailbox) {
-        count(mailbox, 1);
+    public void addUse(@Nullable String mailboxHash) {
+        count(mailboxHash, 1);
     }
 
-    public void removeUse(@Nullable String mailbox) {
-        count(mailbox, -1);
+    public void removeUse(@Nullable String mailboxHash) {
+        count(mailboxHash, -1);
     }
 
-    private void count(@Nullable String mailbox, int change) {
+    private void count(@Nullable String mailboxHash, int change) {
         uses += change;
-        if (mailbox != null) {
-            usesByMailbox.merge(mailbox, change, Integer::sum);
+        if (mailboxHash != null) {
+            usesByMailboxHash.merge(mailboxHash, change, Integer::sum);
         }
     }
 }

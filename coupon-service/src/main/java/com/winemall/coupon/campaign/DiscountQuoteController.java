@@ -67,22 +67,22 @@ class DiscountQuoteController {
             @Valid @RequestBody DiscountQuery body,
             HttpServletRequest request) {
         var customer = caller == null ? null : caller.id();
-        var mailbox = caller == null ? null : caller.confirmedMailbox();
-        Set<String> mailboxes = mailbox == null ? Set.of() : Set.of(mailbox);
+        var mailboxHash = caller == null ? null : caller.confirmedMailboxHash();
+        Set<String> mailboxHashes = mailboxHash == null ? Set.of() : Set.of(mailboxHash);
         var usage =
                 attempts.attempt(
                                 customer,
                                 ClientNetwork.of(request),
-                                () -> codes.find(new PromoCode(body.code()), mailboxes))
+                                () -> codes.find(new PromoCode(body.code()), mailboxHashes))
                         .orElseThrow(() ->
                                 new ProblemException(
                                         CouponApiProblem.DISCOUNT_CODE_NOT_FOUND,
                                         "Check the code for typos"));
-        var problem = problem(usage, mailbox);
+        var problem = problem(usage, mailboxHash);
         if (problem != null) {
             throw new ProblemException(problem, "Order without the code, or with another one");
         }
-        if (usage.needsConfirmation(mailbox)) {
+        if (usage.needsConfirmation(mailboxHash)) {
             throw new ProblemException(
                     CommonProblem.EMAIL_NOT_CONFIRMED,
                     "This code has a limit per customer. Confirm your email address, or log in");
@@ -97,7 +97,7 @@ class DiscountQuoteController {
                 terms.minimumSubtotal());
     }
 
-    private @Nullable Problem problem(DiscountCodeUsage usage, @Nullable String mailbox) {
+    private @Nullable Problem problem(DiscountCodeUsage usage, @Nullable String mailboxHash) {
         var now = clock.instant();
         var validity = usage.code().terms().validity();
         if (validity.isOverAt(now)) {
@@ -106,7 +106,7 @@ class DiscountQuoteController {
         if (!validity.hasStartedAt(now)) {
             return CouponApiProblem.DISCOUNT_CODE_NOT_YET_VALID;
         }
-        if (usage.isUsedUpBy(mailbox)) {
+        if (usage.isUsedUpBy(mailboxHash)) {
             return CouponApiProblem.DISCOUNT_CODE_ALREADY_USED;
         }
         return usage.isUsedUp() ? CouponApiProblem.DISCOUNT_CODE_USED_UP : null;

@@ -32,16 +32,16 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
 
     /// A snapshot of a discount code's terms, so that an edit cannot change a repeated reply.
     ///
-    /// @param mailbox the keyed hash of the customer's mailbox; null if it was unconfirmed
+    /// @param mailboxHash the keyed hash of the customer's mailbox; null if it was unconfirmed
     /// @param minimumSubtotal the code's minimum subtotal, in minor units
-    /// @param wines the order's eligible wines; null if the code is not limited
+    /// @param eligibleProductIds the order's eligible wines; null if the code is not limited
     public record DiscountCodeUse(
             CampaignId codeId,
             int codeRevision,
             CustomerId customer,
-            @Nullable String mailbox,
+            @Nullable String mailboxHash,
             long minimumSubtotal,
-            @Nullable List<ProductId> wines) {}
+            @Nullable List<ProductId> eligibleProductIds) {}
 
     public sealed interface State {
 

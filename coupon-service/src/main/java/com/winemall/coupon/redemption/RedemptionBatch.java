@@ -97,7 +97,7 @@ public final class RedemptionBatch {
     /// A coupon that is not valid yet passes, because it may be valid by then. The minimum subtotal
     /// and the eligible wines are not checked, because the order's lines are not priced yet.
     private CouponReply check(CheckCoupon command) {
-        var problem = problem(command, command.customerId(), command.mailbox());
+        var problem = problem(command, command.customerId(), command.mailboxHash());
         return problem == null || problem == PromoCodeProblem.NOT_YET_VALID
                 ? new CouponChecked(command.commandId(), command.orderId())
                 : rejected(command, problem);
@@ -116,7 +116,7 @@ public final class RedemptionBatch {
                             command.orderId(),
                             discount,
                             minimumOf(command, use),
-                            use == null ? null : use.wines());
+                            use == null ? null : use.eligibleProductIds());
             case State.Rejected(var problem) -> rejected(command, problem);
             // The order ended before this command arrived.
             case State.Returned _ -> rejected(command, PromoCodeProblem.EXPIRED);
@@ -132,7 +132,7 @@ public final class RedemptionBatch {
     }
 
     private State decide(RedeemCoupon command) {
-        var problem = problem(command, command.customerId(), command.mailbox());
+        var problem = problem(command, command.customerId(), command.mailboxHash());
         if (problem != null) {
             return new State.Rejected(problem);
         }
@@ -156,13 +156,13 @@ public final class RedemptionBatch {
 
     private static DiscountCodeUse takeUse(
             DiscountCodeUsage usage, RedeemCoupon command, List<DiscountableLine> lines) {
-        usage.addUse(command.mailbox());
+        usage.addUse(command.mailboxHash());
         var code = usage.code();
         return new DiscountCodeUse(
                 code.id(),
                 code.revision(),
                 command.customerId(),
-                command.mailbox(),
+                command.mailboxHash(),
                 code.terms().minimumSubtotal(),
                 code.eligibleLines().isLimited()
                         ? lines.stream().map(DiscountableLine::productId).toList()
@@ -173,12 +173,12 @@ public final class RedemptionBatch {
     private void returnUse(DiscountCodeUse use) {
         discountCodes.values().stream()
                 .filter(usage -> usage.code().id().equals(use.codeId()))
-                .forEach(usage -> usage.removeUse(use.mailbox()));
+                .forEach(usage -> usage.removeUse(use.mailboxHash()));
     }
 
     /// Returns why the customer cannot use the coupon at any order value, or null if it is usable.
     private @Nullable PromoCodeProblem problem(
-            CouponCommand command, CustomerId customer, @Nullable String mailbox) {
+            CouponCommand command, CustomerId customer, @Nullable String mailboxHash) {
         var coupon = couponOf(command, customer);
         if (coupon != null) {
             return orderIds.containsKey(coupon.code())
@@ -189,10 +189,10 @@ public final class RedemptionBatch {
         if (usage == null || !hasAttemptLeft(customer)) {
             return recordFailedAttempt(command, customer);
         }
-        if (usage.needsConfirmation(mailbox)) {
+        if (usage.needsConfirmation(mailboxHash)) {
             return PromoCodeProblem.EMAIL_NOT_CONFIRMED;
         }
-        return usage.hasUseLeftFor(mailbox)
+        return usage.hasUseLeftFor(mailboxHash)
                 ? validityProblem(usage.code().terms())
                 : PromoCodeProblem.USED;
     }

@@ -66,17 +66,17 @@ class RedemptionRepository {
                 promoCodes.stream()
                         .filter(it -> NormalizedCode.of(it).filter(assigned::contains).isEmpty())
                         .toList();
-        var usages = discountCodes.lock(discountCodeCandidates, mailboxesOf(commands));
+        var usages = discountCodes.lock(discountCodeCandidates, mailboxHashesOf(commands));
         var orders = commands.stream().map(CouponCommand::orderId).collect(toSet());
         return new RedemptionBatch(now, coupons, usages, redemptionsOf(coupons, orders));
     }
 
-    private static Set<String> mailboxesOf(List<? extends CouponCommand> commands) {
+    private static Set<String> mailboxHashesOf(List<? extends CouponCommand> commands) {
         return commands.stream()
                 .flatMap(command ->
                         switch (command) {
-                            case CheckCoupon it -> Stream.ofNullable(it.mailbox());
-                            case RedeemCoupon it -> Stream.ofNullable(it.mailbox());
+                            case CheckCoupon it -> Stream.ofNullable(it.mailboxHash());
+                            case RedeemCoupon it -> Stream.ofNullable(it.mailboxHash());
                             case ReturnCoupon _ -> Stream.empty();
                         })
                 .collect(toSet());
@@ -111,13 +111,13 @@ class RedemptionRepository {
                         """
                         select redemption.order_id, redemption.coupon_code, redemption.state,
                                redemption.discount, redemption.problem, redemption.redeemed_at,
-                               redemption.discount_code_id, redemption.redeemed_by, redemption.mailbox,
-                               redemption.code_revision, redemption.minimum_subtotal, redemption.wines
+                               redemption.discount_code_id, redemption.redeemed_by, redemption.mailbox_hash,
+                               redemption.code_revision, redemption.minimum_subtotal, redemption.eligible_product_ids
                         from unnest((select :orders::uuid[])) as lookup (order_id)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at,
-                                   discount_code_id, redeemed_by, mailbox, code_revision,
-                                   minimum_subtotal, wines
+                                   discount_code_id, redeemed_by, mailbox_hash, code_revision,
+                                   minimum_subtotal, eligible_product_ids
                             from redemption
                             where redemption.order_id = lookup.order_id
                             offset 0) redemption
@@ -159,19 +159,19 @@ class RedemptionRepository {
                                 """
                                 insert into redemption (order_id, coupon_code, state, discount,
                                                         problem, redeemed_at, discount_code_id,
-                                                        redeemed_by, mailbox, code_revision,
-                                                        minimum_subtotal, wines, updated_at)
+                                                        redeemed_by, mailbox_hash, code_revision,
+                                                        minimum_subtotal, eligible_product_ids, updated_at)
                                 select order_id, coupon_code, state, discount, problem, redeemed_at,
-                                       discount_code_id, redeemed_by, mailbox, code_revision,
-                                       minimum_subtotal, string_to_array(wines, ',')::uuid[], :now
+                                       discount_code_id, redeemed_by, mailbox_hash, code_revision,
+                                       minimum_subtotal, string_to_array(eligible_product_ids, ',')::uuid[], :now
                                 from unnest(:orders::uuid[], :codes::text[], :states::text[],
                                             :discounts::bigint[], :problems::text[],
                                             :redeemedAts::timestamptz[], :discountCodes::uuid[],
-                                            :customers::uuid[], :mailboxes::text[],
-                                            :revisions::integer[], :minimums::bigint[], :wines::text[])
+                                            :customers::uuid[], :mailboxHashes::text[],
+                                            :revisions::integer[], :minimums::bigint[], :eligibleProductIds::text[])
                                      as changed (order_id, coupon_code, state, discount, problem,
-                                                 redeemed_at, discount_code_id, redeemed_by, mailbox,
-                                                 code_revision, minimum_subtotal, wines)
+                                                 redeemed_at, discount_code_id, redeemed_by, mailbox_hash,
+                                                 code_revision, minimum_subtotal, eligible_product_ids)
                                 on conflict (order_id) do update
                                 set state = excluded.state, updated_at = excluded.updated_at
                                 where redemption.state = 'REDEEMED'
@@ -186,10 +186,12 @@ class RedemptionRepository {
                         .param("redeemedAts", redeemed(rows, State.Redeemed::since))
                         .param("discountCodes", used(rows, DiscountCodeUse::codeId))
                         .param("customers", used(rows, DiscountCodeUse::customer))
-                        .param("mailboxes", used(rows, DiscountCodeUse::mailbox))
+                        .param("mailboxHashes", used(rows, DiscountCodeUse::mailboxHash))
                         .param("revisions", used(rows, DiscountCodeUse::codeRevision))
                         .param("minimums", used(rows, DiscountCodeUse::minimumSubtotal))
-                        .param("wines", used(rows, RedemptionRepository::joinedWines))
+                        .param(
+                                "eligibleProductIds",
+                                used(rows, RedemptionRepository::joinedProductIds))
                         .update();
         if (stored != rows.size()) {
             throw new OptimisticLockingFailureException(
@@ -209,10 +211,10 @@ class RedemptionRepository {
         return redemption.state() instanceof State.Rejected(var problem) ? problem : null;
     }
 
-    /// `unnest` would flatten an array of arrays, so each row's wines are passed as one string.
-    private static @Nullable String joinedWines(DiscountCodeUse use) {
-        var wines = use.wines();
-        return wines == null ? null : wines.stream().map(ProductId::toString).collect(joining(","));
+    /// `unnest` would flatten an array of arrays, so each row's IDs are passed as one string.
+    private static @Nullable String joinedProductIds(DiscountCodeUse use) {
+        var ids = use.eligibleProductIds();
+        return ids == null ? null : ids.stream().map(ProductId::toString).collect(joining(","));
     }
 
     private static @Nullable String[] redeemed(
@@ -255,16 +257,14 @@ class RedemptionRepository {
                         new CampaignId(codeId),
                         row.getInt("code_revision"),
                         new CustomerId(row.getObject("redeemed_by", UUID.class)),
-                        row.getString("mailbox"),
+                        row.getString("mailbox_hash"),
                         row.getLong("minimum_subtotal"),
-                        wines(row));
+                        eligibleProductIds(row));
     }
 
-    private static @Nullable List<ProductId> wines(ResultSet row) throws SQLException {
-        var wines = row.getArray("wines");
-        return wines == null
-                ? null
-                : Stream.of((UUID[]) wines.getArray()).map(ProductId::new).toList();
+    private static @Nullable List<ProductId> eligibleProductIds(ResultSet row) throws SQLException {
+        var ids = row.getArray("eligible_product_ids");
+        return ids == null ? null : Stream.of((UUID[]) ids.getArray()).map(ProductId::new).toList();
     }
 
     private static AssignedCoupon coupon(ResultSet row, int number) throws SQLException {

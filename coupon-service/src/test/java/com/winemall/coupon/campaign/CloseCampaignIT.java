@@ -8,15 +8,14 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.PromoCodeProblem;
-import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.coupon.AllAtOnce;
 import com.winemall.coupon.Api;
+import com.winemall.coupon.Commands;
 import com.winemall.coupon.CouponServiceTest;
-import com.winemall.coupon.Lines;
 import com.winemall.coupon.Mall;
 import com.winemall.coupon.redemption.CouponCommandHandler;
 import com.winemall.test.TestClock;
@@ -166,15 +165,7 @@ class CloseCampaignIT {
 
     /// @return the reply, or why the coupon was rejected
     private Object redeem(OrderId order, CustomerId customer, PromoCode code) {
-        var command =
-                new RedeemCoupon(
-                        new CommandId(order + "/redeem"),
-                        order,
-                        customer,
-                        null,
-                        code,
-                        5_000,
-                        Lines.costing(5_000));
+        var command = Commands.redeem(order, customer, code, 5_000);
         CouponReply reply = handler.handle(List.of(command)).getFirst();
         return reply instanceof CouponRejected rejected ? rejected.problem() : reply;
     }

@@ -100,7 +100,7 @@ class DiscountCodeIT {
 
         assertThat(quote(mall.api(), code).problem()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
         assertRejected(orderOfNewAccount(null), PromoCodeProblem.EMAIL_NOT_CONFIRMED);
-        assertRejected(orderOfNewAccount(first.mailbox()), PromoCodeProblem.USED);
+        assertRejected(orderOfNewAccount(first.mailboxHash()), PromoCodeProblem.USED);
     }
 
     @Test
@@ -253,8 +253,8 @@ class DiscountCodeIT {
                                 500,
                                 "customerId",
                                 anna.value(),
-                                "mailbox",
-                                order(anna).mailbox()));
+                                "mailboxHash",
+                                order(anna).mailboxHash()));
 
         var results =
                 Stream.of(true, false, false)
@@ -450,7 +450,7 @@ class DiscountCodeIT {
                 COMMAND,
                 mall.anOrder(),
                 customer,
-                "mailbox of " + customer,
+                "mailbox hash of " + customer,
                 new PromoCode(input),
                 subtotal,
                 Lines.costing(subtotal));
@@ -461,18 +461,18 @@ class DiscountCodeIT {
                 COMMAND,
                 mall.anOrder(),
                 anna,
-                "mailbox of " + anna,
+                "mailbox hash of " + anna,
                 new PromoCode(code),
                 Lines.MIXED_LIST_PRICE,
                 Lines.MIXED);
     }
 
-    private RedeemCoupon orderOfNewAccount(String mailbox) {
+    private RedeemCoupon orderOfNewAccount(String mailboxHash) {
         return new RedeemCoupon(
                 COMMAND,
                 mall.anOrder(),
                 mall.aCustomer(),
-                mailbox,
+                mailboxHash,
                 new PromoCode(code),
                 5_000,
                 Lines.costing(5_000));

@@ -181,7 +181,7 @@ class RedemptionBatchTest {
                                 new CommandId("c1"),
                                 ORDER,
                                 ANNA,
-                                "mailbox of " + ANNA,
+                                "mailbox hash of " + ANNA,
                                 new PromoCode(code),
                                 5_000,
                                 Lines.costing(5_000)));
@@ -336,7 +336,7 @@ class RedemptionBatchTest {
                         new CommandId("check"),
                         OTHER_ORDER,
                         ANNA,
-                        "mailbox of " + ANNA,
+                        "mailbox hash of " + ANNA,
                         new PromoCode("GUESS")));
 
         assertThat(batch.handle(check(ORDER, ANNA)))
@@ -403,7 +403,7 @@ class RedemptionBatchTest {
                 new CommandId("c"),
                 order,
                 ANNA,
-                "mailbox of " + ANNA,
+                "mailbox hash of " + ANNA,
                 CODE.readable(),
                 Lines.MIXED_LIST_PRICE,
                 Lines.MIXED);
@@ -452,7 +452,11 @@ class RedemptionBatchTest {
 
     private static CheckCoupon check(OrderId order, CustomerId customer) {
         return new CheckCoupon(
-                new CommandId("check"), order, customer, "mailbox of " + customer, CODE.readable());
+                new CommandId("check"),
+                order,
+                customer,
+                "mailbox hash of " + customer,
+                CODE.readable());
     }
 
     private static RedeemCoupon redeem(
@@ -461,7 +465,7 @@ class RedemptionBatchTest {
                 new CommandId(command),
                 order,
                 customer,
-                "mailbox of " + customer,
+                "mailbox hash of " + customer,
                 CODE.readable(),
                 subtotal,
                 Lines.costing(subtotal));

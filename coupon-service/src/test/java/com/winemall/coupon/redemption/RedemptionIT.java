@@ -1,5 +1,6 @@
 package com.winemall.coupon.redemption;
 
+import static com.winemall.coupon.Commands.redeem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -23,7 +24,6 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.coupon.AllAtOnce;
 import com.winemall.coupon.CouponServiceTest;
-import com.winemall.coupon.Lines;
 import com.winemall.coupon.Mall;
 import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.coupon.claim.ClaimService;
@@ -490,18 +490,6 @@ class RedemptionIT {
 
     private static Outgoing outgoing(CouponCommand command) {
         return Outgoing.to(Topics.COUPON_COMMANDS, command.commandId().value(), command);
-    }
-
-    private static RedeemCoupon redeem(
-            OrderId order, CustomerId customer, PromoCode code, long subtotal) {
-        return new RedeemCoupon(
-                id(order, "redeem"),
-                order,
-                customer,
-                null,
-                code,
-                subtotal,
-                Lines.costing(subtotal));
     }
 
     private static ReturnCoupon returnCoupon(OrderId order, PromoCode code) {

@@ -42,7 +42,7 @@ class DataModelIT {
 
     /// The columns that are shown besides the keys.
     private static final String MAIN_COLUMNS =
-            "^((order|customer|product|sale|campaign|payment|user|pool)_id|status|state|kind|name|email|code|number|quantity|lines|amount|total|price|on_hand|held|due_at|expires_at)$";
+            "^((order|customer|product|sale|campaign|payment|pool)_id|status|state|kind|name|email|code|number|quantity|lines|amount|total|price|on_hand|held|due_at|expires_at)$";
 
     private static final String RELATIONSHIPS =
             """

@@ -4,6 +4,7 @@ import static io.swagger.v3.oas.models.Components.COMPONENTS_SCHEMAS_REF;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.Language;
+import com.winemall.javadoc.JavadocReader;
 import com.winemall.settings.Languages;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;

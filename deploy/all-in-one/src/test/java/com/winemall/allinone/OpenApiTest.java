@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import com.winemall.gateway.access.PublicPaths;
+import com.winemall.javadoc.JavadocReader;
 import com.winemall.notification.webhook.WebhookDescriptionCustomizer;
 import com.winemall.order.settings.SettingSchemaConverter;
 import com.winemall.product.catalogue.ProductSchemaCustomizer;

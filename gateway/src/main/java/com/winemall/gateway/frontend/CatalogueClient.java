@@ -132,7 +132,7 @@ class CatalogueClient {
                         e -> !(e instanceof QuotaExceededException),
                         e ->
                                 log.atWarn()
-                                        .addKeyValue("cause", e.toString())
+                                        .addKeyValue("reason", e.toString())
                                         .log("failed to fetch catalogue for page head or sitemap"));
     }
 }

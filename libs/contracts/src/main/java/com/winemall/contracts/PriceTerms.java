@@ -138,6 +138,8 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
                                 PricedLine::productId, PricedLine::quantity, Integer::sum));
     }
 
+    /// The facts about an ordered product that decide which discounts apply to it.
+    ///
     /// @param type the wine type, such as `RED`
     /// @param reduced whether the wine is sold below its regular price
     public record Wine(ProductId productId, String type, boolean reduced) {}
@@ -155,6 +157,8 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
         }
     }
 
+    /// A selection of wines at one price, and how many of it the customer orders.
+    ///
     /// @param price the price of one case
     /// @param quantity the number of cases ordered
     /// @param parts the units of each wine in one case

@@ -128,7 +128,7 @@ final class AsyncApi {
         var message =
                 JSON.createObjectNode()
                         .put("name", name)
-                        .put("description", DocComment.of(type).text());
+                        .put("description", Schemas.descriptionOf(type));
         var headers = message.putObject("headers").put("type", "object");
         headers.putObject("properties").putObject("ce_type").put("const", name);
         message.putArray("traits").add(Schemas.reference("components/messageTraits", "cloudEvent"));

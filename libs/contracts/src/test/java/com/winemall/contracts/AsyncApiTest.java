@@ -18,7 +18,7 @@ class AsyncApiTest {
 
     private static final Path DOCUMENT = Path.of("../../docs/reference/asyncapi.yaml");
     private static final String HOW_TO_WRITE =
-            "mvn -pl libs/contracts test -Dtest=AsyncApiTest -Dwinemall.asyncapi.write=true";
+            "mvn -pl libs/contracts -am test -Dtest=AsyncApiTest -Dwinemall.asyncapi.write=true";
 
     static List<Traffic> traffic() {
         return Traffic.ALL;

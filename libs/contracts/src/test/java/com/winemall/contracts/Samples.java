@@ -126,7 +126,7 @@ final class Samples {
     static final CampaignId CAMPAIGN = new CampaignId(id(6));
     static final ReplenishmentId REPLENISHMENT = new ReplenishmentId(id(7));
     static final PromoCode COUPON = new PromoCode("K7QW-3MXP-9TRE");
-    private static final String MAILBOX = "kX3vQ9tLm2Zr";
+    private static final String MAILBOX_HASH = "kX3vQ9tLm2Zr";
 
     static final CommandId CHECK_COUPON = command("check-coupon/forward");
     static final CommandId CHECK_STOCK = command("check-stock/forward");
@@ -208,7 +208,7 @@ final class Samples {
                         CUSTOMER,
                         LINES,
                         COUPON,
-                        MAILBOX,
+                        MAILBOX_HASH,
                         WhenOutOfStock.BACKORDER,
                         SALE,
                         Duration.ofMinutes(5),
@@ -1194,7 +1194,7 @@ final class Samples {
 
     private void discounts() {
         var id = new UUID(0, 12);
-        var pricing =
+        var priceRequest =
                 new PriceRequest(
                         List.of(new CustomerGroupId(id)),
                         List.of(new PriceRequest.OrderedCase(id, 1)),
@@ -1236,7 +1236,7 @@ final class Samples {
                         null,
                         "UTC",
                         null,
-                        pricing,
+                        priceRequest,
                         terms));
         add(
                 Topics.PRODUCT_COMMANDS,
@@ -1251,7 +1251,7 @@ final class Samples {
                         minutes,
                         minutes,
                         AT,
-                        pricing));
+                        priceRequest));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "discounted",
@@ -1298,11 +1298,11 @@ final class Samples {
     private void coupons() {
         add(
                 Topics.COUPON_COMMANDS,
-                new CheckCoupon(CHECK_COUPON, ORDER, CUSTOMER, MAILBOX, COUPON));
+                new CheckCoupon(CHECK_COUPON, ORDER, CUSTOMER, MAILBOX_HASH, COUPON));
         add(
                 Topics.COUPON_COMMANDS,
                 new RedeemCoupon(
-                        APPLY_COUPON, ORDER, CUSTOMER, MAILBOX, COUPON, 989_000, List.of()));
+                        APPLY_COUPON, ORDER, CUSTOMER, MAILBOX_HASH, COUPON, 989_000, List.of()));
         add(
                 Topics.COUPON_COMMANDS,
                 "bare",
@@ -1392,7 +1392,7 @@ final class Samples {
                         "Kim Sommelier",
                         "en",
                         AT,
-                        new AccountState(List.of(), false, false, null, null, MAILBOX, null)));
+                        new AccountState(List.of(), false, false, null, null, MAILBOX_HASH, null)));
         add(
                 Topics.USER_EVENTS,
                 "guest",
@@ -1404,7 +1404,7 @@ final class Samples {
                         "en",
                         AT,
                         new AccountState(List.of(), false, true, null, null, null, true)));
-        add(Topics.USER_EVENTS, new UserEvent.GuestEmailCorrected(CUSTOMER, 2, MAILBOX, AT));
+        add(Topics.USER_EVENTS, new UserEvent.GuestEmailCorrected(CUSTOMER, 2, MAILBOX_HASH, AT));
         add(Topics.USER_EVENTS, new CustomerBecameVip(CUSTOMER, 3, ORDER, AT));
         add(Topics.USER_EVENTS, new CustomerDeleted(CUSTOMER, 4, AT));
         add(

@@ -1,9 +1,11 @@
 package com.winemall.contracts;
 
 import com.winemall.contracts.topic.Topic;
+import com.winemall.javadoc.JavadocReader;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -17,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Schemas {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JavadocReader JAVADOC = new JavadocReader(Path.of("../.."));
 
     /// As `type` or `type:format`.
     private static final Map<Class<?>, String> PLAIN =
@@ -35,6 +38,12 @@ final class Schemas {
 
     private Schemas() {}
 
+    static String descriptionOf(Class<?> type) {
+        return JAVADOC.of(type)
+                .description()
+                .orElseThrow(() -> new IllegalStateException(type + " has no doc comment"));
+    }
+
     static ObjectNode ofPayload(Class<?> type) {
         return titled(Topic.nameOf(type)).setAll(ofRecord(type));
     }
@@ -44,13 +53,14 @@ final class Schemas {
         var schema = JSON.createObjectNode().put("type", "object");
         var required = JSON.createArrayNode();
         var properties = JSON.createObjectNode();
-        var params = DocComment.of(type).params();
+        var javadoc = JAVADOC.of(type);
         for (var component : type.getRecordComponents()) {
             var name = component.getName();
             if (!Vocabulary.isOptional(component)) {
                 required.add(name);
             }
-            properties.set(name, described(component.getGenericType(), params.get(name)));
+            var description = javadoc.param(name).orElse(null);
+            properties.set(name, described(component.getGenericType(), description));
         }
         if (!required.isEmpty()) {
             schema.set("required", required);
@@ -116,9 +126,7 @@ final class Schemas {
     }
 
     private static ObjectNode describedBy(Class<?> type, ObjectNode schema) {
-        return titled(type.getSimpleName())
-                .setAll(schema)
-                .put("description", DocComment.of(type).text());
+        return titled(type.getSimpleName()).setAll(schema).put("description", descriptionOf(type));
     }
 
     /// Generators name a class after the title of its schema, and number those without one.

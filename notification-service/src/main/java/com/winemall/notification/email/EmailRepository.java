@@ -114,7 +114,7 @@ public class EmailRepository {
                         window written as (
                             order by incoming.cause, incoming.source_version, incoming.customer_id, incoming.id)
                         order by incoming.cause, incoming.source_version, incoming.customer_id, incoming.id
-                        on conflict on constraint email_once_for_cause_and_addressee do nothing
+                        on conflict on constraint email_once_per_cause_and_addressee do nothing
                         returning id
                         """
                                 .formatted(

@@ -121,7 +121,6 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     }
 
     /// Holds back the unsent payment requests while their customers are on the provider's page.
-    /// Most open it within seconds of ordering, and so short a postponement is not worth an update.
     public void postponePaymentRequests(List<PaymentPageOpened> payments) {
         if (payments.isEmpty()) {
             return;
@@ -133,10 +132,11 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                         from unnest(:orders::text[], :times::timestamptz[]) as paying (order_id, until)
                         where cause = paying.order_id and kind in (%s)
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING')
-                          and due_at < paying.until - interval '15 seconds'
+                          and due_at < paying.until - :secondsMin * interval '1 second'
                         """
                                 .formatted(PAYMENT_REQUEST_KINDS))
                 .param("orders", texts(payments, PaymentPageOpened::orderId))
+                .param("secondsMin", PaymentPageOpened.POSTPONEMENT_MIN.toSeconds())
                 .param(
                         "times",
                         texts(

@@ -139,7 +139,7 @@ class NotificationController {
             description =
                     """
                     Returns `WRONG_STATUS` unless the email is `SENT`, `FAILED`, `IN_DOUBT` or
-                    `SUPPRESSED`, and for a reminder past its deadline. Returns `EMAIL_OUTDATED` if a
+                    `SUPPRESSED`, and for an expired reminder or link. Returns `EMAIL_OUTDATED` if a
                     later email supersedes it, as when a payment request is followed by a newer one
                     or its order is paid or ends.
                     """)

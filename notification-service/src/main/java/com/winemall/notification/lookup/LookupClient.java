@@ -72,7 +72,7 @@ public class LookupClient {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("resource", resource)
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("sale or wine lookup failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,

@@ -172,11 +172,11 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                    case when unconfirmed then %s else content end as content,
                    case when not unconfirmed then name end as name,
                    unsubscribe_token, unclaimed, guest, wait_nanos,
-                   (unconfirmed or priority = :beyondShare) as has_quota
+                   %s as has_quota
             from claimed, slot
             where status = 'SENDING'
             """
-                    .formatted(DUE, WITHOUT_CUSTOMER_INPUT);
+                    .formatted(DUE, WITHOUT_CUSTOMER_INPUT, EmailQuotaLimiter.HAS_QUOTA);
 
     /// Waits for the previous claim before [#CLAIM] takes its snapshot, so that concurrent claims
     /// all succeed. Both statements share one round trip and one implicit transaction.
@@ -248,7 +248,6 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         .addValue(
                                 "needingConsent", EmailKind.NEEDING_CONSENT.toArray(String[]::new))
                         .addValue("offers", texts(EmailKind.OFFERS, kind -> kind))
-                        .addValue("beyondShare", EmailPriority.BEYOND_SHARE.rank)
                         .addValue("now", utc(clock.instant()))
                         .addValue("max", max)
                         .addValue("aheadNanos", SLOTS_AHEAD.toNanos())

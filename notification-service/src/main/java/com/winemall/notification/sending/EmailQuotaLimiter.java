@@ -33,6 +33,10 @@ final class EmailQuotaLimiter {
     /// Neither counts against the other, or against the account that has confirmed it.
     static final int UNCONFIRMED_MAX = 10;
 
+    /// The SQL condition for an email that may have to be counted.
+    static final String HAS_QUOTA =
+            "(unconfirmed or priority = " + EmailPriority.BEYOND_SHARE.rank + ")";
+
     private final JdbcClient jdbc;
     private final EmailSettings settings;
     private final FixedWindowCounter counted;
@@ -81,14 +85,14 @@ final class EmailQuotaLimiter {
                         from email m
                         join customer c on c.id = m.customer_id
                         where m.id = any(:ids::uuid[])
-                          and (c.unconfirmed or m.priority = :beyondShare)
+                          and %s
                           and m.kind <> all(:alwaysSent::text[])
                           and m.attempts = 1
                           and not exists (select from email_resend where email_id = m.id)
                         order by m.id desc
-                        """)
+                        """
+                                .formatted(HAS_QUOTA))
                 .param("ids", texts(claimed, ClaimedEmail::id))
-                .param("beyondShare", EmailPriority.BEYOND_SHARE.rank)
                 .param("alwaysSent", texts(EmailKind.ALWAYS_SENT, kind -> kind))
                 .query((row, number) ->
                         new LimitedEmail(

@@ -134,7 +134,7 @@ public class AdministratorNoticeJob implements PollingJob {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("notices", waiting.size())
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("administrator lookup failed; notices will be retried");
         }
     }

@@ -304,7 +304,7 @@ class OrderRepair implements Repair {
                 order.customerId(),
                 lines,
                 order.promoCode(),
-                order.mailbox(),
+                order.mailboxHash(),
                 order.whenOutOfStock(),
                 order.saleId(),
                 order.paymentWindow(),

@@ -78,7 +78,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
                         code,
                         order.couponDiscount(),
                         order.placed().customerId(),
-                        order.placed().mailbox());
+                        order.placed().mailboxHash());
         return coupons().redeem(order.id().value(), redemption, isPreview);
     }
 

@@ -135,7 +135,7 @@ public final class Decider {
         }
         switch (reply) {
             case StockReserved reserved -> {
-                var agreed = saga.order().agreedTerms();
+                var agreed = saga.order().agreedPriceTerms();
                 transition.reservation(reserved, agreed == null ? reserved.priceTerms() : agreed);
                 transition.completed(reply);
             }

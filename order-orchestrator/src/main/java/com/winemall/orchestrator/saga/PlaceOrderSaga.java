@@ -99,7 +99,7 @@ public final class PlaceOrderSaga {
                 times.holdFor(QuietHours.longest(order.paymentWindow())),
                 times.holdFor(QuietHours.longest(order.unattendedPaymentWindow())),
                 order.waitUntil(),
-                order.pricing());
+                order.priceRequest());
     }
 
     private static ReleaseStock releaseStock(Saga saga, CommandId id) {
@@ -111,7 +111,7 @@ public final class PlaceOrderSaga {
                 id,
                 saga.orderId(),
                 saga.order().customerId(),
-                saga.order().mailbox(),
+                saga.order().mailboxHash(),
                 promoCodeOf(saga));
     }
 
@@ -120,7 +120,7 @@ public final class PlaceOrderSaga {
                 id,
                 saga.orderId(),
                 saga.order().customerId(),
-                saga.order().mailbox(),
+                saga.order().mailboxHash(),
                 promoCodeOf(saga),
                 saga.subtotal(),
                 discountableLines(saga));
@@ -175,7 +175,7 @@ public final class PlaceOrderSaga {
                 saga.order().saleId(),
                 wonInBallot,
                 reservation.priceTerms(),
-                reservation.promoCodeWines());
+                reservation.promoCodeEligibleProductIds());
     }
 
     private static OrderOutcome stockCommitted(Saga saga) {

@@ -194,14 +194,15 @@ public record Saga(
     /// @param heldUntil when the hold expires
     /// @param fromBackorder whether the order was backordered
     /// @param priceTerms the automatic discounts and mixed cases that apply; null if there are none
-    /// @param promoCodeWines the wines that the redeemed promo code discounts; null for all
+    /// @param promoCodeEligibleProductIds the wines that the redeemed promo code discounts; null
+    ///   for all
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Reservation(
             List<PricedLine> lines,
             Instant heldUntil,
             boolean fromBackorder,
             @Nullable PriceTerms priceTerms,
-            @Nullable List<ProductId> promoCodeWines) {
+            @Nullable List<ProductId> promoCodeEligibleProductIds) {
 
         public Reservation {
             lines = List.copyOf(lines);
@@ -226,11 +227,12 @@ public record Saga(
         }
 
         Reservation withHeldUntil(Instant next) {
-            return new Reservation(lines, next, fromBackorder, priceTerms, promoCodeWines);
+            return new Reservation(
+                    lines, next, fromBackorder, priceTerms, promoCodeEligibleProductIds);
         }
 
-        Reservation withPromoCodeWines(@Nullable List<ProductId> wines) {
-            return new Reservation(lines, heldUntil, fromBackorder, priceTerms, wines);
+        Reservation withPromoCodeEligibleProductIds(@Nullable List<ProductId> ids) {
+            return new Reservation(lines, heldUntil, fromBackorder, priceTerms, ids);
         }
     }
 

@@ -120,7 +120,9 @@ final class Transition {
 
     /// @param amount the whole discount, including the savings
     void discount(long amount, CouponRedeemed redeemed) {
-        reservation = Objects.requireNonNull(reservation).withPromoCodeWines(redeemed.wines());
+        reservation =
+                Objects.requireNonNull(reservation)
+                        .withPromoCodeEligibleProductIds(redeemed.eligibleProductIds());
         discount = amount;
         promoCodeMinimum = redeemed.minimumSubtotal();
     }

@@ -3,6 +3,6 @@ package com.winemall.order.orders;
 /// Finds the mailboxes of blocked accounts (ADR 113).
 public interface BlockedMailboxLookup {
 
-    /// @param mailbox the keyed hash of a mailbox
-    boolean isMailboxBlocked(String mailbox);
+    /// @param mailboxHash the keyed hash of a mailbox
+    boolean isMailboxBlocked(String mailboxHash);
 }

@@ -32,10 +32,13 @@ public interface BuyerRepository {
     /// behind [#among] by some seconds.
     List<CustomerId> top(Ranking ranking, int max);
 
-    /// Runs a claim of a guest's orders, and recalculates the guest in the read model of [#top].
-    /// The change feed leads only to the orders' new owner. Call it in a transaction that has not
-    /// locked an order yet.
-    void updateSpendingAfter(CustomerId guest, Runnable claim);
+    /// Locks the read model of [#top] until the transaction ends, so that its projection cannot
+    /// store what it read earlier. Call it before locking an order, which would otherwise stay
+    /// locked while this waits for the projection.
+    void lockSpending();
+
+    /// Recalculates a customer in the read model of [#top]. Call [#lockSpending] first.
+    void updateSpendingOf(CustomerId customer);
 
     /// Deletes what the read model of [#top] stores about deleted accounts.
     void deleteSpendingOfFormerCustomers();

@@ -82,6 +82,6 @@ public interface BallotRepository {
             int quantity,
             String orderStatus) {}
 
-    /// @param mailbox a hash by which staff find related entries
-    record Entrant(BallotEntry entry, @Nullable String mailbox) {}
+    /// @param mailboxHash a hash by which staff find related entries
+    record Entrant(BallotEntry entry, @Nullable String mailboxHash) {}
 }

@@ -41,7 +41,7 @@ class HttpBottleSizeClient implements BottleSizeClient {
                     .collect(Collectors.toMap(it -> new ProductId(it.id()), BottleSize::bottleMl));
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("bottle size lookup failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,

@@ -40,7 +40,7 @@ class HttpSkuClient implements SkuClient {
                     .collect(Collectors.toMap(it -> new ProductId(it.id()), SkuApi.WineSku::sku));
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("SKU lookup failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,

@@ -48,7 +48,7 @@ class HttpStockClient implements StockClient {
                                     wine -> units.applyAsInt(stock.unclaimed(wine.value()))));
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("unclaimed stock lookup failed");
             return Map.of();
         }

@@ -142,7 +142,7 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
             return request.get();
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("user lookup failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,

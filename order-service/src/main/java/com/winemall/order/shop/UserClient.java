@@ -30,7 +30,7 @@ public interface UserClient {
     /// @return empty for a former customer
     Optional<Addressee> addressee(CustomerId id);
 
-    /// Finds a customer's mailbox, and the guests with the same address. It needs no operator.
+    /// Finds a customer's mailbox hash, and the guests with the same address. It needs no operator.
     ConfirmedEmail confirmedEmailOf(CustomerId id);
 
     /// Returns the users of [#withIds] in a new map, which the caller may change.

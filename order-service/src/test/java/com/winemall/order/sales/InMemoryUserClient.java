@@ -65,7 +65,7 @@ public final class InMemoryUserClient implements UserClient, UserDirectoryClient
 
     @Override
     public ConfirmedEmailLookupApi.ConfirmedEmail confirmedEmailOf(CustomerId id) {
-        return new ConfirmedEmailLookupApi.ConfirmedEmail("mailbox of " + id, List.of());
+        return new ConfirmedEmailLookupApi.ConfirmedEmail("mailbox hash of " + id, List.of());
     }
 
     @Override

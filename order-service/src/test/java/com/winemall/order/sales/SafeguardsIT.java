@@ -234,7 +234,7 @@ class SafeguardsIT {
     void the_entrants_of_a_ballot_are_compared_by_their_mailboxes_and_their_earlier_orders() {
         var spring = merchant.opened(plan().safeguard("reviewed", true));
         var autumn = merchant.opened(plan().safeguard("reviewed", true));
-        var people = Stream.of("a", "a", "b", "c", "d").map(this::withMailbox).toList();
+        var people = Stream.of("a", "a", "b", "c", "d").map(this::withMailboxHash).toList();
         buy(spring, people.get(0), "010-1111-1111", "1 Vine Road", "visa");
         buy(autumn, people.get(2), "010-2222-2222", "2 Vine Road", "visa");
         buy(spring, people.get(3), "+82 10 2222 2222", "2, vine road", "amex");
@@ -268,7 +268,7 @@ class SafeguardsIT {
         var ballot = openBallot();
         jdbc.sql(
                         """
-                        insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer, mailbox, entered_at)
+                        insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer, mailbox_hash, entered_at)
                         select ?, gen_random_uuid(), n::text, '{1}', false, md5((n % 190000)::text), now()
                         from generate_series(1, 200000) as n
                         """)
@@ -311,12 +311,12 @@ class SafeguardsIT {
         return ballot;
     }
 
-    private Client withMailbox(String mailbox) {
-        return Client.newPerson(port, id -> TestTokens.withMailbox(id, mailbox));
+    private Client withMailboxHash(String mailboxHash) {
+        return Client.newPerson(port, id -> TestTokens.withMailboxHash(id, mailboxHash));
     }
 
-    private OrderId buy(SaleId sale, String mailbox, String phone, String street, String card) {
-        return buy(sale, withMailbox(mailbox), phone, street, card);
+    private OrderId buy(SaleId sale, String mailboxHash, String phone, String street, String card) {
+        return buy(sale, withMailboxHash(mailboxHash), phone, street, card);
     }
 
     private OrderId buy(SaleId sale, Client customer, String phone, String street, String card) {

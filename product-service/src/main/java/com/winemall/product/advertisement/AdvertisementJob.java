@@ -61,7 +61,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
     public void changed(StockBatch batch) {
         var soldOut = batch.soldOut();
         if (!soldOut.isEmpty()) {
-            suspend(soldOut, batch.now()).forEach(ad -> suspended(ad, batch.now()));
+            suspend(soldOut).forEach(ad -> suspended(ad, batch.now()));
         }
         var replenished =
                 batch.events().stream()
@@ -140,7 +140,7 @@ class AdvertisementJob implements StockWatcher, PollingJob {
     /// clears the time since which the product was available.
     ///
     /// @return what was suspended by this call
-    private List<Advertised> suspend(List<ProductId> soldOut, Instant now) {
+    private List<Advertised> suspend(List<ProductId> soldOut) {
         jdbc.sql(
                         """
                         update ad_suspension
@@ -152,8 +152,8 @@ class AdvertisementJob implements StockWatcher, PollingJob {
         return jdbc.sql(
                         """
                         with suspended as (
-                            insert into ad_suspension (product_id, suspended_at)
-                            select id, :now
+                            insert into ad_suspension (product_id)
+                            select id
                             from product
                             where id = any(:products::uuid[]) and advertised
                             on conflict (product_id) do nothing
@@ -163,7 +163,6 @@ class AdvertisementJob implements StockWatcher, PollingJob {
                         join product p on p.id = suspended.product_id
                         """)
                 .param("products", texts(soldOut, id -> id))
-                .param("now", utc(now))
                 .query(RecordMapper.of(Advertised.class))
                 .list();
     }

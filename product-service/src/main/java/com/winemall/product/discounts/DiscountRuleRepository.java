@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 class DiscountRuleRepository {
 
     private static final String RULES =
-            "select id, name, percent, minimum_bottles, wines, group_id, starts_at, ends_at from discount_rule ";
+            "select id, name, percent, minimum_bottles, wines, group_id, valid_from, valid_until from discount_rule ";
     private static final String NEWEST_FIRST = " order by created_at desc, id desc";
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -35,8 +35,8 @@ class DiscountRuleRepository {
     void add(DiscountRuleView rule, Instant now) {
         statement(
                         """
-                        insert into discount_rule (id, name, percent, minimum_bottles, wines, group_id, starts_at, ends_at, created_at)
-                        values (:id, :name::jsonb, :percent, :minimumBottles, :wines::jsonb, :groupId, :startsAt, :endsAt, :now)
+                        insert into discount_rule (id, name, percent, minimum_bottles, wines, group_id, valid_from, valid_until, created_at)
+                        values (:id, :name::jsonb, :percent, :minimumBottles, :wines::jsonb, :groupId, :validFrom, :validUntil, :now)
                         """,
                         rule)
                 .param("now", utc(now))
@@ -49,7 +49,7 @@ class DiscountRuleRepository {
                                 """
                                 update discount_rule
                                 set name = :name::jsonb, percent = :percent, minimum_bottles = :minimumBottles,
-                                    wines = :wines::jsonb, group_id = :groupId, starts_at = :startsAt, ends_at = :endsAt
+                                    wines = :wines::jsonb, group_id = :groupId, valid_from = :validFrom, valid_until = :validUntil
                                 where id = :id
                                 """,
                                 rule)
@@ -71,7 +71,7 @@ class DiscountRuleRepository {
 
     /// Includes the rules that have yet to start.
     List<DiscountRuleView> notEnded(Instant now) {
-        return jdbc.sql(RULES + "where ends_at is null or ends_at > :now" + NEWEST_FIRST)
+        return jdbc.sql(RULES + "where valid_until is null or valid_until > :now" + NEWEST_FIRST)
                 .param("now", utc(now))
                 .query((row, _) -> rule(row))
                 .list();
@@ -99,8 +99,8 @@ class DiscountRuleRepository {
                 .param("minimumBottles", rule.minimumBottles())
                 .param("wines", JSON.writeValueAsString(rule.wines()))
                 .param("groupId", group == null ? null : group.value())
-                .param("startsAt", utc(rule.startsAt()))
-                .param("endsAt", utc(rule.endsAt()));
+                .param("validFrom", utc(rule.validFrom()))
+                .param("validUntil", utc(rule.validUntil()));
     }
 
     private static DiscountRuleView rule(ResultSet row) throws SQLException {
@@ -112,7 +112,7 @@ class DiscountRuleRepository {
                 row.getInt("minimum_bottles"),
                 JSON.readValue(row.getString("wines"), WineSelection.class),
                 group == null ? null : new CustomerGroupId(group),
-                instantOrNull(row, "starts_at"),
-                instantOrNull(row, "ends_at"));
+                instantOrNull(row, "valid_from"),
+                instantOrNull(row, "valid_until"));
     }
 }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param minimumBottles the bottles of the selected wines that an order needs
 /// @param wines the wines that count towards the minimum and get the discount
 /// @param groupId the customer group that gets the discount; absent for all customers
-/// @param startsAt the start time; absent if the rule applies from its creation
-/// @param endsAt the exclusive end time; absent if the rule does not end
+/// @param validFrom the start time; absent if the rule applies from its creation
+/// @param validUntil the exclusive end time; absent if the rule does not end
 record DiscountRuleView(
         UUID id,
         LocalizedText name,
@@ -26,13 +26,13 @@ record DiscountRuleView(
         int minimumBottles,
         WineSelection wines,
         @Nullable CustomerGroupId groupId,
-        @Nullable Instant startsAt,
-        @Nullable Instant endsAt) {
+        @Nullable Instant validFrom,
+        @Nullable Instant validUntil) {
 
     boolean appliesTo(Collection<CustomerGroupId> groups, Instant now) {
         return (groupId == null || groups.contains(groupId))
-                && (startsAt == null || !now.isBefore(startsAt))
-                && (endsAt == null || now.isBefore(endsAt));
+                && (validFrom == null || !now.isBefore(validFrom))
+                && (validUntil == null || now.isBefore(validUntil));
     }
 
     Rule rule() {

@@ -25,16 +25,16 @@ import org.jspecify.annotations.Nullable;
 /// @param wines the wines that count towards the minimum and get the discount, with up to 1,000
 ///   product IDs
 /// @param groupId the customer group that gets the discount; omit it for all customers
-/// @param startsAt the start time; omit it to start now
-/// @param endsAt the exclusive end time; omit it for no end
+/// @param validFrom the start time; omit it to start now
+/// @param validUntil the exclusive end time; omit it for no end
 record NewDiscountRule(
         @NotNull @Valid DiscountName name,
         @Min(1) @Max(100) int percent,
         @Min(1) @Max(999) int minimumBottles,
         @NotNull WineSelection wines,
         @Nullable UUID groupId,
-        @Nullable Instant startsAt,
-        @Nullable Instant endsAt)
+        @Nullable Instant validFrom,
+        @Nullable Instant validUntil)
         implements StrictBody {
 
     private static final int PRODUCTS_MAX = 1_000;
@@ -45,8 +45,8 @@ record NewDiscountRule(
     ///   since, which must not keep the rule from being edited
     List<InvalidField> violations(ProductsById products, Set<ProductId> kept) {
         List<InvalidField> violations = new ArrayList<>();
-        if (startsAt != null && endsAt != null && !endsAt.isAfter(startsAt)) {
-            violations.add(new InvalidField("endsAt", "must be after startsAt"));
+        if (validFrom != null && validUntil != null && !validUntil.isAfter(validFrom)) {
+            violations.add(new InvalidField("validUntil", "must be after validFrom"));
         }
         for (int i = 0; i < wines.types().size(); i++) {
             if (!TYPES.contains(wines.types().get(i))) {
@@ -84,7 +84,7 @@ record NewDiscountRule(
                 minimumBottles,
                 selection,
                 groupId == null ? null : new CustomerGroupId(groupId),
-                startsAt,
-                endsAt);
+                validFrom,
+                validUntil);
     }
 }

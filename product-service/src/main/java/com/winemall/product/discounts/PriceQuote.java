@@ -6,6 +6,7 @@ import com.winemall.contracts.PriceTerms.Rule;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,11 @@ record PriceQuote(
 
     static PriceQuote of(List<PricedLine> lines, PriceTerms terms) {
         Map<LocalizedText, Long> byName = new LinkedHashMap<>();
-        terms.savingsOn(lines).forEach(it -> byName.merge(it.name(), it.amount(), Long::sum));
-        var byWine = terms.savingsByWine(lines);
+        Map<ProductId, Long> byWine = new HashMap<>();
+        for (var saving : terms.savingsOn(lines)) {
+            byName.merge(saving.name(), saving.amount(), Long::sum);
+            byWine.merge(saving.productId(), saving.amount(), Long::sum);
+        }
         return new PriceQuote(
                 lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum(),
                 byName.values().stream().mapToLong(Long::longValue).sum(),

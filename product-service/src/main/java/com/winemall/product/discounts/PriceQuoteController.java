@@ -58,7 +58,7 @@ class PriceQuoteController {
                     """)
     @PermitAll
     @PostMapping("/api/price-quotes")
-    PriceQuote quote(@Nullable Caller caller, @Valid @RequestBody PriceQuery body) {
+    PriceQuote quote(@Nullable Caller caller, @Valid @RequestBody PriceQuoteRequest body) {
         var now = clock.instant();
         var lines = body.orderLines();
         var wines =
@@ -129,9 +129,9 @@ class PriceQuoteController {
     ///
     /// @param lines all units, including those of the mixed cases
     /// @param cases the mixed cases that the lines fill
-    record PriceQuery(
-            @NotNull @Size(max = 100) List<@NotNull @Valid PriceQueryLine> lines,
-            @Nullable @Size(max = 100) List<@NotNull @Valid PriceQueryCase> cases) {
+    record PriceQuoteRequest(
+            @NotNull @Size(max = 100) List<@NotNull @Valid PriceQuoteRequestLine> lines,
+            @Nullable @Size(max = 100) List<@NotNull @Valid PriceQuoteRequestCase> cases) {
 
         List<OrderLine> orderLines() {
             return lines.stream()
@@ -152,11 +152,11 @@ class PriceQuoteController {
     ///
     /// @param productId the product ID
     /// @param quantity the number of units
-    record PriceQueryLine(@NotNull UUID productId, @Min(1) @Max(999) int quantity) {}
+    record PriceQuoteRequestLine(@NotNull UUID productId, @Min(1) @Max(999) int quantity) {}
 
     /// A mixed case in a basket.
     ///
     /// @param caseId the mixed case ID
     /// @param quantity the number of cases
-    record PriceQueryCase(@NotNull UUID caseId, @Min(1) @Max(999) int quantity) {}
+    record PriceQuoteRequestCase(@NotNull UUID caseId, @Min(1) @Max(999) int quantity) {}
 }

@@ -112,8 +112,8 @@ class PriceTermsService implements PriceTermsSource {
     }
 
     private Optional<Basket> basketOf(ReserveStock command, Instant now) {
-        var pricing = command.pricing();
-        if (pricing == null) {
+        var priceRequest = command.priceRequest();
+        if (priceRequest == null) {
             return Optional.empty();
         }
         var units = unitsOf(command.lines());
@@ -125,10 +125,10 @@ class PriceTermsService implements PriceTermsSource {
                 hasListPrices
                         ? new Basket(
                                 units,
-                                rules.rulesFor(pricing.groups(), now),
-                                pricing.cases(),
-                                pricing.hasPromoCode())
-                        : new Basket(units, List.of(), List.of(), pricing.hasPromoCode()));
+                                rules.rulesFor(priceRequest.groups(), now),
+                                priceRequest.cases(),
+                                priceRequest.hasPromoCode())
+                        : new Basket(units, List.of(), List.of(), priceRequest.hasPromoCode()));
     }
 
     private Map<UUID, MixedCase> casesOf(Collection<Basket> baskets) {

@@ -37,7 +37,7 @@ class ShopPictureClient {
             return false;
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("picture lookup for a mixed case failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,

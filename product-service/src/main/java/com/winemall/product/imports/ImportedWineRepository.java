@@ -105,7 +105,7 @@ class ImportedWineRepository {
                         """
                         select product_id as id, former_cells, stored_cells, fingerprint
                         from product_import_wine
-                        where import_id = :importId and kept_because is null
+                        where import_id = :importId and kept_reason is null
                         order by product_id limit :max
                         """)
                 .param("importId", importId)
@@ -164,7 +164,7 @@ class ImportedWineRepository {
         jdbc.sql(
                         """
                         update product_import_wine
-                        set kept_because = reason, former_cells = nullif(former, 'null')
+                        set kept_reason = reason, former_cells = nullif(former, 'null')
                         from unnest(:ids::uuid[], :reasons::text[], :former::jsonb[]) as kept (id, reason, former)
                         where import_id = :importId and product_id = id
                         """)
@@ -180,7 +180,7 @@ class ImportedWineRepository {
         jdbc.sql(
                         """
                         delete from product_import_wine
-                        where import_id = :importId and product_id = any(:ids::uuid[]) and kept_because is null
+                        where import_id = :importId and product_id = any(:ids::uuid[]) and kept_reason is null
                         """)
                 .param("importId", importId)
                 .param("ids", texts(batch, ProductId::value))
@@ -190,7 +190,7 @@ class ImportedWineRepository {
     /// Makes the wines that were kept due again, because their reasons may have ended.
     void resetKept(UUID importId) {
         jdbc.sql(
-                        "update product_import_wine set kept_because = null where import_id = :importId and kept_because is not null")
+                        "update product_import_wine set kept_reason = null where import_id = :importId and kept_reason is not null")
                 .param("importId", importId)
                 .update();
     }
@@ -198,10 +198,10 @@ class ImportedWineRepository {
     List<KeptWine> keptWines(UUID importId) {
         return jdbc.sql(
                         """
-                        select id, title ->> 'en' as title, kept_because as reason,
+                        select id, title ->> 'en' as title, kept_reason as reason,
                                array(select jsonb_object_keys(former_cells) order by 1) as fields
                         from product_import_wine join product on id = product_id
-                        where import_id = :importId and kept_because is not null
+                        where import_id = :importId and kept_reason is not null
                         order by sort_name, id
                         """)
                 .param("importId", importId)

@@ -34,7 +34,7 @@ class HttpDepartureClient implements DepartureClient {
                     .departures(new DepartureLookup(wines, time));
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("departure lookup for a stock count failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,

@@ -38,10 +38,10 @@ final class BallotInvariantChecker {
     private final Set<OrderId> blocked = new HashSet<>();
 
     /// What staff have first done to an order or its money, without ending it.
-    private final Map<OrderId, String> touched = new HashMap<>();
+    private final Map<OrderId, String> staffInvolved = new HashMap<>();
 
     /// The orders that staff have touched before their payment started.
-    private final Set<OrderId> touchedUnpaid = new HashSet<>();
+    private final Set<OrderId> staffInvolvedUnpaid = new HashSet<>();
 
     private final Set<CustomerId> changedAccounts = new HashSet<>();
     private final Set<String> occurred = new HashSet<>();
@@ -75,10 +75,10 @@ final class BallotInvariantChecker {
         blocked.add(order.id());
     }
 
-    void staffHaveTouched(Order order, String how) {
-        touched.putIfAbsent(order.id(), how);
+    void staffInvolvedIn(Order order, String how) {
+        staffInvolved.putIfAbsent(order.id(), how);
         if (order.awaitsPayment()) {
-            touchedUnpaid.add(order.id());
+            staffInvolvedUnpaid.add(order.id());
         }
     }
 
@@ -86,7 +86,7 @@ final class BallotInvariantChecker {
         changedAccounts.add(customer);
         sale.orders().stream()
                 .filter(it -> it.customerId().equals(customer) && !it.status().isEnded())
-                .forEach(it -> staffHaveTouched(it, "an account change"));
+                .forEach(it -> staffInvolvedIn(it, "an account change"));
     }
 
     /// Only an outage at the deadline, which outlasts the stock hold, lets such an order expire.
@@ -230,7 +230,7 @@ final class BallotInvariantChecker {
             if (order.status() != OrderStatus.TIMEOUT) {
                 continue;
             }
-            var how = touched.get(order.id());
+            var how = staffInvolved.get(order.id());
             for (var line : order.remainingLines()) {
                 boolean isReported = isMarked(verifier, order, line);
                 require(how == null || isReported, order.id() + " lapsed cleanly after " + how);
@@ -249,8 +249,8 @@ final class BallotInvariantChecker {
 
     private void aPaymentIsCleanOnlyWithoutStaff(BallotVerifier verifier) {
         for (var order : sale.orders()) {
-            if (order.status().isPaid() && touchedUnpaid.contains(order.id())) {
-                var how = touched.get(order.id());
+            if (order.status().isPaid() && staffInvolvedUnpaid.contains(order.id())) {
+                var how = staffInvolved.get(order.id());
                 require(
                         order.remainingLines().stream()
                                 .allMatch(it -> isMarked(verifier, order, it)),

@@ -68,7 +68,7 @@ final class Discounts {
     /// Adds the terms to a reservation from the catalogue, as product-service does.
     static Message attach(StockCommand command, Message reply) {
         if (!(command instanceof StockCommand.ReserveStock reserve)
-                || reserve.pricing() == null
+                || reserve.priceRequest() == null
                 || !(reply instanceof StockReply.StockReserved it)) {
             return reply;
         }

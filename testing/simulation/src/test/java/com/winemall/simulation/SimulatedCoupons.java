@@ -34,7 +34,7 @@ final class SimulatedCoupons implements SimulatedService {
     static final PromoCode DISCOUNT_CODE = new PromoCode("WELCOME10");
 
     /// The customers who know the discount code. It has two uses, and one per customer. A
-    /// customer's mailbox is the text of its ID.
+    /// customer's mailbox hash is the text of its ID.
     static final List<CustomerId> CODE_USERS =
             List.of(OWNER, new CustomerId(new UUID(2, 1)), new CustomerId(new UUID(2, 2)));
 

@@ -225,7 +225,7 @@ final class SimulatedItem implements SaleRecordRepository {
                 basis == null ? 0 : basis.removedByShop(),
                 basis == null ? 0 : basis.refundedOnRequest(),
                 state(order) == AllocationOrder.State.ENDED ? 0 : unitsOf(order),
-                orders.isTouched(id) || ballot.changedByStaff.contains(order.customerId()),
+                orders.isStaffInvolved(id) || ballot.changedByStaff.contains(order.customerId()),
                 null,
                 order.paymentDueAt());
     }

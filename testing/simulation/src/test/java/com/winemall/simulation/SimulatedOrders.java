@@ -94,7 +94,7 @@ final class SimulatedOrders implements SimulatedService {
     final Set<OrderId> withMatchedTransfer = new HashSet<>();
 
     /// As the table `staff_involvement`, for orders that had not ended.
-    private final Set<OrderId> touched = new HashSet<>();
+    private final Set<OrderId> staffInvolved = new HashSet<>();
 
     private OrderSettings settings;
     private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
@@ -167,7 +167,7 @@ final class SimulatedOrders implements SimulatedService {
                 batch -> {
                     rule.accept(batch.get(id));
                     if (caller.isStaff()) {
-                        batch.affectedOrders().forEach(this::touch);
+                        batch.affectedOrders().forEach(this::involveStaff);
                     }
                 });
     }
@@ -175,17 +175,17 @@ final class SimulatedOrders implements SimulatedService {
     /// As an uploaded bank statement.
     void matchTransfer(OrderId id) {
         withMatchedTransfer.add(id);
-        touch(id);
+        involveStaff(id);
     }
 
-    private void touch(OrderId id) {
+    private void involveStaff(OrderId id) {
         if (!orders.get(id).status().isEnded()) {
-            touched.add(id);
+            staffInvolved.add(id);
         }
     }
 
-    boolean isTouched(OrderId id) {
-        return touched.contains(id);
+    boolean isStaffInvolved(OrderId id) {
+        return staffInvolved.contains(id);
     }
 
     /// Returns whether product-service has rejected the order's last extension.

@@ -102,7 +102,7 @@ record SteeringStaff(
                 it -> {
                     if (it.deadlines().extendTo(later)
                             instanceof ExtensionRules.Outcome.ReplyPending) {
-                        invariants.staffHaveTouched(order, "a deadline");
+                        invariants.staffInvolvedIn(order, "a deadline");
                     }
                 });
     }
@@ -125,7 +125,7 @@ record SteeringStaff(
                                 order.id(),
                                 it -> {
                                     if (record(it, 1)) {
-                                        invariants.staffHaveTouched(
+                                        invariants.staffInvolvedIn(
                                                 order,
                                                 caller.equals(API_KEY) ? "an API key" : "an entry");
                                     }
@@ -138,7 +138,7 @@ record SteeringStaff(
         var following = chooseTransfer(order);
         if (orders.get(order.id()).offlinePayment() != null) {
             orders.matchTransfer(order.id());
-            invariants.staffHaveTouched(order, "a bank statement");
+            invariants.staffInvolvedIn(order, "a bank statement");
             network.after(network.some(120_000), () -> decide(order.id()));
         }
         return following;
@@ -321,7 +321,7 @@ record SteeringStaff(
                                                     List.of(new OrderLine(chosen.productId(), 1))));
                     var after = orders.get(before.id());
                     if (after.version() > before.version()) {
-                        invariants.staffHaveTouched(before, "a part of the order");
+                        invariants.staffInvolvedIn(before, "a part of the order");
                     }
                     boolean isCancelled =
                             after.status().isEnded()

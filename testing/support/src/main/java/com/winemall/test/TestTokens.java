@@ -125,9 +125,9 @@ public final class TestTokens {
         return customerWith(id, "confirmed_at", Date.from(time));
     }
 
-    /// @param mailbox the same for users whose emails arrive in one place
-    public static String withMailbox(CustomerId id, String mailbox) {
-        return customerWith(id, "mailbox", mailbox);
+    /// @param mailboxHash the same for users whose emails arrive in one place
+    public static String withMailboxHash(CustomerId id, String mailboxHash) {
+        return customerWith(id, "mailbox_hash", mailboxHash);
     }
 
     /// An expired token.
@@ -156,7 +156,7 @@ public final class TestTokens {
                 .issuer(ISSUER)
                 .subject(id.toString())
                 .claim("name", "Tester")
-                .claim("mailbox", "mailbox of " + id)
+                .claim("mailbox_hash", "mailbox hash of " + id)
                 .claim("roles", roles)
                 .issueTime(Date.from(expiry.minus(LIFETIME)))
                 .expirationTime(Date.from(expiry))

@@ -46,7 +46,7 @@ class UserAudit {
                                         false)), 'UTF8')), 'hex'), 16),
                            case when grade = 'VIP'
                                  and (select min(recorded_at)
-                                      from order_bottles where user_id = user_account.id)
+                                      from order_bottles where customer_id = user_account.id)
                                      > :now - interval '30 days'
                                 then 'BECAME_VIP' end], null) as items
                 from user_account left join user_change using (id)
@@ -81,10 +81,10 @@ class UserAudit {
         return new AuditFacts(
                 "graded-orders",
                 """
-                select order_id as id, array['%s' || user_id] as items
+                select order_id as id, array['%s' || customer_id] as items
                 from order_bottles
                 where order_id > :after and (:all or order_id = any(:ids::uuid[]))
-                  and user_id is not null and bottles >= %d
+                  and customer_id is not null and bottles >= %d
                 order by order_id
                 limit :limit
                 """

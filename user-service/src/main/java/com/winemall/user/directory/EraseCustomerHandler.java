@@ -64,7 +64,7 @@ class EraseCustomerHandler {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("customerId", id)
-                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .addKeyValue("reason", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("lookup of running sales failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,

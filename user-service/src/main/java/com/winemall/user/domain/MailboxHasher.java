@@ -19,7 +19,7 @@ public class MailboxHasher {
         this.secret = secret;
     }
 
-    /// Returns the value of the JWT claim `mailbox`.
+    /// Returns the value of the JWT claim `mailbox_hash`.
     public String hash(User user) {
         var hash = secret.hmac(ServiceSecret.Purpose.MAILBOX_CLAIMS, Mailbox.of(user.email()));
         return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(hash, HASH_BYTES));

@@ -37,26 +37,26 @@ public class OrderBottleRepository {
         return jdbc.sql(
                         """
                         with stored as (
-                            insert into order_bottles (order_id, user_id, bottles, recorded_at)
+                            insert into order_bottles (order_id, customer_id, bottles, recorded_at)
                             select order_id, user_account.id, bottles, :now
                             from unnest(:orders::uuid[], :users::uuid[], :bottles::integer[])
-                                as incoming (order_id, user_id, bottles)
-                            left join user_account on user_account.id = incoming.user_id
+                                as incoming (order_id, customer_id, bottles)
+                            left join user_account on user_account.id = incoming.customer_id
                             order by order_id
                             on conflict (order_id) do update
-                            set user_id = coalesce(excluded.user_id, order_bottles.user_id),
+                            set customer_id = coalesce(excluded.customer_id, order_bottles.customer_id),
                                 bottles = least(excluded.bottles, order_bottles.bottles)
-                            returning user_id)
-                        select distinct user_id
+                            returning customer_id)
+                        select distinct customer_id
                         from stored
-                        where user_id is not null
-                        order by user_id
+                        where customer_id is not null
+                        order by customer_id
                         """)
                 .param("now", utc(clock.instant()))
                 .param("orders", texts(orders, Row::orderId))
                 .param("users", texts(orders, Row::paidBy))
                 .param("bottles", texts(orders, it -> it.bottles().count()))
-                .query((row, _) -> row.getObject("user_id", UUID.class))
+                .query((row, _) -> row.getObject("customer_id", UUID.class))
                 .list();
     }
 
@@ -77,9 +77,9 @@ public class OrderBottleRepository {
     boolean reassign(OrderId order, CustomerId account) {
         return jdbc.sql(
                                 """
-                                update order_bottles set user_id = user_account.id, recorded_at = :now
+                                update order_bottles set customer_id = user_account.id, recorded_at = :now
                                 from user_account
-                                where order_id = :order and user_id <> user_account.id and user_account.id = :account
+                                where order_id = :order and customer_id <> user_account.id and user_account.id = :account
                                 """)
                         .param("now", utc(clock.instant()))
                         .param("order", order.value())
@@ -94,7 +94,7 @@ public class OrderBottleRepository {
                         """
                         select order_id
                         from order_bottles
-                        where user_id = :user and bottles >= :bottles
+                        where customer_id = :user and bottles >= :bottles
                         order by order_id
                         limit 1
                         """)

@@ -191,7 +191,7 @@ public class SessionRepository implements RetentionPolicyProvider {
                         """
                         select id
                         from refresh_family
-                        where id = any(:ids::uuid[]) and ended_because = 'PASSWORD_CHANGED'
+                        where id = any(:ids::uuid[]) and end_reason = 'PASSWORD_CHANGED'
                         """)
                 .param("ids", SqlArrays.texts(logins, Session::id))
                 .query((row, _) -> row.getObject("id", UUID.class))
@@ -215,7 +215,7 @@ public class SessionRepository implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         update refresh_family
-                        set ended_at = :now, ended_because = 'LOGGED_OUT'
+                        set ended_at = :now, end_reason = 'LOGGED_OUT'
                         where ended_at is null
                           and customer_id = :customer
                           and id is distinct from :kept::uuid
@@ -231,7 +231,7 @@ public class SessionRepository implements RetentionPolicyProvider {
         jdbc.sql(
                         """
                         update refresh_family
-                        set ended_at = :now, ended_because = 'LOGGED_OUT'
+                        set ended_at = :now, end_reason = 'LOGGED_OUT'
                         where ended_at is null and customer_id = :customer and provider = :provider
                         """)
                 .param("customer", customerId.value())
@@ -288,7 +288,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         return jdbc.sql(
                                 """
                                 update refresh_family
-                                set ended_at = :now, ended_because = :reason
+                                set ended_at = :now, end_reason = :reason
                                 where ended_at is null and
                                 """
                                         + logins)
@@ -310,7 +310,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         }
         jdbc.sql(
                         """
-                        select requested.place, family.id, family.customer_id, family.ended_because,
+                        select requested.place, family.id, family.customer_id, family.end_reason,
                                family.provider, family.created_at, token.spent_at, token.expires_at,
                                token.spent_with_key
                         from unnest(:hashes::bytea[]) with ordinality requested (token_hash, place)
@@ -419,7 +419,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
             Instant expiresAt) {
 
         static StoredToken in(ResultSet row) throws SQLException {
-            var reason = row.getString("ended_because");
+            var reason = row.getString("end_reason");
             var spentAt = row.getObject("spent_at", OffsetDateTime.class);
             return new StoredToken(
                     row.getObject("id", UUID.class),

@@ -74,7 +74,7 @@ public class AccessTokenIssuer {
                         .subject(user.id().toString())
                         .claim("name", user.name())
                         .claim("locale", user.locale().code())
-                        .claim("mailbox", mailboxHasher.hash(user))
+                        .claim("mailbox_hash", mailboxHasher.hash(user))
                         .claim(Revocation.VERSION_CLAIM, user.version())
                         .claim("roles", roles(role));
         if (role == Role.CUSTOMER && user.role() != Role.CUSTOMER) {

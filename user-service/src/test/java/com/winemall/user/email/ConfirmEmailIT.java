@@ -111,9 +111,9 @@ class ConfirmEmailIT {
 
         assertThat(tokens.getFirst().getDateClaim("confirmed_at"))
                 .isCloseTo(clock.instant(), 1_000);
-        assertThat(tokens.getFirst().getClaim("mailbox"))
-                .isEqualTo(tokens.get(1).getClaim("mailbox"))
-                .isNotEqualTo(tokens.get(2).getClaim("mailbox"));
+        assertThat(tokens.getFirst().getClaim("mailbox_hash"))
+                .isEqualTo(tokens.get(1).getClaim("mailbox_hash"))
+                .isNotEqualTo(tokens.get(2).getClaim("mailbox_hash"));
     }
 
     /// PostgreSQL would write the address of a violated constraint into its log.

@@ -71,7 +71,7 @@ class AccessTokenIT {
                         "auth_time",
                         "iat_ms",
                         "email_verified",
-                        "mailbox",
+                        "mailbox_hash",
                         "iat",
                         "exp");
         assertThat(token.getJWTClaimsSet().getIssuer()).isEqualTo("winemall");

@@ -27,7 +27,10 @@ public interface CouponRepairApi {
             @PathVariable UUID id, @RequestBody LostRedemption body, @RequestParam boolean preview);
 
     /// @param discount the discount in minor units
-    /// @param mailbox the keyed hash of the customer's mailbox; null if it was unconfirmed
+    /// @param mailboxHash the keyed hash of the customer's mailbox; null if it was unconfirmed
     record LostRedemption(
-            PromoCode promoCode, long discount, CustomerId customerId, @Nullable String mailbox) {}
+            PromoCode promoCode,
+            long discount,
+            CustomerId customerId,
+            @Nullable String mailboxHash) {}
 }

@@ -26,18 +26,18 @@ public sealed interface CouponCommand extends Message {
 
     /// Check whether the customer could use the coupon now. Other orders may use it meanwhile.
     ///
-    /// @param mailbox the keyed hash of the customer's mailbox; absent if it is unconfirmed
+    /// @param mailboxHash the keyed hash of the customer's mailbox; absent if it is unconfirmed
     record CheckCoupon(
             CommandId commandId,
             OrderId orderId,
             CustomerId customerId,
-            @Nullable String mailbox,
+            @Nullable String mailboxHash,
             PromoCode promoCode)
             implements CouponCommand {}
 
     /// Redeem the coupon for the order.
     ///
-    /// @param mailbox the keyed hash of the customer's mailbox; absent if it is unconfirmed
+    /// @param mailboxHash the keyed hash of the customer's mailbox; absent if it is unconfirmed
     /// @param subtotal the list price of all lines in minor units, which is compared with the
     ///   minimum
     /// @param lines the lines after automatic discounts, from which the discount is calculated
@@ -45,7 +45,7 @@ public sealed interface CouponCommand extends Message {
             CommandId commandId,
             OrderId orderId,
             CustomerId customerId,
-            @Nullable String mailbox,
+            @Nullable String mailboxHash,
             PromoCode promoCode,
             long subtotal,
             List<DiscountableLine> lines)

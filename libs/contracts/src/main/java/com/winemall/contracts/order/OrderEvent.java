@@ -41,23 +41,24 @@ public sealed interface OrderEvent extends Message {
     /// @param paymentWindow the time to pay, counted from the payment request
     /// @param unattendedPaymentWindow the time to pay if the order was backordered
     /// @param waitUntil when the order leaves the backorder queue without stock
-    /// @param mailbox the keyed hash of the customer's confirmed mailbox, by which a discount code
-    ///   counts its uses per customer; absent without a promo code or a confirmed address
+    /// @param mailboxHash the keyed hash of the customer's confirmed mailbox, by which a discount
+    ///   code counts its uses per customer; absent without a promo code or a confirmed address
     /// @param delivery the delivery rate, fixed when the order is placed; absent if the order is
     ///   not shipped or delivery is free
     /// @param zone the shop's time zone, such as Asia/Seoul; a window of an hour or more never ends
     ///   at night there
     /// @param won true if the order was won in a ballot, and otherwise absent
-    /// @param pricing absent unless the order can get an automatic discount or has a promo code
-    /// @param agreedTerms the price terms of the lapsed order that this one reinstates; otherwise
-    ///   absent
+    /// @param priceRequest absent unless the order can get an automatic discount or has a promo
+    ///   code
+    /// @param agreedPriceTerms the price terms of the lapsed order that this one reinstates;
+    ///   otherwise absent
     record OrderPlaced(
             OrderId orderId,
             long version,
             CustomerId customerId,
             List<OrderLine> lines,
             @Nullable PromoCode promoCode,
-            @Nullable String mailbox,
+            @Nullable String mailboxHash,
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
             Duration paymentWindow,
@@ -67,8 +68,8 @@ public sealed interface OrderEvent extends Message {
             @Nullable DeliveryRate delivery,
             String zone,
             @Nullable Boolean won,
-            @Nullable PriceRequest pricing,
-            @Nullable PriceTerms agreedTerms)
+            @Nullable PriceRequest priceRequest,
+            @Nullable PriceTerms agreedPriceTerms)
             implements OrderEvent {
         public OrderPlaced {
             lines = List.copyOf(lines);
@@ -82,7 +83,7 @@ public sealed interface OrderEvent extends Message {
                     customer,
                     lines,
                     promoCode,
-                    mailbox,
+                    mailboxHash,
                     whenOutOfStock,
                     saleId,
                     paymentWindow,
@@ -128,12 +129,17 @@ public sealed interface OrderEvent extends Message {
     record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt, Instant heldUntil)
             implements OrderEvent {}
 
-    /// The customer has gone to the payment provider's page, 15 seconds or more after ordering. The
-    /// order keeps its status, and the saga does not read this event.
+    /// The customer has gone to the payment provider's page, 15 seconds or more after ordering,
+    /// which postpones the payment request email. The order keeps its status, and the saga does not
+    /// read this event.
     ///
     /// @param paymentDueAt the payment deadline
     record PaymentPageOpened(OrderId orderId, long version, Instant openedAt, Instant paymentDueAt)
-            implements OrderEvent {}
+            implements OrderEvent {
+
+        /// A shorter postponement of the email is worth neither a message nor an update.
+        public static final Duration POSTPONEMENT_MIN = Duration.ofSeconds(15);
+    }
 
     /// The customer will pay at pick-up or by transfer, and the stock is held until the deadline.
     /// Resent if the customer changes the payment method.

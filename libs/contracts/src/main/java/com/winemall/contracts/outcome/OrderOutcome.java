@@ -44,7 +44,7 @@ public sealed interface OrderOutcome extends Message {
     /// @param saleId the sale that the order comes from; absent for the catalogue
     /// @param won true if the order was won in a ballot, and otherwise absent
     /// @param priceTerms the terms whose savings are part of the discount; absent if there are none
-    /// @param promoCodeWines the wines that the promo code discounts; absent for all
+    /// @param promoCodeEligibleProductIds the wines that the promo code discounts; absent for all
     record OrderCompleted(
             OrderId orderId,
             long version,
@@ -60,7 +60,7 @@ public sealed interface OrderOutcome extends Message {
             @Nullable SaleId saleId,
             @Nullable Boolean won,
             @Nullable PriceTerms priceTerms,
-            @Nullable List<ProductId> promoCodeWines)
+            @Nullable List<ProductId> promoCodeEligibleProductIds)
             implements OrderOutcome {
         public OrderCompleted {
             lines = List.copyOf(lines);

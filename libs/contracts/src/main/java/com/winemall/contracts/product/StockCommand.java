@@ -32,7 +32,7 @@ public sealed interface StockCommand extends ProductCommand {
     /// @param holdFor the duration of the hold if the units are in stock now
     /// @param holdForAfterBackorder the duration of the hold once a backorder is filled
     /// @param waitUntil when the order leaves the backorder queue without stock
-    /// @param pricing what the reply's price terms depend on; absent if it needs none
+    /// @param priceRequest what the reply's price terms depend on; absent if it needs none
     record ReserveStock(
             CommandId commandId,
             OrderId orderId,
@@ -43,7 +43,7 @@ public sealed interface StockCommand extends ProductCommand {
             Duration holdFor,
             Duration holdForAfterBackorder,
             Instant waitUntil,
-            @Nullable PriceRequest pricing)
+            @Nullable PriceRequest priceRequest)
             implements StockCommand {
         public ReserveStock {
             lines = List.copyOf(lines);

@@ -17,13 +17,13 @@ public sealed interface CouponReply extends SagaReply {
     ///
     /// @param discount the discount in minor units, at most the subtotal
     /// @param minimumSubtotal the coupon's minimum subtotal, in minor units; absent if it has none
-    /// @param wines the wines that the discount is for; absent for all
+    /// @param eligibleProductIds the wines that the discount is for; absent for all
     record CouponRedeemed(
             CommandId commandId,
             OrderId orderId,
             long discount,
             @Nullable Long minimumSubtotal,
-            @Nullable List<ProductId> wines)
+            @Nullable List<ProductId> eligibleProductIds)
             implements CouponReply {}
 
     /// The coupon cannot be used for the order.

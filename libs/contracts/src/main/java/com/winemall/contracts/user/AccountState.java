@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///   confirm their address
 /// @param minor true if the age check has found a minor and has not been passed since; otherwise
 ///   absent
-/// @param blockedMailbox the keyed hash of the user's mailbox, as in the JWT claim `mailbox`, if
-///   staff have blocked the account; otherwise absent
+/// @param blockedMailboxHash the keyed hash of the user's mailbox, as in the JWT claim
+///   `mailbox_hash`, if staff have blocked the account; otherwise absent
 /// @param guest true if the address is only the contact for a guest's orders; otherwise absent
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AccountState(
@@ -24,7 +24,7 @@ public record AccountState(
         boolean unconfirmed,
         @Nullable MarketingDecision marketing,
         @Nullable Boolean minor,
-        @Nullable String blockedMailbox,
+        @Nullable String blockedMailboxHash,
         @Nullable Boolean guest) {
 
     public AccountState {

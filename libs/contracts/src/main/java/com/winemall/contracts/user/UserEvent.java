@@ -46,8 +46,8 @@ public sealed interface UserEvent extends Message {
     /// A guest or staff corrected the guest's email address. The `CustomerChanged` with the same
     /// version has the new address.
     ///
-    /// @param mailbox the keyed hash of the new mailbox, as in the JWT claim `mailbox`
-    record GuestEmailCorrected(CustomerId customerId, long version, String mailbox, Instant at)
+    /// @param mailboxHash the keyed hash of the new mailbox, as in the JWT claim `mailbox_hash`
+    record GuestEmailCorrected(CustomerId customerId, long version, String mailboxHash, Instant at)
             implements UserEvent {}
 
     /// A user became a VIP by a paid order of 100 bottles or more.

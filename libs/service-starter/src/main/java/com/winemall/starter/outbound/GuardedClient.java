@@ -150,7 +150,7 @@ public final class GuardedClient implements AutoCloseable {
             // The exception's message may have the URL, in which some hosts keep a token.
             log.atInfo()
                     .addKeyValue("client", name)
-                    .addKeyValue("cause", cause.getClass().getSimpleName())
+                    .addKeyValue("reason", cause.getClass().getSimpleName())
                     .log("outbound request failed");
             return new Hop(
                     cause instanceof AddressNotAllowedException

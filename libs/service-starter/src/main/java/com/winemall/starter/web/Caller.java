@@ -27,7 +27,7 @@ import org.springframework.security.oauth2.server.resource.authentication.JwtAut
 /// @param adult whether a provider has verified the caller's age
 /// @param period the period in which a sale or campaign must open for this account to take part
 /// @param confirmedAt when the email address was first confirmed; null if the token lacks the claim
-/// @param mailbox the keyed hash of the caller's mailbox, confirmed or not; null for an API key
+/// @param mailboxHash the keyed hash of the caller's mailbox, confirmed or not; null for an API key
 /// @param groups the merchant's groups that the caller was in when the token was issued
 /// @param staffAccount whether the caller belongs to the staff, even if the token has no staff
 ///   role; it grants nothing
@@ -40,7 +40,7 @@ public record Caller(
         Grade grade,
         AccountPeriod period,
         @Nullable Instant confirmedAt,
-        @Nullable String mailbox,
+        @Nullable String mailboxHash,
         Set<CustomerGroupId> groups,
         boolean staffAccount) {
 
@@ -81,8 +81,8 @@ public record Caller(
     }
 
     /// Returns the keyed hash of the caller's mailbox, or null if the address is unconfirmed.
-    public @Nullable String confirmedMailbox() {
-        return emailConfirmed ? mailbox : null;
+    public @Nullable String confirmedMailboxHash() {
+        return emailConfirmed ? mailboxHash : null;
     }
 
     /// Guards endpoints that have a per-person limit. Without this check, one person could use many
@@ -144,7 +144,7 @@ public record Caller(
                         token.getClaimAsInstant(AccountPeriod.FROM),
                         token.getClaimAsInstant(AccountPeriod.UNTIL)),
                 token.getClaimAsInstant("confirmed_at"),
-                token.getClaimAsString("mailbox"),
+                token.getClaimAsString("mailbox_hash"),
                 groupsOf(token),
                 Boolean.TRUE.equals(token.getClaims().get(STAFF_CLAIM)));
     }

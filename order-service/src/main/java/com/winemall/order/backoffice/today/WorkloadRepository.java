@@ -30,7 +30,7 @@ class WorkloadRepository {
                                      not is_held and status = 'PREPARING' and packed_at is null as is_to_pack
                               from customer_order
                               cross join lateral (
-                                  select hold is not null or held_for_review or held_for_blocked_mailbox
+                                  select payment_hold is not null or held_for_review or held_for_blocked_mailbox
                                              or in_doubt or is_short or held_for_withdrawal
                                              or money_balance < 0 as is_held) as holds
                               where status in ('PREPARING', 'READY')) as in_shop

@@ -100,7 +100,9 @@ class WithdrawalController {
                         calendar.closedDays(),
                         calendar.publicHolidays());
         return new Withdrawals(
-                period.end(), period.graceEnd(), List.copyOf(withdrawals.of(Set.of(order.id()))));
+                period.end(),
+                period.lateRequestsUntil(),
+                List.copyOf(withdrawals.of(Set.of(order.id()))));
     }
 
     /// @param id the order ID
@@ -239,10 +241,12 @@ class WithdrawalController {
     /// An order's returns and return deadline.
     ///
     /// @param until the end of the withdrawal period; absent until delivery or pick-up is recorded
-    /// @param graceUntil until when late requests are recorded; absent if `until` is
+    /// @param lateRequestsUntil until when late requests are recorded; absent if `until` is
     /// @param withdrawals the order's returns
     record Withdrawals(
-            @Nullable Instant until, @Nullable Instant graceUntil, List<Withdrawal> withdrawals) {}
+            @Nullable Instant until,
+            @Nullable Instant lateRequestsUntil,
+            List<Withdrawal> withdrawals) {}
 
     /// A request to return units of one wine.
     ///

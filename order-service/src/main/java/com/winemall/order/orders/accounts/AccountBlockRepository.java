@@ -27,18 +27,18 @@ class AccountBlockRepository implements BlockedMailboxLookup {
     }
 
     @Override
-    public boolean isMailboxBlocked(String mailbox) {
-        return jdbc.sql("select exists (select from account_block where mailbox = ?)")
-                .param(mailbox)
+    public boolean isMailboxBlocked(String mailboxHash) {
+        return jdbc.sql("select exists (select from account_block where mailbox_hash = ?)")
+                .param(mailboxHash)
                 .query(Boolean.class)
                 .single();
     }
 
-    /// A deleted account keeps no mailbox, and so blocks none.
-    void eraseMailboxes(List<CustomerDeleted> deletions) {
+    /// A deleted account keeps no mailbox hash, and so blocks no mailbox.
+    void eraseMailboxHashes(List<CustomerDeleted> deletions) {
         jdbc.sql(
                         """
-                        update account_block set mailbox = null, version = greatest(account_block.version, deleted.version)
+                        update account_block set mailbox_hash = null, version = greatest(account_block.version, deleted.version)
                         from unnest(:ids::uuid[], :versions::bigint[]) as deleted (id, version)
                         where customer_id = deleted.id
                         """)
@@ -48,19 +48,19 @@ class AccountBlockRepository implements BlockedMailboxLookup {
     }
 
     private static boolean isBlocked(CustomerChanged change) {
-        return change.accountState().blockedMailbox() != null;
+        return change.accountState().blockedMailboxHash() != null;
     }
 
     private void begin(CustomerChanged change) {
         jdbc.sql(
                         """
-                        insert into account_block (customer_id, version, mailbox) values (?, ?, ?)
+                        insert into account_block (customer_id, version, mailbox_hash) values (?, ?, ?)
                         on conflict (customer_id) do update
-                        set version = excluded.version, ended_at = null, mailbox = excluded.mailbox
+                        set version = excluded.version, ended_at = null, mailbox_hash = excluded.mailbox_hash
                         where account_block.version < excluded.version
                         """)
                 .params(change.customerId().value(), change.version())
-                .param(change.accountState().blockedMailbox())
+                .param(change.accountState().blockedMailboxHash())
                 .update();
     }
 
@@ -76,7 +76,7 @@ class AccountBlockRepository implements BlockedMailboxLookup {
                         insert into account_block (customer_id, version, ended_at)
                         select id, version, '-infinity' from changed
                         on conflict (customer_id) do update
-                        set version = excluded.version, mailbox = null,
+                        set version = excluded.version, mailbox_hash = null,
                             ended_at = coalesce(account_block.ended_at,
                                                 (select at from changed where id = excluded.customer_id))
                         where account_block.version < excluded.version

@@ -37,7 +37,7 @@ class GuestOrderRepository {
                                   and (status not in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
                                        or exists (select from payment
                                                   where order_id = id and captured_at is not null))
-                                  and not exists (select from declined_order
+                                  and not exists (select from declined_guest_order
                                                   where customer_id = :account and order_id = id)
                                 order by id desc
                                 limit :max
@@ -49,7 +49,7 @@ class GuestOrderRepository {
 
     void decline(CustomerId account, OrderId order) {
         jdbc.sql(
-                        "insert into declined_order (customer_id, order_id) values (?, ?) on conflict do nothing")
+                        "insert into declined_guest_order (customer_id, order_id) values (?, ?) on conflict do nothing")
                 .params(account.value(), order.value())
                 .update();
     }

@@ -74,8 +74,12 @@ class GuestOrderService {
                         it.guest().claimFor(account);
                     }
                 };
-        transaction.executeWithoutResult(
-                _ -> buyers.updateSpendingAfter(guest, () -> changeOrdersOf(guest, claim)));
+        transaction.executeWithoutResult(_ -> {
+            buyers.lockSpending();
+            changeOrdersOf(guest, claim);
+            // The change feed leads the projection only to the order's new owner.
+            buyers.updateSpendingOf(guest);
+        });
     }
 
     /// Stops offering an order to the account. The guest keeps it.
@@ -91,7 +95,7 @@ class GuestOrderService {
 
     /// Call it in the transaction of the event's poll.
     void emailCorrected(UserEvent.GuestEmailCorrected correction) {
-        boolean isBlocked = blocks.isMailboxBlocked(correction.mailbox());
+        boolean isBlocked = blocks.isMailboxBlocked(correction.mailboxHash());
         changeOrdersOf(
                 correction.customerId(),
                 it -> {

@@ -45,7 +45,7 @@ class UserEventListener extends BatchListener<UserEvent> {
         only(GuestEmailCorrected.class, events).forEach(guestOrders::emailCorrected);
         var deletedAccounts = only(CustomerDeleted.class, events);
         if (!deletedAccounts.isEmpty()) {
-            blocks.eraseMailboxes(deletedAccounts);
+            blocks.eraseMailboxHashes(deletedAccounts);
             formerCustomers.handle(deletedAccounts);
         }
     }

@@ -52,7 +52,7 @@ class JdbcBuyerRepository implements BuyerRepository {
     @Override
     public Set<CustomerId> findBuyersBefore(Instant time, Collection<CustomerId> among) {
         return spending(
-                        "customer_id = any(:ids::uuid[]) and captured_at < :time and hold is null"
+                        "customer_id = any(:ids::uuid[]) and captured_at < :time and payment_hold is null"
                                 + " and not held_for_review and not held_for_blocked_mailbox",
                         "")
                 .param("ids", texts(among, CustomerId::value))
@@ -136,14 +136,15 @@ class JdbcBuyerRepository implements BuyerRepository {
     }
 
     @Override
-    public void updateSpendingAfter(CustomerId guest, Runnable claim) {
-        // A running OrderProjectionJob could otherwise store what it read before the claim. This
-        // lock comes first, so that no order is locked while the claim waits for the job.
+    public void lockSpending() {
         jdbc.sql("select change_number from projection_cursor for update")
                 .query(Long.class)
                 .single();
-        claim.run();
-        updateSpending("select unnest(:ids::uuid[]) as customer_id", List.of(guest.value()));
+    }
+
+    @Override
+    public void updateSpendingOf(CustomerId customer) {
+        updateSpending("select unnest(:ids::uuid[]) as customer_id", List.of(customer.value()));
     }
 
     /// Recalculates the rows of `customer_spending` for the customers of these orders.

@@ -94,7 +94,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
     @Override
     public Unpaid ofNetwork(String network, int lapsedMax, Instant since) {
         var orders =
-                "unconfirmed_order join customer_order on id = order_id where network = any(:holders::text[])";
+                "order_network join customer_order on id = order_id where network = any(:holders::text[])";
         return count("network", orders, Set.of(network), lapsedMax, since)
                 .getOrDefault(network, Unpaid.NOTHING);
     }
@@ -158,7 +158,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
     public List<PromoCode> unpaidPromoCodesOfNetwork(String network) {
         return jdbc.sql(
                         """
-                        select promo_code from unconfirmed_order join customer_order on id = order_id
+                        select promo_code from order_network join customer_order on id = order_id
                         where network = ? and promo_code is not null and
                         """
                                 + UNPAID)
@@ -171,7 +171,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
     public void addToNetwork(String network, List<Order> orders) {
         jdbc.sql(
                         """
-                        insert into unconfirmed_order (order_id, placed_at, network)
+                        insert into order_network (order_id, placed_at, network)
                         select id, placed_at, :network
                         from unnest(:ids::uuid[], :times::timestamptz[]) as placed (id, placed_at)
                         """)
@@ -185,7 +185,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository, RetentionPolic
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
                 RetentionPolicy.forTable(
-                        "unconfirmed_order", "placed_at < :before", NETWORK_RETENTION));
+                        "order_network", "placed_at < :before", NETWORK_RETENTION));
     }
 
     @Override

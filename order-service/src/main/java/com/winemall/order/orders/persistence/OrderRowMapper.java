@@ -57,14 +57,14 @@ final class OrderRowMapper {
                             column("status", "text", Order::status),
                             column("lines", "jsonb", it -> json(it.lines())),
                             column("promo_code", "text", it -> it.checkout().promoCode()),
-                            column("mailbox", "text", it -> it.checkout().mailbox()),
+                            column("mailbox_hash", "text", it -> it.checkout().mailboxHash()),
                             column(
-                                    "pricing",
+                                    "price_request",
                                     "jsonb",
                                     it ->
-                                            it.checkout().pricing() == null
+                                            it.checkout().priceRequest() == null
                                                     ? null
-                                                    : json(it.checkout().pricing())),
+                                                    : json(it.checkout().priceRequest())),
                             column(
                                     "held_for_blocked_mailbox",
                                     "boolean",
@@ -201,7 +201,7 @@ final class OrderRowMapper {
                             column("units_kept", "jsonb", it -> json(it.billing().unitsKept())),
                             column("pickup", "jsonb", it -> json(it.handover().pickup())),
                             column("received_at", "timestamptz", it -> it.handover().receivedAt()),
-                            column("hold", "text", Order::paymentHold),
+                            column("payment_hold", "text", Order::paymentHold),
                             column("held_for_review", "boolean", Order::isHeldForReview),
                             column(
                                     "held_for_blocked_mailbox",
@@ -226,7 +226,7 @@ final class OrderRowMapper {
                     "due_at",
                     "saga_version",
                     "is_customer_at_provider",
-                    "hold",
+                    "payment_hold",
                     "version",
                     "updated_at",
                     "money_balance",
@@ -252,14 +252,14 @@ final class OrderRowMapper {
         var checkout =
                 new Checkout(
                         convert(row.getString("promo_code"), PromoCode::new),
-                        row.getString("mailbox"),
+                        row.getString("mailbox_hash"),
                         row.getString("terms_version"),
                         row.getObject("confirmed_age", Integer.class),
                         row.getString("traceparent"),
                         placedBy(row),
                         row.getString("gift_message"),
                         convert(
-                                row.getString("pricing"),
+                                row.getString("price_request"),
                                 it -> JSON.readValue(it, PriceRequest.class)));
         return new OrderBuilder(
                         checkout,
@@ -289,7 +289,7 @@ final class OrderRowMapper {
                 .withdrawnNumbers(withdrawnNumbers(row))
                 .pickup(convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class)))
                 .receivedAt(instantOrNull(row, "received_at"))
-                .hold(convert(row.getString("hold"), FulfilmentHold::valueOf))
+                .paymentHold(convert(row.getString("payment_hold"), FulfilmentHold::valueOf))
                 .heldForReview(row.getBoolean("held_for_review"))
                 .heldForBlockedMailbox(row.getBoolean("held_for_blocked_mailbox"))
                 .claimedAt(instantOrNull(row, "claimed_at"))

@@ -119,12 +119,13 @@ class CustomerOrderController {
         var customer = new CustomerId(id);
         duties.requireNotBarredFrom(customer);
         var user = requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
-        var mailbox = body.promoCode() == null ? null : users.confirmedEmailOf(customer).mailbox();
+        var mailboxHash =
+                body.promoCode() == null ? null : users.confirmedEmailOf(customer).mailboxHash();
         var order =
                 newOrders.buildOrder(
                         body,
                         customer,
-                        mailbox,
+                        mailboxHash,
                         user.groups(),
                         new Order.Staff(staff.id(), staff.name()));
         var accepted =

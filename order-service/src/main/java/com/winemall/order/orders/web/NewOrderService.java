@@ -69,14 +69,14 @@ class NewOrderService {
         this.packSizes = packSizes;
     }
 
-    /// @param mailbox the keyed hash of the customer's mailbox; null if it is unconfirmed
+    /// @param mailboxHash the keyed hash of the customer's mailbox; null if it is unconfirmed
     /// @param placedBy the staff member, or null if the customer places the order
     /// @throws ProblemException if the order has only goods, or the shop does not offer its
     ///   fulfilment, or has no such terms
     Order buildOrder(
             NewOrder body,
             CustomerId customer,
-            @Nullable String mailbox,
+            @Nullable String mailboxHash,
             Collection<CustomerGroupId> groups,
             Order.@Nullable Staff placedBy) {
         // Delivery is priced by bottles, so goods alone would ship free.
@@ -96,7 +96,7 @@ class NewOrderService {
                 Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
                 new Checkout(
                         promoCode,
-                        promoCode == null ? null : mailbox,
+                        promoCode == null ? null : mailboxHash,
                         terms,
                         body.confirmedAge(),
                         tracing.sampledTraceparent(),
@@ -134,8 +134,8 @@ class NewOrderService {
         }
         var network =
                 caller.emailConfirmed() || caller.isStaff() ? null : ClientNetwork.of(request);
-        var mailbox = caller.mailbox();
-        if (network != null && mailbox != null && blocks.isMailboxBlocked(mailbox)) {
+        var mailboxHash = caller.mailboxHash();
+        if (network != null && mailboxHash != null && blocks.isMailboxBlocked(mailboxHash)) {
             order.holdForBlockedMailboxFromStart();
         }
         var key = idempotency.keyOf(caller, request);

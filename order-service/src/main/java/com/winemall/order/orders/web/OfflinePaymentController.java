@@ -135,7 +135,7 @@ class OfflinePaymentController {
                         .change(new OrderId(id), mayChoose, it -> apply(it, choice, caller))
                         .orElseThrow(() -> OrderProblem.notFound(id));
         if (isOwn(order, caller)) {
-            payers.paying(order, caller.mailbox());
+            payers.paying(order, caller.mailboxHash());
         }
         return OrderView.of(order.offline().awaitsLongerHold() ? awaitHold(order) : order, caller);
     }

@@ -132,7 +132,7 @@ class OrderController {
         }
         var order =
                 newOrders.buildOrder(
-                        body, caller.id(), caller.confirmedMailbox(), caller.groups(), null);
+                        body, caller.id(), caller.confirmedMailboxHash(), caller.groups(), null);
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {
             var accepted = accepted(order, null);

@@ -57,7 +57,7 @@ public class ReconciliationJob {
             reconcile(now);
         } catch (LedgerUnavailableException e) {
             log.atWarn()
-                    .addKeyValue("cause", e.getMessage())
+                    .addKeyValue("reason", e.getMessage())
                     .log("payments not compared with the provider; retrying in an hour");
         }
     }
@@ -81,7 +81,7 @@ public class ReconciliationJob {
             }
         } catch (LedgerUnavailableException e) {
             log.atWarn()
-                    .addKeyValue("cause", e.getMessage())
+                    .addKeyValue("reason", e.getMessage())
                     .log("lost period not compared with the provider; continuing in a minute");
         }
     }

@@ -115,7 +115,7 @@ class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchLi
                     .addKeyValue("refundId", after.id())
                     .addKeyValue("state", after.state())
                     .addKeyValue("attempt", after.attempt())
-                    .addKeyValue("error", after.error())
+                    .addKeyValue("reason", after.error())
                     .log(
                             hasMoved
                                     ? "refund state changed"

@@ -151,7 +151,7 @@ class PaymentController {
             throw OrderProblem.of(checkout.rejection());
         }
         var order = checkout.order();
-        payers.paying(order, caller.mailbox());
+        payers.paying(order, caller.mailboxHash());
         var charge = new Charge(order.id(), order.total(), 1, null);
         return switch (provider.begin(charge, pageOf(order, request))) {
             case PaymentPage(var url, var parameters) ->
@@ -228,7 +228,7 @@ class PaymentController {
                         body.expectedTotal());
         return switch (payHandler.handle(command)) {
             case Outcome.Accepted(var order) -> {
-                payers.paying(order, caller.mailbox());
+                payers.paying(order, caller.mailboxHash());
                 yield toResponse(order);
             }
             case Outcome.Declined(var order, var reason) ->

@@ -89,11 +89,11 @@ public class EnterBallotHandler {
                 rejection = Optional.of(new SaleRejection.NoShare());
             }
             if (rejection.isEmpty()) {
-                var mailbox =
-                        request.mailbox() == null
+                var mailboxHash =
+                        request.mailboxHash() == null
                                 ? null
-                                : Lottery.hash(offer.id() + ":" + request.mailbox());
-                accepted.put(entry.customerId(), new BallotRepository.Entrant(entry, mailbox));
+                                : Lottery.hash(offer.id() + ":" + request.mailboxHash());
+                accepted.put(entry.customerId(), new BallotRepository.Entrant(entry, mailboxHash));
             }
             results.add(rejection);
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param period the account can enter only releases that open within this period
 /// @param confirmedAt when the account's email address was confirmed; null if the token lacks the
 ///   claim
-/// @param mailbox the same for addresses that reach one mailbox; null if the token lacks the claim
+/// @param mailboxHash the keyed hash of the mailbox; null if the token lacks the claim
 /// @param quantities the units by the id of their item; there is at least one, and none is 0
 /// @param acceptsFewer whether the customer takes fewer units if too few are left
 /// @param key a retry with the same key gets the same result
@@ -28,7 +28,7 @@ public record EnterSale(
         Eligibility eligibility,
         AccountPeriod period,
         @Nullable Instant confirmedAt,
-        @Nullable String mailbox,
+        @Nullable String mailboxHash,
         Map<SaleId, Integer> quantities,
         boolean acceptsFewer,
         @Nullable String key,

@@ -82,7 +82,7 @@ class BallotInvariants {
                 select lot.offer_id,
                        ordered.id || ' is ' || ordered.status || ' with ' || held || ' of '
                            || lot.sale_id || ', but the outcomes of place ' || lot.place
-                           || case when touched_at < unmarked_at then ' do not say that staff were involved'
+                           || case when staff_involved_at < unmarked_at then ' do not say that staff were involved'
                                    else ' say otherwise' end
                 from checked join ballot_lot lot using (offer_id)
                 join sale on sale.id = lot.sale_id
@@ -91,7 +91,7 @@ class BallotInvariants {
                                      = (lot.offer_id, sale.product_id, lot.place)
                 where granted > 0 and ordered.updated_at < :now - :grace::interval
                   and %s = held + ordered.written_off
-                  and (is_ordered is not true or won + moved <> held or touched_at < unmarked_at
+                  and (is_ordered is not true or won + moved <> held or staff_involved_at < unmarked_at
                        or held > 0 and published.is_paid <> ordered.is_paid
                           and not (published.is_paid and is_reopened))
                 """

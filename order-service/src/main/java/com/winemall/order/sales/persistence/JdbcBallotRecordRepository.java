@@ -284,11 +284,11 @@ record JdbcBallotRecordRepository(
         return sql("""
         select lot.sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id,
                outcome, status, reason, placed_at, updated_at, quantity, written_off, removed_by_shop,
-               refunded_on_request, coalesce(%s, 0) as units_kept, touched_at is not null as is_touched,
+               refunded_on_request, coalesce(%s, 0) as units_kept, staff_involved_at is not null as is_staff_involved,
                outcome_at, payable_until
         from ballot_lot lot
         left join lateral (select status, reason, placed_at, updated_at, quantity, written_off,
-                                  removed_by_shop, refunded_on_request, touched_at, outcome_at, payable_until
+                                  removed_by_shop, refunded_on_request, staff_involved_at, outcome_at, payable_until
                            from won_order where id = lot.order_id and sale_id = lot.sale_id
                            limit 1) as ordered on true
         where offer_id = :offer and (won > 0 or granted > 0 or passed or outcome is not null)

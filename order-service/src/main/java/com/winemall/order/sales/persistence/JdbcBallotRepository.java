@@ -96,17 +96,17 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
     public Set<CustomerId> enter(SaleId offer, Collection<Entrant> entrants, Instant now) {
         return jdbc.sql(
                         """
-                        insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer, mailbox, entered_at)
-                        select :offer, customer_id, person, translate(units, '[]', '{}')::integer[], fewer, mailbox, :now
-                        from unnest(:customers::uuid[], :persons::text[], :units::text[], :fewer::boolean[], :mailboxes::text[])
-                             as entrant (customer_id, person, units, fewer, mailbox)
+                        insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer, mailbox_hash, entered_at)
+                        select :offer, customer_id, person, translate(units, '[]', '{}')::integer[], fewer, mailbox_hash, :now
+                        from unnest(:customers::uuid[], :persons::text[], :units::text[], :fewer::boolean[], :mailboxHashes::text[])
+                             as entrant (customer_id, person, units, fewer, mailbox_hash)
                         order by customer_id
                         on conflict (offer_id, customer_id) do update
                         set units = excluded.units, accepts_fewer = excluded.accepts_fewer, withdrawn = false,
-                            mailbox = coalesce(ballot_entry.mailbox, excluded.mailbox)
+                            mailbox_hash = coalesce(ballot_entry.mailbox_hash, excluded.mailbox_hash)
                         where ballot_entry.withdrawn
                            or (ballot_entry.units, ballot_entry.accepts_fewer) <> (excluded.units, excluded.accepts_fewer)
-                           or ballot_entry.mailbox is null and excluded.mailbox is not null
+                           or ballot_entry.mailbox_hash is null and excluded.mailbox_hash is not null
                         returning customer_id
                         """)
                 .param("offer", offer.value())
@@ -115,7 +115,7 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
                 .param("persons", texts(entrants, it -> it.entry().person()))
                 .param("units", texts(entrants, it -> it.entry().units()))
                 .param("fewer", texts(entrants, it -> it.entry().acceptsFewer()))
-                .param("mailboxes", texts(entrants, Entrant::mailbox))
+                .param("mailboxHashes", texts(entrants, Entrant::mailboxHash))
                 .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
                 .set();
     }
@@ -243,11 +243,11 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
         customersDeleted(buyers.findDeleted(excluded));
         jdbc.sql(
                         """
-                        update ballot_entry set mailbox = null, exclusion_reason = null
+                        update ballot_entry set mailbox_hash = null, exclusion_reason = null
                         where (offer_id, customer_id) in (
                             select entry.offer_id, customer_id
                             from ballot_entry entry
-                            where (mailbox is not null or exclusion_reason is not null)
+                            where (mailbox_hash is not null or exclusion_reason is not null)
                               and not exists (select from sale where offer_id = entry.offer_id and status <> 'CLOSED')
                             limit 10000)
                         """)

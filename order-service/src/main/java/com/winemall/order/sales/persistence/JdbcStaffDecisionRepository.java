@@ -26,7 +26,7 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
                         """
                         with entrant as (%s),
                         added as (
-                            insert into sale_decision (id, offer_id, user_id)
+                            insert into staff_decision (id, offer_id, customer_id)
                             select :id, :offer, :user
                             where not exists (select from entrant)
                               and (exists (select from lot where pool_id = :offer)
@@ -43,13 +43,13 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
 
     @Override
     public void remove(UUID id) {
-        jdbc.sql("delete from sale_decision where id = ?").param(id).update();
+        jdbc.sql("delete from staff_decision where id = ?").param(id).update();
     }
 
     @Override
     public boolean hasDecided(SaleId release, CustomerId user) {
         return jdbc.sql(
-                        "select exists (select from sale_decision where offer_id = ? and user_id = ?)")
+                        "select exists (select from staff_decision where offer_id = ? and customer_id = ?)")
                 .params(release.value(), user.value())
                 .query(Boolean.class)
                 .single();

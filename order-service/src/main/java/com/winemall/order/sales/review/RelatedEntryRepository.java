@@ -50,7 +50,7 @@ class RelatedEntryRepository {
         var cards = cardsOf(customers);
         for (var row : batch) {
             int member = relations.add(row.entrant());
-            relations.addAttribute(member, MatchAttribute.MAILBOX, row.mailbox());
+            relations.addAttribute(member, MatchAttribute.MAILBOX, row.mailboxHash());
             for (var address : addresses.getOrDefault(row.entrant().id(), List.of())) {
                 relations.addAttribute(
                         member, MatchAttribute.PHONE, MatchAttribute.phoneOf(ballot, address));
@@ -66,7 +66,7 @@ class RelatedEntryRepository {
     private List<Row> entriesAfter(SaleId ballot, UUID customer) {
         return jdbc.sql(
                         """
-                        select customer_id, excluded_by, mailbox
+                        select customer_id, excluded_by, mailbox_hash
                         from ballot_entry
                         where offer_id = :ballot and customer_id > :customer and not withdrawn
                         order by customer_id
@@ -80,7 +80,7 @@ class RelatedEntryRepository {
                                 new Entrant(
                                         new CustomerId(row.getObject("customer_id", UUID.class)),
                                         row.getString("excluded_by")),
-                                row.getString("mailbox")))
+                                row.getString("mailbox_hash")))
                 .list();
     }
 
@@ -88,10 +88,10 @@ class RelatedEntryRepository {
         return jdbc
                 .sql(
                         """
-                        select distinct customer_id as owner, card as hash
+                        select distinct customer_id as owner, card_hash as hash
                         from order_review
                         join unnest(:customers::uuid[]) as entrant (customer_id) using (customer_id)
-                        where card is not null
+                        where card_hash is not null
                         """)
                 .param("customers", texts(customers, CustomerId::value))
                 .query(RecordMapper.of(Card.class))
@@ -103,7 +103,7 @@ class RelatedEntryRepository {
     /// @param excludedBy the name of a member of staff
     record Entrant(CustomerId id, @Nullable String excludedBy) {}
 
-    private record Row(Entrant entrant, @Nullable String mailbox) {}
+    private record Row(Entrant entrant, @Nullable String mailboxHash) {}
 
     private record Card(CustomerId owner, String hash) {}
 }

@@ -46,8 +46,8 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
             join order_review other
               on other.sale_id = one.sale_id and other.customer_id <> one.customer_id
              and other.paid
-             and (other.mailbox = one.mailbox or other.phone = one.phone
-                  or other.address = one.address or other.card = one.card)
+             and (other.mailbox_hash = one.mailbox_hash or other.phone_hash = one.phone_hash
+                  or other.address_hash = one.address_hash or other.card_hash = one.card_hash)
             where one.paid
             """;
 
@@ -69,25 +69,25 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
                         .isPresent();
     }
 
-    /// Stores the mailbox if the order belongs to a reviewed release.
+    /// Stores the mailbox hash if the order belongs to a reviewed release.
     @Override
-    public void paying(Order order, @Nullable String mailbox) {
-        if (mailbox == null || !isReviewed(order)) {
+    public void paying(Order order, @Nullable String mailboxHash) {
+        if (mailboxHash == null || !isReviewed(order)) {
             return;
         }
         jdbc.sql(
                         """
-                        insert into order_review (order_id, sale_id, customer_id, mailbox, created_at)
-                        values (:order, :sale, :customer, :mailbox, :now)
+                        insert into order_review (order_id, sale_id, customer_id, mailbox_hash, created_at)
+                        values (:order, :sale, :customer, :mailboxHash, :now)
                         on conflict (order_id) do update
-                        set mailbox = excluded.mailbox, revision = order_review.revision + 1,
+                        set mailbox_hash = excluded.mailbox_hash, revision = order_review.revision + 1,
                             due_at = case when order_review.paid then excluded.created_at end
-                        where order_review.mailbox is null
+                        where order_review.mailbox_hash is null
                         """)
                 .param("order", order.id().value())
                 .param("sale", saleOf(order).value())
                 .param("customer", order.customerId().value())
-                .param("mailbox", MatchAttribute.hash(saleOf(order), mailbox))
+                .param("mailboxHash", MatchAttribute.hash(saleOf(order), mailboxHash))
                 .param("now", utc(clock.instant()))
                 .update();
     }
@@ -110,15 +110,15 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
         jdbc.sql(
                         """
                         insert into order_review as review
-                            (order_id, sale_id, customer_id, phone, address, paid, due_at, created_at)
+                            (order_id, sale_id, customer_id, phone_hash, address_hash, paid, due_at, created_at)
                         select *, :now::timestamptz, :now::timestamptz
                         from unnest(:orders::uuid[], :sales::uuid[], :customers::uuid[],
                                     :phones::text[], :addresses::text[], :paid)
                         on conflict (order_id) do update
-                        set phone = excluded.phone, address = excluded.address, paid = excluded.paid,
+                        set phone_hash = excluded.phone_hash, address_hash = excluded.address_hash, paid = excluded.paid,
                             due_at = excluded.due_at, revision = review.revision + 1,
-                            cleared_by = case when (review.phone, review.address)
-                                                   is not distinct from (excluded.phone, excluded.address)
+                            cleared_by = case when (review.phone_hash, review.address_hash)
+                                                   is not distinct from (excluded.phone_hash, excluded.address_hash)
                                               then review.cleared_by end
                         """)
                 .param("orders", texts(orders, Order::id))
@@ -161,7 +161,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
                                                    order by due_at
                                                    limit :max
                                                    for update skip locked))
-                        returning order_id, card_is_known as is_card_known, revision
+                        returning order_id, is_card_known, revision
                         """)
                 .param("now", utc(now))
                 .param("until", utc(until))
@@ -173,7 +173,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     /// @param fingerprint the card fingerprint, or null if the order has no card to compare
     void storeCard(Due due, @Nullable String fingerprint) {
         jdbc.sql(
-                        "update order_review set card = :card, card_is_known = true where order_id = :order")
+                        "update order_review set card_hash = :card, is_card_known = true where order_id = :order")
                 .param("order", due.orderId().value())
                 .param("card", fingerprint == null ? null : MatchAttribute.cardOf(fingerprint))
                 .update();
@@ -218,16 +218,16 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     List<Row> of(SaleId sale) {
         return jdbc.sql(
                         """
-                        select order_id, mailbox, phone, address, card, cleared_by
+                        select order_id, mailbox_hash, phone_hash, address_hash, card_hash, cleared_by
                         from order_review
-                        where sale_id = :sale and (paid or card_is_known)
+                        where sale_id = :sale and (paid or is_card_known)
                         order by order_id
                         """)
                 .param("sale", sale.value())
                 .query((row, _) -> {
                     Map<MatchAttribute, String> attributes = new EnumMap<>(MatchAttribute.class);
                     for (var attribute : MatchAttribute.values()) {
-                        var value = row.getString(attribute.name());
+                        var value = row.getString(attribute.name() + "_hash");
                         if (value != null) {
                             attributes.put(attribute, value);
                         }

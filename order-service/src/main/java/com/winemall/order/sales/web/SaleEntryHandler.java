@@ -141,7 +141,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
                 new Eligibility(caller.grade(), caller.groups()),
                 caller.period(),
                 caller.confirmedAt(),
-                caller.mailbox(),
+                caller.mailboxHash(),
                 items == null ? Map.of(offer.id(), quantity) : quantities(offer, items),
                 body != null && Boolean.TRUE.equals(body.acceptsFewer()),
                 key,

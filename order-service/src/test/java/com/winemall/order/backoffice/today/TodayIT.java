@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository.Sales;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
@@ -71,9 +72,9 @@ class TodayIT {
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
             var before = controller.find().inShop();
-            change(paid(10_000, "2001-02-01T00:00:00Z"), "hold = 'DISPUTE'");
-            change(paid(10_000, "2001-02-01T01:00:00Z"), "held_for_review = true");
-            change(paid(10_000, "2001-02-01T02:00:00Z"), "held_for_blocked_mailbox = true");
+            for (var hold : FulfilmentHold.values()) {
+                change(paid(10_000, "2001-02-01T00:00:00Z"), assignmentOf(hold));
+            }
             change(paid(10_000, "2001-02-02T00:00:00Z"), "packed_at = now()");
             change(paid(10_000, "2001-02-03T00:00:00Z"), "status = 'READY', pickup = '{}'");
             paid(10_000, "2001-02-04T00:00:00Z");
@@ -86,8 +87,21 @@ class TodayIT {
                                     Instant.parse("2001-02-04T00:00:00Z"),
                                     before.packed() + 1,
                                     before.ready() + 1,
-                                    before.onHold() + 3));
+                                    before.onHold() + FulfilmentHold.values().length));
         });
+    }
+
+    /// The switch is exhaustive, so a new hold fails the build until the query counts it.
+    private static String assignmentOf(FulfilmentHold hold) {
+        return switch (hold) {
+            case TEST_PAYMENT, DISPUTE, CHARGEBACK -> "payment_hold = '" + hold + "'";
+            case REVIEW -> "held_for_review = true";
+            case BLOCKED_MAILBOX -> "held_for_blocked_mailbox = true";
+            case IN_DOUBT -> "in_doubt = true";
+            case SHORT -> "is_short = true";
+            case WITHDRAWAL -> "held_for_withdrawal = true";
+            case UNPAID -> "money_balance = -1";
+        };
     }
 
     private void change(UUID order, String change) {

@@ -238,7 +238,7 @@ class WithdrawalIT {
         var until = shop.get(late, "/withdrawals").time("until");
         TestClock.RUNNING.advanceTo(until);
         assertThat(request(late, BAROLO, 1).expect(201).text("late")).isEqualTo("true");
-        assertThat(shop.get(late, "/withdrawals").time("graceUntil"))
+        assertThat(shop.get(late, "/withdrawals").time("lateRequestsUntil"))
                 .isEqualTo(until.plus(Duration.ofDays(14)));
     }
 

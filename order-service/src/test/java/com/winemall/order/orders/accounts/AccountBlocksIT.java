@@ -55,7 +55,7 @@ class AccountBlocksIT {
     private CustomerChanged change(long version, boolean isBlocked) {
         var accountState =
                 new AccountState(
-                        List.of(), false, false, null, null, isBlocked ? "mailbox" : null, null);
+                        List.of(), false, false, null, null, isBlocked ? "hash" : null, null);
         var at = START.plusSeconds(version);
         return new CustomerChanged(
                 customer, version, "jane@example.com", "Jane", "en", at, accountState);

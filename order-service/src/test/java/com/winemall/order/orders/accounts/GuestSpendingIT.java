@@ -20,13 +20,14 @@ class GuestSpendingIT {
             @Autowired BuyerRepository buyers,
             @Autowired TransactionOperations transaction) {
         var guest = new CustomerId(UUID.randomUUID());
-        Runnable claim =
-                () ->
-                        jdbc.sql("insert into customer_spending values (?, false, 1, now())")
-                                .param(guest.value())
-                                .update();
 
-        transaction.executeWithoutResult(_ -> buyers.updateSpendingAfter(guest, claim));
+        transaction.executeWithoutResult(_ -> {
+            buyers.lockSpending();
+            jdbc.sql("insert into customer_spending values (?, false, 1, now())")
+                    .param(guest.value())
+                    .update();
+            buyers.updateSpendingOf(guest);
+        });
 
         assertThat(
                         jdbc.sql("select spent from customer_spending where customer_id = ?")

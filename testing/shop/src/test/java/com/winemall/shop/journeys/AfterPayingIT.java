@@ -86,7 +86,11 @@ class AfterPayingIT extends Journey {
         var wine = merchant.addWine(1);
         var order = delivered(wine, 1);
         var login = order.customer().login();
-        var until = login.get(order.path() + "/withdrawals").expect(200).body().get("graceUntil");
+        var until =
+                login.get(order.path() + "/withdrawals")
+                        .expect(200)
+                        .body()
+                        .get("lateRequestsUntil");
 
         shop.advanceClockTo(Instant.parse(until.asString()));
 

@@ -60,7 +60,7 @@ public final class CallbackClient {
             if (!Thread.currentThread().isInterrupted()) {
                 log.atWarn()
                         .addKeyValue("address", address)
-                        .addKeyValue("cause", e.getCause())
+                        .addKeyValue("reason", e.getCause())
                         .log("message not delivered");
             }
             return false;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// Internal user-service API that returns the mailbox of an account's confirmed email address, and
+/// Internal user-service API that returns the mailbox hash of an account's confirmed address, and
 /// the guests with that address.
 @ReadTimeout(seconds = 4)
 public interface ConfirmedEmailLookupApi {
@@ -16,7 +16,7 @@ public interface ConfirmedEmailLookupApi {
     @GetExchange("/lookups/customers/{id}/confirmed-email")
     ConfirmedEmail confirmedEmailOf(@PathVariable UUID id);
 
-    /// @param mailbox the keyed hash of the mailbox; null for an unconfirmed or deleted account
+    /// @param mailboxHash the keyed hash of the mailbox; null for an unconfirmed or deleted account
     /// @param guests the guests who typed exactly this address, ignoring case
-    record ConfirmedEmail(@Nullable String mailbox, List<CustomerId> guests) {}
+    record ConfirmedEmail(@Nullable String mailboxHash, List<CustomerId> guests) {}
 }

@@ -67,7 +67,7 @@ final class DeadLetterRepository implements RetentionPolicyProvider {
                                     :sentAts::timestamptz[], :keys::text[], :messageIds::text[],
                                     :types::text[], :headers::json[], :payloads::bytea[],
                                     :errors::text[], :attempts::integer[], :ats::timestamptz[])
-                        on conflict on constraint dead_letter_once_for_record do nothing
+                        on conflict on constraint dead_letter_once_per_record do nothing
                         """)
                 .param("ids", texts(letters, _ -> ids.next()))
                 .param("topics", texts(letters, DeadRecord::topic))

@@ -109,7 +109,8 @@ public final class OfflinePaymentState {
     public void reopen() {
         var next = order.revision().edit();
         next.isReopened = true;
-        next.hold = state.hold == FulfilmentHold.TEST_PAYMENT ? null : state.hold;
+        next.paymentHold =
+                state.paymentHold == FulfilmentHold.TEST_PAYMENT ? null : state.paymentHold;
         next.packedAt = null;
         next.addressChangedAt = null;
         order.move(OrderTransition.UNDO_OFFLINE_PAYMENT, state.paymentDueAt);

@@ -252,8 +252,8 @@ public final class Order {
 
     @Internal
     public void markPaid(boolean byTestPayment) {
-        revision.editProgress(Change.VISIBLE).hold =
-                byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.hold;
+        revision.editProgress(Change.VISIBLE).paymentHold =
+                byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.paymentHold;
         move(OrderTransition.CAPTURE_PAYMENT, null);
     }
 
@@ -303,7 +303,7 @@ public final class Order {
 
     @Internal
     public void setPaymentHold(@Nullable FulfilmentHold hold) {
-        revision.edit().hold = hold;
+        revision.edit().paymentHold = hold;
     }
 
     @Internal
@@ -559,8 +559,8 @@ public final class Order {
 
     /// Like [#hold], but without the holds that apply only while the order is paid.
     public @Nullable FulfilmentHold holdInAnyStatus() {
-        if (state.hold != null) {
-            return state.hold;
+        if (state.paymentHold != null) {
+            return state.paymentHold;
         }
         if (state.heldForReview) {
             return FulfilmentHold.REVIEW;
@@ -570,7 +570,7 @@ public final class Order {
 
     /// Returns `TEST_PAYMENT`, `DISPUTE`, `CHARGEBACK` or null.
     public @Nullable FulfilmentHold paymentHold() {
-        return state.hold;
+        return state.paymentHold;
     }
 
     public boolean isHeldForReview() {

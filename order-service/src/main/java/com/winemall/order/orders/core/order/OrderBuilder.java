@@ -128,8 +128,8 @@ public final class OrderBuilder {
         return this;
     }
 
-    public OrderBuilder hold(@Nullable FulfilmentHold hold) {
-        state().hold = hold;
+    public OrderBuilder paymentHold(@Nullable FulfilmentHold hold) {
+        state().paymentHold = hold;
         return this;
     }
 

@@ -47,7 +47,8 @@ public final class OrderRevision {
     }
 
     /// Like [#edit(Change)], for the few fields that the steps of a payment change. Use it only for
-    /// those in `OrderRowMapper.PROGRESSED`, because the others may not be stored.
+    /// those in `OrderRowMapper.PROGRESSED`, because the others may not be stored
+    /// (`OrderRowMapperTest`).
     OrderState editProgress(Change change) {
         var time = now();
         isChanged = true;

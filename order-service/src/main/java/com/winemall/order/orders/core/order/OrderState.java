@@ -84,7 +84,7 @@ final class OrderState {
 
     /// The hold that follows from the payment: `TEST_PAYMENT`, `DISPUTE` or `CHARGEBACK`. Every
     /// other cause has a field of its own, so that ending one hold never ends another.
-    @Nullable FulfilmentHold hold;
+    @Nullable FulfilmentHold paymentHold;
 
     /// See [FulfilmentHold#REVIEW].
     boolean heldForReview;

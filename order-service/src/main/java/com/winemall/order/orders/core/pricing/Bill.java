@@ -35,7 +35,9 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                         .map(it -> priced(it).plusSaving(savings.getOrDefault(it.productId(), 0L)))
                         .toList();
         long ofPromoCode = completed.discount() - priced.stream().mapToLong(LineItem::saving).sum();
-        var wines = Objects.requireNonNullElse(completed.promoCodeWines(), List.<ProductId>of());
+        var wines =
+                Objects.requireNonNullElse(
+                        completed.promoCodeEligibleProductIds(), List.<ProductId>of());
         // The saga waives a remainder that is too small to charge, and that is for all wines.
         long ofWines =
                 Math.min(

@@ -252,14 +252,17 @@ public interface PaymentProvider {
                                         ? "this shop takes no test payments"
                                         : "this shop is in trial mode, and takes test payments only"));
             }
-            boolean matchesCharge = mode.equals(expected) && amount == charge.amount();
+            boolean isSameCurrency = mode.currency().equals(expected.currency());
+            boolean isSameAmount = amount == charge.amount();
             if (status == IntentStatus.AUTHORIZED) {
-                return matchesCharge ? Optional.of(new Authorized(reference)) : Optional.empty();
+                return isSameCurrency && isSameAmount
+                        ? Optional.of(new Authorized(reference))
+                        : Optional.empty();
             }
-            if (!mode.equals(expected)) {
+            if (!isSameCurrency) {
                 return Optional.of(new Rejected("another currency was paid"));
             }
-            return Optional.of(matchesCharge ? new AutoCaptured(reference) : new AmountMismatch());
+            return Optional.of(isSameAmount ? new AutoCaptured(reference) : new AmountMismatch());
         }
 
         /// Returns the amount that is authorised, or captured and not refunded, in minor units.

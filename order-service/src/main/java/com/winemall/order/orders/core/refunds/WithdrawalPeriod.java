@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
 
     /// No holiday calendar is complete, so late requests are still recorded for this long.
-    private static final Duration GRACE = Duration.ofDays(14);
+    private static final Duration LATE_REQUEST_WINDOW = Duration.ofDays(14);
 
     public static WithdrawalPeriod of(
             Order order, ConsumerLaw law, ClosedDays closed, PublicHolidays holidays) {
@@ -53,11 +53,11 @@ public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
 
     /// Returns whether a request is recorded, either in time or late.
     public boolean accepts(Instant now) {
-        return includes(now.minus(GRACE));
+        return includes(now.minus(LATE_REQUEST_WINDOW));
     }
 
-    public @Nullable Instant graceEnd() {
-        return end == null ? null : end.plus(GRACE);
+    public @Nullable Instant lateRequestsUntil() {
+        return end == null ? null : end.plus(LATE_REQUEST_WINDOW);
     }
 
     /// Returns the first end of a working day that is not before the deadline.

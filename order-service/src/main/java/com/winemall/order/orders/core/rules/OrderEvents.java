@@ -50,7 +50,7 @@ final class OrderEvents {
                 order.customerId(),
                 order.lines().stream().map(line -> line(order, line, isFree)).toList(),
                 order.checkout().promoCode(),
-                order.checkout().mailbox(),
+                order.checkout().mailboxHash(),
                 order.whenOutOfStock(),
                 order.saleId(),
                 order.origin().isUnattended() ? unattendedPaymentWindow : times.paymentWindow(),
@@ -60,7 +60,7 @@ final class OrderEvents {
                 isCharged ? rate : null,
                 settings.law().zone().getId(),
                 order.origin() == OrderOrigin.BALLOT ? Boolean.TRUE : null,
-                order.checkout().pricing(),
+                order.checkout().priceRequest(),
                 order.offline().reinstates() == null ? null : order.billing().basis().priceTerms());
     }
 

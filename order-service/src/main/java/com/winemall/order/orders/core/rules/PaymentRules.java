@@ -32,7 +32,6 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentProvider.Voided;
 import com.winemall.order.orders.core.provider.PaymentToken;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,9 +45,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Not thread-safe, and valid only inside the transaction that holds the order's lock.
 public record PaymentRules(Order order, OrderBatch batch) {
-
-    /// A checkout this soon after ordering would hardly postpone the payment request email.
-    private static final Duration PROMPT_CHECKOUT = Duration.ofSeconds(15);
 
     /// Returns why an order cannot be paid now, or empty if it can.
     public static Optional<Rejection> rejection(
@@ -90,7 +86,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         completeCheckout(requested, termsVersion, confirmedAge);
         // The checkout begins the payment, whose result has a webhook.
         batch.ordersWithEvent.add(order.id());
-        if (!batch.now.isBefore(order.placedAt().plus(PROMPT_CHECKOUT))) {
+        if (!batch.now.isBefore(order.placedAt().plus(PaymentPageOpened.POSTPONEMENT_MIN))) {
             batch.publish(
                     new PaymentPageOpened(
                             order.id(),

@@ -98,7 +98,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         var checkout =
                 new Checkout(
                         coupon(),
-                        agreed.mailbox(),
+                        agreed.mailboxHash(),
                         agreed.termsVersion(),
                         agreed.confirmedAge(),
                         null,

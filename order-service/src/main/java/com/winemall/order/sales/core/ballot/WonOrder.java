@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param removedByShop the units removed through no choice of the customer
 /// @param refundedOnRequest the units refunded at the customer's request
 /// @param unitsKept the units that product-service has not released from the order
-/// @param isTouched whether staff or an API key touched the order, its money or its customer's
-///   account before the outcome (ADR 123)
+/// @param isStaffInvolved whether staff or an API key touched the order, its money or its
+///   customer's account before the outcome (ADR 123)
 /// @param outcomeAt when its payment started, or when it ended unpaid
 /// @param payableUntil its last payment deadline
 public record WonOrder(
@@ -27,7 +27,7 @@ public record WonOrder(
         int removedByShop,
         int refundedOnRequest,
         int unitsKept,
-        boolean isTouched,
+        boolean isStaffInvolved,
         @Nullable Instant outcomeAt,
         @Nullable Instant payableUntil) {
 

@@ -148,7 +148,9 @@ final class BallotOutcomePublisher {
         int held = before.held() - removed;
         var stage = before.stage();
         var mark =
-                order.isTouched() && stage == Stage.ORDERED ? BallotOutcome.STAFF_INVOLVED : null;
+                order.isStaffInvolved() && stage == Stage.ORDERED
+                        ? BallotOutcome.STAFF_INVOLVED
+                        : null;
         if (order.status().isEnded() && held > 0) {
             // An order can lapse after its PAID only if staff have withdrawn that payment.
             boolean wasReopened =
@@ -209,7 +211,7 @@ final class BallotOutcomePublisher {
         if (records.wasBlockedSince(lot.customerId(), order.placedAt())) {
             return By.SHOP.cancelled(units, "ACCOUNT_BLOCKED");
         }
-        return order.isTouched()
+        return order.isStaffInvolved()
                 ? By.SHOP.cancelled(units, BallotOutcome.STAFF_INVOLVED)
                 : Event.LAPSED.of(units);
     }
