@@ -13,6 +13,7 @@ import { Failure } from "../../common/Failure";
 import { LeaveButton } from "../LeaveButton";
 import { Unloaded } from "../Unloaded";
 import { mayHaveEntry, rememberEntry } from "../ownEntries";
+import { useFrozen } from "../useFrozen";
 import { useAction } from "../../common/useAction";
 import { AccountPage } from "./AccountPage";
 import { ConfirmButton } from "../../common/ConfirmButton";
@@ -110,6 +111,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   const [response, setClaim] = useState<Claim | null>();
   const current = response === undefined ? claim.data : response;
   const { isBusy, problem, run } = useAction();
+  const { remaining, waiting } = useFrozen(campaign, isBusy);
   useChanges((change) => {
     if (!change) {
       setClaim(undefined);
@@ -158,9 +160,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         </button>
       ) : (
         <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-          {campaign.remaining > 0
-            ? text.take
-            : text.joinWaitlist({ position: campaign.waiting + 1 })}
+          {remaining > 0 ? text.take : text.joinWaitlist({ position: waiting + 1 })}
         </button>
       )}
     </li>

@@ -39,7 +39,7 @@ export function SeveralWines(props: OfferProps) {
   const choice = useChoice(sale.id, items, sale.minimumBottles);
   const request = { items: choice.items, acceptsFewer: choice.acceptsFewer };
   const entryState = useEntry(sale, props.reload, request, !!bought);
-  const { entry, reload } = entryState;
+  const { shownSale, entry, reload } = entryState;
   // The button is below the wines, and its result is shown above them.
   useEffect(() => void (entry && scrollTo(0, 0)), [entry?.outcome]);
 
@@ -60,9 +60,16 @@ export function SeveralWines(props: OfferProps) {
     entryState.startAgain();
   };
   const outcome = { sale, items, asked, reload, chooseAgain };
-  const all = { ...props, items, opening, choice, entryState: { ...entryState, enter } };
+  const all = {
+    ...props,
+    sale: shownSale,
+    items,
+    opening,
+    choice,
+    entryState: { ...entryState, enter },
+  };
   const sent = quantitiesOf(entry && (entry.items ?? choice.items));
-  const isOver = sale.status === "CLOSED" || !!sale.cancellationMessage;
+  const isOver = shownSale.status === "CLOSED" || !!shownSale.cancellationMessage;
   const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHaveEntry(sale.id);
   return (
     <>

@@ -40,7 +40,7 @@ export function ReleaseStatus({ sale, wine, reload }: Props) {
   const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHaveEntry(sale.id);
   return (
     <>
-      <Status sale={sale} wine={wine} entryState={entryState} chosen={chosen} />
+      <Status sale={entryState.shownSale} wine={wine} entryState={entryState} chosen={chosen} />
       {mayHaveLot && entryState.entry?.outcome !== "ADMITTED" && <LotReceipt sale={sale.id} />}
     </>
   );

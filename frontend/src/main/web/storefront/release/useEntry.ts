@@ -7,6 +7,7 @@ import { enterOnce } from "../../common/postOnce";
 import { call, isLoggedIn, isRejection, RejectedError } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { mayHaveEntry, rememberEntry } from "../ownEntries";
+import { useFrozen } from "../useFrozen";
 import { useAction } from "../../common/useAction";
 import { lotterySeconds } from "../../common/lottery";
 import { itemsOf } from "../../common/sales";
@@ -39,6 +40,7 @@ export function useEntry(
   /** Null if the entry has ended since the page was opened. */
   const [entered, setEntered] = useState<Entry | null>();
   const { isBusy, problem, run } = useAction();
+  const shownSale = useFrozen(sale, isBusy);
   const entry = entered === undefined ? before.data : (entered ?? undefined);
 
   const find = async () => {
@@ -113,6 +115,7 @@ export function useEntry(
   const reload = () => Promise.all([find(), reloadSale()]);
 
   return {
+    shownSale,
     entry,
     isNew: !isReturning,
     enter,
