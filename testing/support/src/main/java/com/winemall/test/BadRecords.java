@@ -74,8 +74,7 @@ public final class BadRecords implements AutoCloseable {
                                 new Probe(topic, groups, Objects.requireNonNull(good.get(topic)))));
 
         // Each step covers all topics, so that the pauses of their consumers overlap. Once the
-        // first
-        // records are handled, all consumers have their partitions.
+        // first records are handled, all consumers have their partitions.
         assertGoodIsHandled(probes);
         probes.stream().flatMap(it -> sendBad(it).stream()).toList().forEach(TestTopic::confirmed);
         assertGoodIsHandled(probes);
