@@ -281,10 +281,11 @@ class NotificationServiceIT {
                         true,
                         List.of(new Parcel("KP-2", null)),
                         List.of());
+        ORDERS.send(first);
+        // The correction would withdraw an email that is not sent yet.
+        awaitEmail();
 
-        for (var event : List.of(first, first, corrected, corrected)) {
-            ORDERS.send(event);
-        }
+        List.of(first, corrected, corrected).forEach(ORDERS::send);
 
         sending.await().until(() -> SES.emailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(2);
@@ -336,13 +337,13 @@ class NotificationServiceIT {
         var own =
                 new AddressChanged(
                         order, 6, customer, false, DUE, "1 Sejong-daero, Seoul 04524", null, null);
+        ORDERS.send(own);
+        // The next change would withdraw an email that is not sent yet.
+        awaitEmail();
 
-        List.of(
-                        own,
-                        own,
-                        new AddressChanged(
-                                order, 7, customer, true, DUE, "2 Sejong-daero", null, null))
-                .forEach(ORDERS::send);
+        ORDERS.send(own);
+        ORDERS.send(
+                new AddressChanged(order, 7, customer, true, DUE, "2 Sejong-daero", null, null));
 
         sending.await().until(() -> SES.emailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(2);
@@ -411,6 +412,7 @@ class NotificationServiceIT {
         awaitEmail();
 
         ORDERS.send(new OrderEvent.ReadinessUndone(order, 7, customer, DUE));
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
         ORDERS.send(
                 new OrderReady(
                         order, 8, customer, "222222", text, text, text, collectBy, DUE, false));
