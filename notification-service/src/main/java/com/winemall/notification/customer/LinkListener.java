@@ -14,7 +14,6 @@ import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.settings.Languages;
 import com.winemall.tokens.Role;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -65,7 +64,6 @@ class LinkListener extends EmailListener<LinkRequest> {
                     Stream.concat(
                             link(
                                     it,
-                                    it.at(),
                                     LinkRequest.EmailConfirmationRequested.LIFETIME,
                                     address(it.email(), it.locale()),
                                     new AccountEmail.EmailConfirmation(it.token())),
@@ -73,20 +71,17 @@ class LinkListener extends EmailListener<LinkRequest> {
                                     .flatMap(previous ->
                                             notice(
                                                     it,
-                                                    it.at(),
                                                     address(previous, it.locale()),
                                                     AccountEmail.EmailChange.to(it.email()))));
             case LinkRequest.PasswordResetRequested it ->
                     link(
                             it,
-                            it.at(),
                             LinkRequest.PasswordResetRequested.LIFETIME,
                             address(it.email(), it.locale()),
                             new AccountEmail.PasswordReset(it.token(), it.first()));
             case LinkRequest.AccountClaimRequested it ->
                     link(
                             it,
-                            it.at(),
                             LinkRequest.AccountClaimRequested.LIFETIME,
                             address(it.email(), it.locale()),
                             it.toGroup()
@@ -95,21 +90,18 @@ class LinkListener extends EmailListener<LinkRequest> {
             case LinkRequest.LoginLinkRequested it ->
                     link(
                             it,
-                            it.at(),
                             LinkRequest.LoginLinkRequested.LIFETIME,
                             address(it.email(), it.locale()),
                             new AccountEmail.LoginLink(it.token()));
             case LinkRequest.StaffInvited it ->
                     link(
                             it,
-                            it.at(),
                             LinkRequest.StaffInvited.LIFETIME,
                             address(it.email(), it.locale()),
                             new AccountEmail.StaffInvitation(it.token()));
             case LinkRequest.PasskeyAdded it ->
                     notice(
                             it,
-                            it.at(),
                             new Addressee.Customer(it.customerId()),
                             new AccountEmail.PasskeyAdded(it.at()));
             case LinkRequest.SecurityChangeMade _ -> Stream.empty();
@@ -122,23 +114,17 @@ class LinkListener extends EmailListener<LinkRequest> {
 
     /// The email expires with its link.
     private Stream<Email> link(
-            LinkRequest request,
-            Instant at,
-            Duration lifetime,
-            Addressee to,
-            EmailContent.WithLink content) {
-        var schedule = new Email.Schedule(at, at.plus(lifetime));
-        return Stream.of(
-                new Email(emails.newId(), cause(request, at), null, to, content, schedule));
+            LinkRequest request, Duration lifetime, Addressee to, EmailContent.WithLink content) {
+        var schedule = new Email.Schedule(request.at(), request.at().plus(lifetime));
+        return Stream.of(new Email(emails.newId(), cause(request), null, to, content, schedule));
     }
 
     /// A security notice is sent however late it is.
-    private Stream<Email> notice(
-            LinkRequest request, Instant at, Addressee to, EmailContent content) {
-        return Stream.of(new Email(emails.newId(), cause(request, at), null, to, content));
+    private Stream<Email> notice(LinkRequest request, Addressee to, EmailContent content) {
+        return Stream.of(new Email(emails.newId(), cause(request), null, to, content));
     }
 
-    private static String cause(LinkRequest request, Instant at) {
-        return request.customerId() + "/" + at;
+    private static String cause(LinkRequest request) {
+        return request.customerId() + "/" + request.at();
     }
 }

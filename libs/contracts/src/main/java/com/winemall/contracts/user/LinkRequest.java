@@ -19,6 +19,9 @@ public sealed interface LinkRequest extends Message {
     /// The user's version, which a request does not change.
     long version();
 
+    /// When the request was made.
+    Instant at();
+
     @Override
     default String key() {
         return customerId().toString();
