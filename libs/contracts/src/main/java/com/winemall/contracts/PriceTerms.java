@@ -58,7 +58,12 @@ public record PriceTerms(List<Wine> wines, List<Rule> rules, List<MixedCase> cas
 
     /// Returns the sum of [#savingsOn] for each wine that saves anything.
     public Map<ProductId, Long> savingsByWine(List<PricedLine> lines) {
-        return savingsOn(lines).stream()
+        return sumByWine(savingsOn(lines));
+    }
+
+    /// Like [#savingsByWine], for a caller that already has the result of [#savingsOn].
+    public static Map<ProductId, Long> sumByWine(List<Saving> savings) {
+        return savings.stream()
                 .collect(Collectors.toMap(Saving::productId, Saving::amount, Long::sum));
     }
 

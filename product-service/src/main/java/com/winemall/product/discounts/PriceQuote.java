@@ -6,7 +6,6 @@ import com.winemall.contracts.PriceTerms.Rule;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +27,10 @@ record PriceQuote(
         @Nullable NextDiscount next) {
 
     static PriceQuote of(List<PricedLine> lines, PriceTerms terms) {
+        var savings = terms.savingsOn(lines);
         Map<LocalizedText, Long> byName = new LinkedHashMap<>();
-        Map<ProductId, Long> byWine = new HashMap<>();
-        for (var saving : terms.savingsOn(lines)) {
-            byName.merge(saving.name(), saving.amount(), Long::sum);
-            byWine.merge(saving.productId(), saving.amount(), Long::sum);
-        }
+        savings.forEach(it -> byName.merge(it.name(), it.amount(), Long::sum));
+        var byWine = PriceTerms.sumByWine(savings);
         return new PriceQuote(
                 lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum(),
                 byName.values().stream().mapToLong(Long::longValue).sum(),
