@@ -572,7 +572,7 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(Accessibility.violations(page, address, orderPages, "ko", ColorScheme.LIGHT))
                 .isEmpty();
 
-        logIn(newStaff("CELLAR"));
+        logInAs("CELLAR");
         var console = List.of("/console/packing?q=" + customer.id(), "/console" + pageOf(shipping));
         assertThat(Accessibility.violations(page, address, console, "ko", ColorScheme.LIGHT))
                 .isEmpty();
