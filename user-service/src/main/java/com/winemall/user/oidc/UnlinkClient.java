@@ -24,8 +24,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Ends a person's link to the shop at one provider, so that the provider no longer lists the shop
-/// among the person's services. Kakao and Naver have endpoints of their own for this. Any other
-/// provider is asked to revoke its refresh token (RFC 7009).
+/// among the person's services. Kakao has an endpoint of its own for this. Any other provider is
+/// asked to revoke its refresh token (RFC 7009).
 public final class UnlinkClient {
 
     /// Kakao's error code for a person who is not linked to the app.
@@ -48,7 +48,7 @@ public final class UnlinkClient {
     ///
     /// @return null if the token would be of no use for that, and must not be kept
     @Nullable String seal(String subject, String refreshToken) {
-        boolean isNeeded = provider.isNaver() || (!provider.isKakao() && revocationUri() != null);
+        boolean isNeeded = !provider.isKakao() && revocationUri() != null;
         return isNeeded
                 ? Base64.getEncoder()
                         .encodeToString(cipher.encrypt(subject, refreshToken.getBytes(UTF_8)))
@@ -70,7 +70,7 @@ public final class UnlinkClient {
                     new String(
                             cipher.decrypt(subject, Base64.getDecoder().decode(sealedToken)),
                             UTF_8);
-            return provider.isNaver() ? atNaver(token) : revoke(token);
+            return revoke(token);
         } catch (RestClientException | JacksonException e) {
             return new Result.Failed(e.getClass().getSimpleName());
         }
@@ -94,36 +94,6 @@ public final class UnlinkClient {
                 : response.failure();
     }
 
-    /// Naver ends a link when a valid access token is deleted, so a new one is fetched first. Its
-    /// errors may come with the status 200.
-    private Result atNaver(String refreshToken) {
-        var uri = URI.create(requireNonNull(registration.getProviderDetails().getTokenUri()));
-        var fresh =
-                postAsClient(
-                        uri, Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
-        var accessToken = fresh.field("access_token").asString("");
-        if (accessToken.isEmpty()) {
-            return switch (fresh.field("error").asString("")) {
-                case "invalid_grant", "invalid_request" ->
-                        new Result.NotPossible("the token is no longer valid");
-                default -> fresh.failure();
-            };
-        }
-        var response =
-                postAsClient(
-                        uri,
-                        Map.of(
-                                "grant_type",
-                                "delete",
-                                "access_token",
-                                accessToken,
-                                "service_provider",
-                                "NAVER"));
-        return response.field("result").asString("").equals("success")
-                ? new Result.Ended()
-                : response.failure();
-    }
-
     private Result revoke(String refreshToken) {
         var uri = revocationUri();
         if (uri == null) {
@@ -135,7 +105,11 @@ public final class UnlinkClient {
         return response.isSuccess() ? new Result.Ended() : response.failure();
     }
 
+    /// Naver documents this endpoint only for OAuth 2.0, beside its OpenID Connect endpoints.
     private @Nullable URI revocationUri() {
+        if (provider.isNaver()) {
+            return URI.create(provider.issuer()).resolve("/oauth2.0/revoke");
+        }
         var metadata = registration.getProviderDetails().getConfigurationMetadata();
         return metadata.get("revocation_endpoint") instanceof String uri ? URI.create(uri) : null;
     }

@@ -34,7 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Kakao and Naver as their guides for developers describe them: the client's secret in the form,
 /// PKCE, and a code that counts once. Under `/naver` the token request needs the state, the ID
-/// token has no nonce, and the profile has a form of its own. Any other path is like Kakao.
+/// token has no nonce, the profile has a form of its own, and tokens are revoked at
+/// `/oauth2.0/revoke`, which its discovery document need not name. Any other path is like Kakao.
 public final class FakeProviders implements AutoCloseable {
 
     static final String CLIENT_ID = "shop";
@@ -132,7 +133,9 @@ public final class FakeProviders implements AutoCloseable {
                                 List.of("code"),
                                 "code_challenge_methods_supported",
                                 List.of("S256")));
-        document.put("revocation_endpoint", issuer + "/revoke");
+        if (!provider.equals("naver")) {
+            document.put("revocation_endpoint", issuer + "/revoke");
+        }
         return document;
     }
 
@@ -164,17 +167,9 @@ public final class FakeProviders implements AutoCloseable {
         if (!CLIENT_SECRET.equals(form.get("client_secret"))) {
             return Map.of("error", "invalid_client");
         }
-        return switch (form.get("grant_type")) {
-            case "refresh_token" ->
-                    Map.of(
-                            "access_token",
-                            issue(accessTokens, refreshTokens.get(form.get("refresh_token"))));
-            case "delete" -> {
-                unlinked.add(accessTokens.remove(form.get("access_token")).subject);
-                yield Map.of("result", "success");
-            }
-            default -> exchangeCode(provider, form);
-        };
+        return "authorization_code".equals(form.get("grant_type"))
+                ? exchangeCode(provider, form)
+                : Map.of("error", "unsupported_grant_type");
     }
 
     private static String issue(Map<String, Person> tokens, Person person) {
