@@ -2,19 +2,16 @@ package com.winemall.order.settings;
 
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.InvalidSettingException;
 import org.apache.commons.validator.routines.IBANValidator;
 import org.apache.commons.validator.routines.checkdigit.IBANCheckDigit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /// Checks the number of the merchant's bank account (ADR 100).
 @Component
 class AccountNumberValidator {
-
-    private static final Logger log = LoggerFactory.getLogger(AccountNumberValidator.class);
 
     private final CurrentSettings settings;
 
@@ -36,13 +33,17 @@ class AccountNumberValidator {
                 : !IBANCheckDigit.IBAN_CHECK_DIGIT.isValid(plain);
     }
 
-    /// A number from the properties has not passed the form. It does not stop the start, because
-    /// the merchant needs the console to correct it.
-    @EventListener(ApplicationReadyEvent.class)
-    void warnOfInvalidIban() {
+    /// A number from the properties has not passed the form, and no customer could pay to it.
+    ///
+    /// @throws InvalidSettingException if the shop would ask for transfers to an invalid IBAN
+    @EventListener(ApplicationStartedEvent.class)
+    void requireValidIban() {
         var account = settings.get().paymentMethods().account();
         if (account != null && isInvalidIban(account.number())) {
-            log.warn("the IBAN for transfers is not valid; correct it in the console's settings");
+            throw new InvalidSettingException(
+                    "winemall.payment-methods.account.number",
+                    "is not a valid IBAN",
+                    "Correct it, or remove the account's properties and enter it in the console");
         }
     }
 }

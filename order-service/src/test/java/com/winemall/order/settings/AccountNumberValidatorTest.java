@@ -1,15 +1,13 @@
 package com.winemall.order.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.settings.InitialSettings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class AccountNumberValidatorTest {
 
@@ -30,8 +28,7 @@ class AccountNumberValidatorTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void a_wrong_iban_that_has_not_passed_the_form_is_reported_at_the_start(CapturedOutput output) {
+    void a_wrong_iban_that_has_not_passed_the_form_stops_the_start() {
         var settings =
                 InitialSettings.of(
                         Map.of(
@@ -39,8 +36,7 @@ class AccountNumberValidatorTest {
                                 "winemall.payment-methods.account.number", "DE89370400440532013001",
                                 "winemall.payment-methods.account.holder", "Cave"));
 
-        new AccountNumberValidator(() -> settings).warnOfInvalidIban();
-
-        assertThat(output).contains("the IBAN for transfers is not valid");
+        assertThatThrownBy(new AccountNumberValidator(() -> settings)::requireValidIban)
+                .hasMessage("winemall.payment-methods.account.number is not a valid IBAN");
     }
 }
