@@ -4,6 +4,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
 import com.winemall.order.orders.core.billing.BoxMember;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -75,12 +76,13 @@ public record BoxRules(Order order, OrderBatch batch) {
     }
 
     /// An added order cannot take further ones. Otherwise one delivery cost could pay for parcel
-    /// after parcel. Nor can a replacement, because its customer pays no delivery cost.
+    /// after parcel. Nor can a replacement, because its customer pays no delivery cost. The hold
+    /// for a blocked mailbox does not count, or a guest would learn whose address is blocked.
     private boolean isOpen(Order first) {
         return first.customerId().equals(order.customerId())
                 && first.status() == OrderStatus.PREPARING
                 && first.handover().packedAt() == null
-                && first.hold() == null
+                && (first.hold() == null || first.hold() == FulfilmentHold.BLOCKED_MAILBOX)
                 && first.replaces() == null
                 && !first.handover().isAddedToBox()
                 && batch.othersInBoxOf(first).size() + 1 < ORDERS_MAX;

@@ -212,6 +212,18 @@ class BoxRulesTest {
     }
 
     @Test
+    void a_box_does_not_reveal_the_hold_for_a_blocked_mailbox_and_still_obeys_it() {
+        first.then(it -> it.holds().holdForBlockedMailbox());
+
+        add(second, first);
+        second.paid();
+
+        assertThat(second.order.handover().boxId()).isEqualTo(first.order.id());
+        assertThat(does(first, BoxRules::pack))
+                .isEqualTo(new Outcome.OnHold(FulfilmentHold.BLOCKED_MAILBOX));
+    }
+
+    @Test
     void a_customer_gets_no_free_delivery_by_cancelling_the_first_order() {
         add(second, first);
         add(third, first);
