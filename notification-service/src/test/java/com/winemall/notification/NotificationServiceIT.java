@@ -523,10 +523,10 @@ class NotificationServiceIT {
 
         assertThat(SES.emailsTo(cellar).getFirst().text()).contains(order.number());
         assertThat(
-                        jdbc.sql("select count(*) from email where kind = 'NEW_ORDER'")
-                                .query(Long.class)
-                                .single())
-                .isEqualTo(1);
+                        jdbc.sql("select priority from email where kind = 'NEW_ORDER'")
+                                .query(Integer.class)
+                                .list())
+                .containsExactly(EmailPriority.ANNOUNCEMENT.rank);
     }
 
     @Test

@@ -12,9 +12,9 @@ public enum EmailPriority {
     RELEASE_REMINDER(1),
     /// The customer's address is not known to be confirmed. Such accounts cost nothing to make.
     UNCONFIRMED(2),
-    /// Announcements, invoices, the invitations to a group, the emails that all entrants of a
-    /// ballot get, and the [throttled][Email.Schedule#ofWaitlistPosition] confirmations of a long
-    /// waitlist.
+    /// Announcements, invoices, staff's notices of new orders, the invitations to a group, the
+    /// emails that all entrants of a ballot get, and the
+    /// [throttled][Email.Schedule#ofWaitlistPosition] confirmations of a long waitlist.
     ANNOUNCEMENT(3),
     /// The customer has had [#SHARE_PER_HOUR] emails within the last hour.
     BEYOND_SHARE(4);
@@ -38,6 +38,7 @@ public enum EmailPriority {
         if (kind == EmailKind.ANNOUNCEMENT
                 || (kind == EmailKind.WAIT_STARTED && email.schedule() != null)
                 || kind == EmailKind.INVOICE_ISSUED
+                || kind == EmailKind.NEW_ORDER
                 || kind == EmailKind.ACCOUNT_INVITATION
                 || kind == EmailKind.BALLOT_ENTERED
                 || kind == EmailKind.BALLOT_ENTRY_WITHDRAWN
