@@ -3,6 +3,7 @@ import { act } from "preact/test-utils";
 import { expect, test, vi, type Mock } from "vitest";
 
 import { call } from "../../main/web/common/session";
+import { proposed } from "../../main/web/console/settings/DeliveryFields";
 import { SettingField, settingsIn } from "../../main/web/console/settings/SettingField";
 import { SettingsForm } from "../../main/web/console/settings/SettingsForm";
 import type { View } from "../../main/web/console/settings/values";
@@ -35,6 +36,18 @@ test("a setting has the bounds of the API, and its form sends it in the unit of 
   expect(call).toHaveBeenCalledWith("PUT", "/api/settings/limits", {
     body: { basedOn: 3, value: { bottlesMax: 24, pause: "PT5400S" } },
   });
+});
+
+test.each([
+  { open: false, lastChanges: [], countries: ["FR"] },
+  { open: false, lastChanges: [{ section: "DELIVERY" }], countries: [] },
+  { open: true, lastChanges: [], countries: [] },
+])("only a new shop is proposed its own country: $open $lastChanges", (it) => {
+  const delivery = { countries: [] };
+  const settings = { delivery, opening: { open: it.open }, region: { country: "FR" } };
+  const view = { settings, lastChanges: it.lastChanges } as unknown as View;
+
+  expect(proposed(view.settings.delivery, view).countries).toEqual(it.countries);
 });
 
 test("text that is typed during a save stays in the form, and the next save sends it", async () => {

@@ -10,7 +10,7 @@ import bounds from "./bounds.json";
 import { Choice, Countries, EditButton, listOf } from "./controls";
 import { SettingField, settingsIn } from "./SettingField";
 import { useRows } from "./useRows";
-import type { Settings } from "./values";
+import type { Settings, View } from "./values";
 import { VatChanges, vatChangesOf } from "./VatChanges";
 import { placesOf, previewOf, TryPostalCode, useZonePreview, ZoneReading } from "./ZonePreview";
 
@@ -46,6 +46,14 @@ export function deliveryOf(fields: Fields, saved: Delivery) {
     vat: vatOf(fields, zone),
   }));
   return zones.length > 0 ? { ...saved, zones } : { countries: listOf(fields["countries"]), zones };
+}
+
+/** A new shop's form starts with its own country, so that it ships worldwide only by choice. */
+export function proposed(delivery: Delivery, { settings, lastChanges }: View): Delivery {
+  const isDecided = settings.opening.open || lastChanges.some((it) => it.section === "DELIVERY");
+  return isDecided || delivery.countries.length > 0
+    ? delivery
+    : { ...delivery, countries: [settings.region.country] };
 }
 
 /** The fields for one flat price, or for zones with their prices by the number of bottles. */

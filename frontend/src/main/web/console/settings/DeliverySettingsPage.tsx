@@ -6,7 +6,7 @@ import { text } from "../text";
 import { textOf } from "../textOf";
 import bounds from "./bounds.json";
 import { AllLanguages, Check, EditButton, listOf } from "./controls";
-import { DeliveryFields, deliveryOf } from "./DeliveryFields";
+import { DeliveryFields, deliveryOf, proposed } from "./DeliveryFields";
 import { SettingField, settingsIn } from "./SettingField";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
 import type { Settings } from "./values";
@@ -23,7 +23,12 @@ export const DeliverySettingsPage = () => (
           section="DELIVERY"
           partsOf={(fields) => deliveryOf(fields, latest.view.settings.delivery)}
         >
-          {({ delivery }) => <DeliveryFields delivery={delivery} all={latest.view.countries} />}
+          {({ delivery }) => (
+            <DeliveryFields
+              delivery={proposed(delivery, latest.view)}
+              all={latest.view.countries}
+            />
+          )}
         </SettingsForm>
         <SettingsForm latest={latest} section="PICKUP" partsOf={pickupOf}>
           {({ pickup }) => <PickupFields pickup={pickup} />}
