@@ -1191,12 +1191,13 @@ class NotificationServiceIT {
     }
 
     @Test
-    void an_email_that_ses_may_have_sent_is_sent_again_only_on_request() {
+    void an_email_that_ses_may_have_sent_is_sent_again_once_and_then_only_on_request() {
         USERS.send(registered("Jane", "en"));
-        SES.plan(address, new Response.Drop());
+        SES.plan(address, new Response.Drop(), new Response.Drop());
 
         OUTCOMES.send(completed(order));
 
+        sending.await().until(() -> SES.requestsTo(address).size() == 2);
         var inDoubt = awaitListed(order, "IN_DOUBT");
         assertThat(inDoubt.at("/lastError").asString()).startsWith("SdkClientException: ");
         assertThat(list("?status=IN_DOUBT&size=100").toString()).contains(order.toString());
@@ -1206,15 +1207,15 @@ class NotificationServiceIT {
                 assertThat(text("/actuator/prometheus"))
                         .containsPattern(
                                 "winemall_email_attempts_in_doubt_total\\{kind=\"PAYMENT_REQUEST\","
-                                        + "[^}]*} 1\\.0")
+                                        + "[^}]*} 2\\.0")
                         .containsPattern("winemall_email_in_doubt\\{[^}]*} 1\\.0"));
-        assertThat(SES.requestsTo(address)).hasSize(1);
+        assertThat(SES.requestsTo(address)).hasSize(2);
         assertThat(failingChecks()).isEmpty();
 
         resend(inDoubt.at("/id").asString(), 202).jsonPath("$.status").isEqualTo("PENDING");
 
         awaitListed(order, "SENT");
-        assertThat(SES.requestsTo(address)).hasSize(2);
+        assertThat(SES.requestsTo(address)).hasSize(3);
         assertThat(failingChecks()).isEmpty();
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.notification.content;
 
+import java.util.function.Predicate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -81,11 +82,7 @@ public enum EmailKind {
 
     /// The kinds that are sent only to customers who consent to marketing.
     public static final List<String> NEEDING_CONSENT =
-            Arrays.stream(values())
-                    .filter(kind ->
-                            EmailContent.NeedsConsent.class.isAssignableFrom(kind.contentType))
-                    .map(EmailKind::name)
-                    .toList();
+            namesOf(kind -> kind.is(EmailContent.NeedsConsent.class));
 
     /// The kinds that offer wine without needing a consent. A minor does not get them.
     public static final Set<EmailKind> OFFERS =
@@ -144,6 +141,10 @@ public enum EmailKind {
         this.contentType = contentType;
     }
 
+    public static List<String> namesOf(Predicate<EmailKind> selected) {
+        return Arrays.stream(values()).filter(selected).map(EmailKind::name).toList();
+    }
+
     static EmailKind of(EmailContent content) {
         return Arrays.stream(values())
                 .filter(kind -> kind.contentType.isInstance(content))
@@ -156,7 +157,27 @@ public enum EmailKind {
     }
 
     public boolean isAboutOrder() {
-        return EmailContent.AboutOrder.class.isAssignableFrom(contentType);
+        return is(EmailContent.AboutOrder.class);
+    }
+
+    public boolean is(Class<? extends EmailContent> type) {
+        return type.isAssignableFrom(contentType);
+    }
+
+    /// Returns whether a duplicate does less harm than a loss, as for the emails about an order,
+    /// money or a login. Marketing is sent at most once.
+    public boolean isResentInDoubt() {
+        return switch (this) {
+            case NEW_ORDER, REFUND_FAILED, PAYMENT_DISPUTED, SECURITY_NOTICE -> true;
+            case COUPON_ARRIVED,
+                    BECAME_VIP,
+                    ACCOUNT_INVITATION,
+                    CONSENT_GIVEN,
+                    CONSENT_WITHDRAWN,
+                    CONSENT_RENEWAL ->
+                    false;
+            default -> isAboutOrder() || is(OfferEmail.class) || is(AccountEmail.class);
+        };
     }
 
     /// File name of its template without the extension: `payment-request`.

@@ -1,15 +1,32 @@
 package com.winemall.notification.email;
 
+import java.util.Set;
+import java.util.List;
+import com.winemall.notification.content.OfferEmail;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.EmailKind;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import java.time.Clock;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Sends emails again at the request of staff, and records these requests in the table
-/// `email_resend`.
+/// Sends emails again, at the request of staff or because they are in doubt, and records this in
+/// the table `email_resend`.
 @Repository
 public class EmailResendRepository {
+
+    private static final List<String> RESENT_IN_DOUBT =
+            EmailKind.namesOf(EmailKind::isResentInDoubt);
+
+    /// The kinds that describe a state, which any later email about their subject may have changed.
+    private static final List<String> STATES =
+            EmailKind.namesOf(
+                    kind -> kind.is(OfferEmail.class) || kind == EmailKind.PICKUP_REMINDER);
+
+    private static final List<String> LINKS =
+            EmailKind.namesOf(kind -> kind.is(EmailContent.WithLink.class));
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -60,5 +77,65 @@ public class EmailResendRepository {
                         .param("requestedBy", requestedBy)
                         .update();
         return resent > 0;
+    }
+
+    /// Makes the emails in doubt due again, each only once, if their kind
+    /// [allows it][EmailKind#isResentInDoubt]. One that a later email has replaced is withdrawn
+    /// instead, and so is one that its claim finds to be expired or settled.
+    ///
+    /// An email is left to staff if it is so old that its cause may have been settled and forgotten
+    /// since.
+    ///
+    /// @return the emails that are due again
+    public Set<EmailId> resendInDoubt() {
+        var now = clock.instant();
+        return jdbc.sql(
+                        """
+                        with before as materialized (
+                            select id, status, attempts, message_id, last_error,
+                                   exists (select from email later where %s offset 0)
+                                   or kind = any(:states::text[])
+                                      and exists (select from email later
+                                                  where later.customer_id = earlier.customer_id
+                                                    and later.created_at > earlier.created_at
+                                                    and %2$s
+                                                  offset 0)
+                                   or kind = any(:links::text[])
+                                      and exists (select from email later
+                                                  where lower(later.address) = lower(earlier.address)
+                                                    and later.kind = earlier.kind
+                                                    and later.first_due_at > earlier.first_due_at
+                                                    and %2$s
+                                                  offset 0) as is_replaced
+                            from email earlier
+                            where status = 'IN_DOUBT' and kind = any(:kinds::text[])
+                              and submitted_at > :oldest
+                              and not exists (select from email_resend
+                                              where email_id = earlier.id and previous_status = 'IN_DOUBT')
+                            for update of earlier skip locked),
+                        again as (
+                            update email m
+                            set status = case when is_replaced then 'WITHDRAWN' else 'PENDING' end,
+                                attempts = 0, claim = null, submitted_at = null, due_at = :now
+                            from before
+                            where m.id = before.id)
+                        insert into email_resend (
+                            email_id, requested_by, requested_at, previous_status,
+                            previous_attempts, previous_message_id, previous_error)
+                        select id, 'notification-service', :now, status, attempts, message_id, last_error
+                        from before
+                        where not is_replaced
+                        returning email_id as id
+                        """
+                                .formatted(
+                                        OutdatedEmails.LATER_OUTDATES_EARLIER,
+                                        OutdatedEmails.SAME_SUBJECT))
+                .param("now", utc(now))
+                .param("oldest", utc(now.minus(OrderReminderRepository.SETTLED_RETENTION)))
+                .param("kinds", texts(RESENT_IN_DOUBT, name -> name))
+                .param("states", texts(STATES, name -> name))
+                .param("links", texts(LINKS, name -> name))
+                .query(EmailRepository::id)
+                .set();
     }
 }

@@ -13,7 +13,7 @@ public enum EmailStatus {
     /// Rejected by the provider, or postponed too often.
     FAILED,
     /// The provider may or may not have sent it: the instance crashed during the request, or the
-    /// response was lost.
+    /// response was lost. [EmailResendRepository#resendInDoubt] resends most such emails once.
     IN_DOUBT,
     /// Expired, or not needed any more: a payment reminder for a paid order, a restock notice that
     /// the customer has ended, or the news of a position on a waitlist that has ended. Also an

@@ -59,7 +59,7 @@ public class OrderRecipientRepository {
         }
         var order = correction.orderId().toString();
         jdbc.sql(
-                        "update email set customer_version = :version where status in ('WAITING_FOR_ADDRESS', 'PENDING') and "
+                        "update email set customer_version = :version where status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING', 'IN_DOUBT') and "
                                 + ABOUT_ORDER)
                 .param("version", correction.customerVersion())
                 .param("order", order)

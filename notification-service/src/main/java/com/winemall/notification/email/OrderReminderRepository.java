@@ -37,7 +37,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     private static final String PAYMENT_REQUEST_KINDS = "'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT'";
 
     /// By then no message about a settled cause is still in flight.
-    private static final Duration SETTLED_RETENTION = Duration.ofDays(1);
+    static final Duration SETTLED_RETENTION = Duration.ofDays(1);
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -168,7 +168,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         extend("collectBy", List.of(EmailKind.PICKUP_REMINDER), deadlines);
     }
 
-    /// Puts the new address into the older emails that name the store and still wait.
+    /// Puts the new address into the older emails that name the store and may still be sent.
     public void moveStore(PickupStoreRelocated moved) {
         var store =
                 Map.of(
@@ -186,7 +186,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                                                        else source_version end
                         where cause between :order and :order || '/z' and source_version < :version
                           and kind in ('PICKUP_REMINDER', 'ORDER_READY', 'PAYMENT_INSTRUCTIONS')
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING')
+                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING', 'IN_DOUBT')
                         """)
                 .param("store", JsonMapper.shared().writeValueAsString(store))
                 .param("order", moved.orderId().toString())
@@ -249,7 +249,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                             source_version = :version
                         where cause = :order and kind = 'OFFLINE_PAYMENT_REMINDER'
                           and source_version < :version
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
+                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING', 'IN_DOUBT')
                         """)
                 .param("amount", request.amount())
                 .param("order", request.orderId().toString())

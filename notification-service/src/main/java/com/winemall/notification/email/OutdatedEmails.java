@@ -57,6 +57,10 @@ public final class OutdatedEmails {
             """
                     .formatted(WHERE_IT_IS, GONE);
 
+    /// The SQL condition that the causes of `earlier` and `later` begin with the same ID.
+    static final String SAME_SUBJECT =
+            "split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)";
+
     /// The SQL condition that the email `later` makes the email `earlier` obsolete. The end of a
     /// waitlist outdates the email about a position on it, a sale cancellation outdates the emails
     /// about that sale, and an order's progress outdates the emails about its earlier states.
@@ -67,7 +71,7 @@ public final class OutdatedEmails {
     public static final String LATER_OUTDATES_EARLIER =
             """
             later.customer_id = earlier.customer_id
-            and split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)
+            and %s
             and case when later.kind = 'SALE_CANCELLED'
                          then earlier.kind in ('WAIT_STARTED', 'WAITLIST_CLOSED', 'ALLOCATION_OFFERED',
                                                'ALLOCATION_REMINDER', 'ALLOCATION_REQUEST_NOT_GRANTED',
@@ -80,7 +84,7 @@ public final class OutdatedEmails {
                      else %s or later.kind in (%s, %s) and %s end
             """
                     .formatted(
-                            OUTDATES_PROGRESS, HOW_TO_PAY, PAID_OR_ENDED, OUTDATES_REQUEST_TO_PAY);
+                            SAME_SUBJECT, OUTDATES_PROGRESS, HOW_TO_PAY, PAID_OR_ENDED, OUTDATES_REQUEST_TO_PAY);
 
     private OutdatedEmails() {}
 }

@@ -131,8 +131,6 @@ class NotificationController {
                 emailPreviewRenderer.read(email.kind(), email.json(), email.name(), language));
     }
 
-    /// The only way that a second email is sent for one cause.
-    ///
     /// @param id the email ID
     @Operation(
             summary = "Resend an email",

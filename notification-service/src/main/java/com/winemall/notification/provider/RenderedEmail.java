@@ -40,7 +40,7 @@ public record RenderedEmail(
     }
 
     /// Returns the headers that every provider has to add. The email's id is the same in both
-    /// copies of an email that an operator sent again. The two headers of RFC 8058 let an email
+    /// copies of an email that was resent. The two headers of RFC 8058 let an email
     /// client unsubscribe with one request.
     public Map<String, String> headers() {
         Map<String, String> headers = new LinkedHashMap<>();

@@ -311,7 +311,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
 
     /// Marks emails as IN_DOUBT if their lease ended during the request to the provider, which
     /// usually means that their instance crashed. If the instance was only slow, it can still store
-    /// its result.
+    /// its result, until the email is resent.
     ///
     /// @return their ids and kinds
     List<InDoubt> findInDoubt() {

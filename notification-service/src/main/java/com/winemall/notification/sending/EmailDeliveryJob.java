@@ -32,9 +32,9 @@ import org.springframework.stereotype.Component;
 /// Sends the queued emails that are due. It claims each one, which leases it to this instance for a
 /// limited time. Then it renders the email, marks it as submitted, sends it, and stores the result.
 ///
-/// Neither SES nor SMTP has an idempotency key, so delivery is at most once. After a crash or a
-/// lost response, a submitted email becomes IN_DOUBT, and only an operator resends it. One that was
-/// not submitted yet is retried when its lease expires.
+/// Neither SES nor SMTP has an idempotency key. So after a crash or a lost response, a submitted
+/// email becomes IN_DOUBT, and [EmailSweepJob] decides whether to resend it. One that was not
+/// submitted yet is retried when its lease expires.
 @Component
 class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 

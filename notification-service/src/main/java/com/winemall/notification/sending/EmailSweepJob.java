@@ -1,5 +1,6 @@
 package com.winemall.notification.sending;
 
+import com.winemall.notification.email.EmailResendRepository;
 import com.winemall.notification.email.EmailRecipientRepository;
 import com.winemall.notification.email.EmailStatus;
 import com.winemall.starter.jobs.PollingJob;
@@ -8,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Finds the emails that are in doubt, and those whose address is known by now.
+/// Finds and resends the emails that are in doubt, and releases those whose address is known by
+/// now.
 @Component
 class EmailSweepJob implements PollingJob {
 
@@ -16,14 +18,17 @@ class EmailSweepJob implements PollingJob {
 
     private final EmailRecipientRepository recipients;
     private final EmailClaimRepository claims;
+    private final EmailResendRepository resends;
     private final EmailMetrics metrics;
 
     EmailSweepJob(
             EmailRecipientRepository recipients,
             EmailClaimRepository claims,
+            EmailResendRepository resends,
             EmailMetrics metrics) {
         this.recipients = recipients;
         this.claims = claims;
+        this.resends = resends;
         this.metrics = metrics;
     }
 
@@ -51,6 +56,9 @@ class EmailSweepJob implements PollingJob {
                     .addKeyValue("kind", email.kind())
                     .log(
                             "email in doubt: the sending instance crashed during the provider request");
+        }
+        for (var email : resends.resendInDoubt()) {
+            log.atInfo().addKeyValue("emailId", email).log("email in doubt queued again");
         }
         recipients.releaseOverlooked();
         return 0;

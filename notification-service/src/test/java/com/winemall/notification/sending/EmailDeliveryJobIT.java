@@ -172,28 +172,27 @@ class EmailDeliveryJobIT {
     }
 
     @Test
-    void an_email_whose_instance_crashed_during_the_call_is_in_doubt() {
+    void a_payment_request_whose_instance_crashed_during_the_call_is_sent_again() {
         var settings = settings(Map.of());
         var email = emailTo(database.customer("ko"));
         database.write(List.of(email));
         gateway.respondWith(_ -> {
-            throw new Killed();
+            if (gateway.received().size() == 1) {
+                throw new Killed();
+            }
+            return new SendResult.Sent("a");
         });
 
         try (var sender = TestSender.start(database, gateway, settings)) {
             await().dontCatchUncaughtExceptions().until(() -> gateway.received().size() == 1);
             endLeases();
             await().dontCatchUncaughtExceptions()
-                    .until(() -> database.summary(email).status() == EmailStatus.IN_DOUBT);
-            await().dontCatchUncaughtExceptions()
-                    .during(Duration.ofMillis(300))
-                    .until(() -> gateway.received().size() == 1);
+                    .until(() -> database.summary(email).status() == EmailStatus.SENT);
 
             assertThat(sender.count("attempts.in.doubt")).isEqualTo(1);
         }
 
-        assertThat(database.summary(email).status()).isEqualTo(EmailStatus.IN_DOUBT);
-        assertThat(database.summary(email).attempts()).isEqualTo(1);
+        assertThat(gateway.received()).hasSize(2);
         assertThat(database.summary(email).lastError())
                 .matches(
                         "the sending instance crashed during the call to the provider at"
@@ -201,15 +200,15 @@ class EmailDeliveryJobIT {
     }
 
     @Test
-    void an_email_whose_response_was_lost_is_sent_again_only_on_request() {
+    void an_email_whose_response_was_lost_twice_is_sent_again_only_on_request() {
         var email = emailTo(database.customer("ko"));
         database.write(List.of(email));
         gateway.respondWith(_ -> new SendResult.InDoubt("no response"));
 
         try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
-            await().until(() -> database.summary(email).status() == EmailStatus.IN_DOUBT);
-            await().during(Duration.ofMillis(300)).until(() -> gateway.received().size() == 1);
-            await().until(() -> sender.count("attempts.in.doubt") == 1);
+            await().until(() -> sender.count("attempts.in.doubt") == 2);
+            await().during(Duration.ofMillis(300)).until(() -> gateway.received().size() == 2);
+            assertThat(database.summary(email).status()).isEqualTo(EmailStatus.IN_DOUBT);
             assertThat(database.summary(email).lastError()).isEqualTo("no response");
 
             gateway.respondWith(_ -> new SendResult.Sent("a"));
@@ -217,7 +216,7 @@ class EmailDeliveryJobIT {
             await().until(() -> database.summary(email).status() == EmailStatus.SENT);
         }
 
-        assertThat(gateway.received()).hasSize(2);
+        assertThat(gateway.received()).hasSize(3);
         assertThat(database.count("submitted_at is not null")).isZero();
         assertThat(
                         database.jdbc
@@ -226,7 +225,7 @@ class EmailDeliveryJobIT {
                                 .param("id", email.id().value())
                                 .query(String.class)
                                 .list())
-                .containsExactly("IN_DOUBT");
+                .containsExactly("IN_DOUBT", "IN_DOUBT");
     }
 
     @Test

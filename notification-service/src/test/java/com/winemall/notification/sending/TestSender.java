@@ -43,7 +43,7 @@ final class TestSender implements AutoCloseable {
             EmailGateway gateway,
             EmailSettings settings) {
         var metrics = new EmailMetrics(meters);
-        var sweeper = new EmailSweepJob(database.recipients, emails, metrics);
+        var sweeper = new EmailSweepJob(database.recipients, emails, database.resends, metrics);
         starts = EmailCommitConfiguration.emailStarts(emails);
         results = EmailCommitConfiguration.emailResults(emails);
         emailDeliveryJob =

@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /// Kills components of the mall (SIGKILL) during 500 orders or 200 payments, and starts them again.
-/// Every order has to end as expected, the audit to hold, and no customer to get an email twice or
-/// a wrong charge.
+/// Every order has to end as expected, the audit to hold, and each customer to get their email and
+/// no wrong charge. Only an email that a kill left in doubt may arrive twice.
 ///
 /// Groups of components are killed during orders, one group after the other, and the one process
 /// during payments. `-Dmall.all=true` also kills groups during payments, and each component alone.
@@ -77,7 +77,7 @@ abstract class KillsUnderLoad {
 
     @ParameterizedTest
     @MethodSource("victimsOfOrders")
-    void every_order_ends_and_no_email_is_sent_twice_when_components_are_killed(
+    void every_order_ends_and_gets_its_email_when_components_are_killed(
             List<List<String>> victims) {
         var load = OrderLoad.create();
         MAILBOX.empty();
@@ -106,7 +106,11 @@ abstract class KillsUnderLoad {
                     makePaymentRequestsDue();
                     assertThat(unnotified(orders.keySet())).isEmpty();
                 });
-        assertThat(emailsPerOrder(orders.keySet()).values()).allMatch(emails -> emails == 1);
+        var received = emailsPerOrder(orders.keySet());
+        var resent = ordersWithResentEmail();
+        assertThat(received)
+                .allSatisfy((order, emails) ->
+                        assertThat(emails).as(order).isBetween(1L, resent.contains(order) ? 2L : 1L));
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -216,22 +220,22 @@ abstract class KillsUnderLoad {
                 """);
     }
 
-    /// Orders whose customers got no email. An email that is IN_DOUBT does not count: its instance
-    /// was killed during the call to SES, which may have sent it.
-    private static Map<String, String> unnotified(Set<String> orders) {
+    /// Orders whose customers got no email, with what became of it.
+    private static Map<String, List<JsonNode>> unnotified(Set<String> orders) {
         var notified = emailsPerOrder(orders).keySet();
-        Map<String, String> unnotified = new HashMap<>();
-        for (var order : orders) {
-            if (notified.contains(order)) {
-                continue;
-            }
-            var emails = emailsAbout(order);
-            if (emails.stream().noneMatch(email -> status(email).equals("IN_DOUBT"))) {
-                unnotified.put(
-                        order, emails.isEmpty() ? "no email was written" : emails.toString());
-            }
-        }
-        return unnotified;
+        return orders.stream()
+                .filter(order -> !notified.contains(order))
+                .collect(toMap(order -> order, KillsUnderLoad::emailsAbout));
+    }
+
+    private static List<String> ordersWithResentEmail() {
+        return MallDatabases.run(
+                "notifications",
+                """
+                select split_part(cause, '/', 1)
+                from email_resend join email on email.id = email_id
+                where previous_status = 'IN_DOUBT'
+                """);
     }
 
     private static List<JsonNode> emailsAbout(String order) {
