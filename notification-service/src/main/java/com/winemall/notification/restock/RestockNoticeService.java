@@ -33,9 +33,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.annotation.Validated;
 
-/// Manages restock notices. A notice ends when its customer orders the wine, after
-/// [RestockSettings#emailsMax] emails, or on request. It does not end just because other customers
-/// bought the restocked wine first.
+/// Manages restock notices. A notice ends with its email, when its customer orders the wine, or on
+/// request.
 @Component
 public class RestockNoticeService {
 
@@ -115,8 +114,10 @@ public class RestockNoticeService {
                 losses.stream()
                         .filter(loss -> loss.isRestockedBy(last.get(loss.productId()), now))
                         .collect(Collectors.toSet());
+        var notified = subscriptions.subscribe(losses, restocked);
+        subscriptions.endExhausted(notified, settings.emailsMax());
         emails.enqueue(
-                subscriptions.subscribe(losses, restocked).stream()
+                notified.stream()
                         .map(loss ->
                                 email(
                                         Objects.requireNonNull(last.get(loss.productId())),
@@ -183,11 +184,10 @@ public class RestockNoticeService {
 
     /// @param subscribeOutOfStock whether customers whose order was out of stock get a notice
     ///   without asking for it; in Korea that is advertising, which needs their consent
-    /// @param emailsMax the most emails that one notice sends; it ends earlier if the customer
-    ///   orders the wine
+    /// @param emailsMax the most emails that one notice sends; the wine's page promises one
     @Validated
     @ConfigurationProperties("winemall.restock")
     record RestockSettings(
             @DefaultValue("false") boolean subscribeOutOfStock,
-            @DefaultValue("3") @Min(1) int emailsMax) {}
+            @DefaultValue("1") @Min(1) int emailsMax) {}
 }

@@ -163,6 +163,24 @@ public class RestockSubscriptionRepository {
                 .list();
     }
 
+    /// Deletes those of these new subscriptions whose first email was also their last one.
+    void endExhausted(List<LostSale> notified, int emailsMax) {
+        if (notified.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        delete from restock_subscription s
+                        using unnest(:products::uuid[], :customers::uuid[]) as loss (product_id, customer_id)
+                        where s.product_id = loss.product_id and s.customer_id = loss.customer_id
+                          and s.emails >= :emailsMax
+                        """)
+                .param("products", texts(notified, LostSale::productId))
+                .param("customers", texts(notified, LostSale::customerId))
+                .param("emailsMax", emailsMax)
+                .update();
+    }
+
     /// Returns the next page of a product's subscribers and counts an email for each. A
     /// subscription that reaches its last email is deleted. Customers whose order was placed after
     /// the restock are left out, because they know that the wine is gone again. So are those who

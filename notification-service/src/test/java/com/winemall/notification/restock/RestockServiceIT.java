@@ -215,7 +215,8 @@ class RestockServiceIT {
     @Test
     void a_customer_who_opted_out_of_marketing_gets_only_a_notice_that_they_subscribe_to() {
         register(jane, "en");
-        publishRestock();
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
+        awaitEmails(jane, "OUT_OF_STOCK", 1);
         var optOut = new MarketingDecision(false, TestClock.now(), false, "token");
         USERS.send(
                 new UserEvent.CustomerChanged(
@@ -235,15 +236,15 @@ class RestockServiceIT {
         awaitVersion(3);
 
         assertThat(subscriptions(other)).isZero();
-        assertThat(emails(jane, "RESTOCK")).isEqualTo(1);
+        assertThat(emails(jane, "RESTOCK")).isZero();
         put(wine).expectStatus().is2xxSuccessful();
         PRODUCTS.send(replenished(5, TestClock.now()));
-        awaitEmails(jane, "RESTOCK", 2);
+        awaitEmails(jane, "RESTOCK", 1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ko", "en"})
-    void a_subscription_gets_one_email_for_each_of_three_restocks(String locale) {
+    void a_subscription_gets_one_email_in_three_restocks(String locale) {
         register(jane, locale);
         var order = newOrder();
         OUTCOMES.send("lost", lost(jane, order, TestClock.now()));
@@ -255,14 +256,11 @@ class RestockServiceIT {
         PRODUCTS.send("first", replenished(1, TestClock.now()));
         OUTCOMES.send("lost", lost(jane, order, TestClock.now()));
         PRODUCTS.send(replenished(3, TestClock.now()));
-        awaitEmails(jane, "RESTOCK", 2);
         PRODUCTS.send(replenished(5, TestClock.now()));
-        awaitEmails(jane, "RESTOCK", 3);
-        assertThat(subscriptions()).isZero();
-        PRODUCTS.send(replenished(7, TestClock.now()));
-        awaitVersion(7);
+        awaitVersion(5);
 
-        assertThat(emails(jane, "RESTOCK")).isEqualTo(3);
+        assertThat(emails(jane, "RESTOCK")).isEqualTo(1);
+        assertThat(isSubscribed()).isFalse();
         assertThat(emails(jane, "OUT_OF_STOCK")).isEqualTo(1);
         var email = restockEmailTo(jane);
         assertThat(email.subject())
@@ -279,23 +277,33 @@ class RestockServiceIT {
     }
 
     @Test
-    void one_bottle_that_another_customer_buys_does_not_end_the_notices_of_the_others() {
+    void an_order_ends_only_the_notice_of_its_customer() {
         var kim = newCustomer();
-        var lee = newCustomer();
-        for (var customer : List.of(jane, kim, lee)) {
+        for (var customer : List.of(jane, kim)) {
             register(customer, "en");
             put(customer, wine).expectStatus().isNoContent();
         }
 
-        PRODUCTS.send(replenished(1, TestClock.now()));
-        awaitEmails(lee, "RESTOCK", 1);
         OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(300), false));
-        await().until(() -> subscriptions() == 2);
-        PRODUCTS.send(replenished(3, TestClock.now()));
+        await().until(() -> subscriptions() == 1);
+        PRODUCTS.send(replenished(1, TestClock.now()));
 
-        awaitEmails(kim, "RESTOCK", 2);
-        awaitEmails(lee, "RESTOCK", 2);
-        assertThat(emails(jane, "RESTOCK")).as("she has ordered the wine").isEqualTo(1);
+        awaitEmails(kim, "RESTOCK", 1);
+        assertThat(emails(jane, "RESTOCK")).as("she has ordered the wine").isZero();
+    }
+
+    @Test
+    void a_shop_can_allow_more_emails(
+            @Autowired UnsentEmailRepository unsentEmails, @Autowired EmailLockRepository locks) {
+        var twice = noticesWith(new RestockSettings(false, 2), unsentEmails, locks);
+        put(wine).expectStatus().isNoContent();
+
+        for (int version = 1; version <= 3; version++) {
+            var restock = replenished(version, TestClock.now());
+            transaction.executeWithoutResult(_ -> twice.announce(List.of(restock)));
+        }
+
+        assertThat(emails(jane, "RESTOCK")).isEqualTo(2);
     }
 
     @Test
@@ -317,14 +325,7 @@ class RestockServiceIT {
     @Test
     void without_the_setting_only_customers_who_subscribe_get_a_notice(
             @Autowired UnsentEmailRepository unsentEmails, @Autowired EmailLockRepository locks) {
-        var optInOnly =
-                new RestockNoticeService(
-                        restockSubscriptions,
-                        emails,
-                        unsentEmails,
-                        new RestockSettings(false, 3),
-                        TestClock.RUNNING,
-                        locks);
+        var optInOnly = noticesWith(new RestockSettings(false, 1), unsentEmails, locks);
 
         transaction.executeWithoutResult(
                 _ -> optInOnly.outOfStock(List.of(lost(jane, newOrder(), TestClock.now()))));
@@ -343,11 +344,9 @@ class RestockServiceIT {
         OUTCOMES.send(lost(jane, order, canceledAt));
         awaitEmails(jane, "RESTOCK", 1);
 
-        for (int i = 2; i <= 4; i++) {
-            PRODUCTS.send(replenished(i, canceledAt.plusSeconds(2 + i)));
-            awaitVersion(i);
-        }
-        assertThat(emails(jane, "RESTOCK")).as("three in all").isEqualTo(3);
+        PRODUCTS.send(replenished(2, canceledAt.plusSeconds(4)));
+        awaitVersion(2);
+        assertThat(emails(jane, "RESTOCK")).isEqualTo(1);
     }
 
     @Test
@@ -377,10 +376,9 @@ class RestockServiceIT {
         awaitVersion(1);
 
         OUTCOMES.send(lost(jane, order, placed.plusSeconds(50)));
-        awaitEmails(jane, "RESTOCK", 1);
-        PRODUCTS.send(replenished(2, TestClock.now()));
 
-        awaitEmails(jane, "RESTOCK", 2);
+        awaitEmails(jane, "RESTOCK", 1);
+        assertThat(isSubscribed()).isFalse();
     }
 
     @Test
@@ -415,7 +413,7 @@ class RestockServiceIT {
 
         for (var one : wines) {
             assertThat(restockEmails(one)).isEqualTo(4);
-            assertThat(subscriptions(one)).isEqualTo(4);
+            assertThat(subscriptions(one)).isZero();
         }
     }
 
@@ -972,6 +970,12 @@ class RestockServiceIT {
     }
 
     // Given, when.
+
+    private RestockNoticeService noticesWith(
+            RestockSettings settings, UnsentEmailRepository unsentEmails, EmailLockRepository locks) {
+        return new RestockNoticeService(
+                restockSubscriptions, emails, unsentEmails, settings, TestClock.RUNNING, locks);
+    }
 
     private Void lose(CyclicBarrier start, List<OrderCanceled> orders) throws Exception {
         start.await();
