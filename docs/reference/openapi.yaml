@@ -10844,7 +10844,7 @@ paths:
       - CUSTOMER
     put:
       description: |-
-        Emails the customer whenever the product is back in stock. The subscription ends when they order the product, after 3 emails, or on `DELETE`. A customer can have up to 1,000 subscriptions. This endpoint is idempotent.
+        Emails the customer once when the product is back in stock. The subscription ends with that email, when they order the product, or on `DELETE`. A customer can have up to 1,000 subscriptions. This endpoint is idempotent.
 
         **Roles:** `CUSTOMER`.
 

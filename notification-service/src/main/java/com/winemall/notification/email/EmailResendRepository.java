@@ -79,9 +79,9 @@ public class EmailResendRepository {
         return resent > 0;
     }
 
-    /// Makes the emails in doubt due again, each only once, if their kind
-    /// [allows it][EmailKind#isResentInDoubt]. One that a later email has replaced is withdrawn
-    /// instead, and so is one that its claim finds to be expired or settled.
+    /// Makes the emails in doubt due again, each only once, if their kind [allows
+    /// it][EmailKind#isResentInDoubt]. One that a later email has replaced is withdrawn instead,
+    /// and so is one that its claim finds to be expired or settled.
     ///
     /// An email is left to staff if it is so old that its cause may have been settled and forgotten
     /// since.

@@ -84,7 +84,11 @@ public final class OutdatedEmails {
                      else %s or later.kind in (%s, %s) and %s end
             """
                     .formatted(
-                            SAME_SUBJECT, OUTDATES_PROGRESS, HOW_TO_PAY, PAID_OR_ENDED, OUTDATES_REQUEST_TO_PAY);
+                            SAME_SUBJECT,
+                            OUTDATES_PROGRESS,
+                            HOW_TO_PAY,
+                            PAID_OR_ENDED,
+                            OUTDATES_REQUEST_TO_PAY);
 
     private OutdatedEmails() {}
 }

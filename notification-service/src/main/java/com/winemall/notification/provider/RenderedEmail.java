@@ -40,8 +40,8 @@ public record RenderedEmail(
     }
 
     /// Returns the headers that every provider has to add. The email's id is the same in both
-    /// copies of an email that was resent. The two headers of RFC 8058 let an email
-    /// client unsubscribe with one request.
+    /// copies of an email that was resent. The two headers of RFC 8058 let an email client
+    /// unsubscribe with one request.
     public Map<String, String> headers() {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("X-WineMall-Email-Id", id.toString());

@@ -49,8 +49,7 @@ final class EmailQuotaLimiter {
     }
 
     /// Counts the emails to unconfirmed addresses and those beyond a customer's share, and
-    /// withdraws those that exceed their quota. Retries, and emails that are resent, do not
-    /// count.
+    /// withdraws those that exceed their quota. Retries, and emails that are resent, do not count.
     ///
     /// @param claimed the emails that this instance has just claimed
     /// @return the emails that may be sent

@@ -972,7 +972,9 @@ class RestockServiceIT {
     // Given, when.
 
     private RestockNoticeService noticesWith(
-            RestockSettings settings, UnsentEmailRepository unsentEmails, EmailLockRepository locks) {
+            RestockSettings settings,
+            UnsentEmailRepository unsentEmails,
+            EmailLockRepository locks) {
         return new RestockNoticeService(
                 restockSubscriptions, emails, unsentEmails, settings, TestClock.RUNNING, locks);
     }

@@ -57,7 +57,8 @@ class EmailsInDoubtIT {
     @Test
     void no_kind_that_advertises_is_resent() {
         assertThat(EmailKind.values())
-                .filteredOn(it -> it.is(NoticeEmail.class) || it.is(EmailContent.NeedsConsent.class))
+                .filteredOn(
+                        it -> it.is(NoticeEmail.class) || it.is(EmailContent.NeedsConsent.class))
                 .isNotEmpty()
                 .noneMatch(EmailKind::isResentInDoubt);
     }
@@ -90,7 +91,9 @@ class EmailsInDoubtIT {
     @Test
     void an_exclusion_from_a_ballot_is_not_resent_after_the_readmission() {
         var excluded =
-                email("noon/notice/1", new OfferEmail.BallotEntryExcluded("Noon", "/", "Twice", DUE));
+                email(
+                        "noon/notice/1",
+                        new OfferEmail.BallotEntryExcluded("Noon", "/", "Twice", DUE));
         var readmitted = email("noon/notice/2", new OfferEmail.BallotEntryReadmitted("Noon", "/"));
         crashWhileSending(excluded);
         database.write(List.of(readmitted));

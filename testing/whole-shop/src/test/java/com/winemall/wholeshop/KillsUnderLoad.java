@@ -110,7 +110,9 @@ abstract class KillsUnderLoad {
         var resent = ordersWithResentEmail();
         assertThat(received)
                 .allSatisfy((order, emails) ->
-                        assertThat(emails).as(order).isBetween(1L, resent.contains(order) ? 2L : 1L));
+                        assertThat(emails)
+                                .as(order)
+                                .isBetween(1L, resent.contains(order) ? 2L : 1L));
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
