@@ -125,12 +125,12 @@ services:
       - postgres
       - --max_connections=200
       - --archive_mode=on
-      - --archive_command=pgbackrest archive-push %p
+      - --archive_command=pgbackrest-archive %p
       # This applies only while the container `backup` is not running.
       - --archive_timeout=60
     environment:
       <<: *repositories
-      # A segment ends every 45 seconds, and segments pile up while a repository is unreachable.
+      # A segment ends every 45 seconds, and each is archived whole.
       POSTGRES_INITDB_ARGS: --wal-segsize=4
       POSTGRES_PASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env}
       USERS_PASSWORD: ${WINEMALL_USERS_DATABASE_PASSWORD:?see README.md}

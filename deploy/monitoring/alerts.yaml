@@ -113,6 +113,14 @@ groups:
         annotations:
           summary: "Backups are out of date; a restore would lose recent orders"
           runbook_url: https://docs.example.com/runbook#backup-or-replication-failure
+      - alert: BackupNotOffSite
+        expr: max by (namespace) (winemall_backup_off_site_missing{namespace=~".*"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Backups exist only on the server, and would be lost with it"
+          runbook_url: https://docs.example.com/runbook#backup-or-replication-failure
       - alert: DiskFilling
         # PostgreSQL stops when its disk is full.
         expr: max by (namespace) (winemall_disk_used_ratio{namespace=~".*"}) >= 0.85

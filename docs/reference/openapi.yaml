@@ -3294,7 +3294,7 @@ paths:
   /api/databases/backup:
     get:
       description: |-
-        Returns the last good backup and the disk usage, as the backup container of a Docker Compose installation last reported them. Elsewhere, `monitored` is false.
+        Returns the last backup, its off-site copy and the disk usage, as the backup container of a Docker Compose installation last reported them. Elsewhere, `monitored` is false.
 
         **Roles:** `ADMIN`.
       operationId: backupStatus
@@ -18600,10 +18600,18 @@ components:
         lastBackupAt:
           type: string
           format: date-time
-          description: When the last good base backup ended; absent if there is none.
+          description: When the last base backup ended; absent if there is none.
         monitored:
           type: boolean
           description: Whether this installation reports its backups to the shop.
+        offSite:
+          type: string
+          description: Whether the backups have a copy that survives the loss of the
+            server; absent if they are not monitored.
+          enum:
+          - PRESENT
+          - DECLINED
+          - MISSING
         stale:
           type: boolean
           description: Whether backups are monitored and out of date.
@@ -19707,6 +19715,7 @@ components:
             - NOTICES
             - AGE_CHECK
             - PAYMENT_METHODS
+            - OFF_SITE_BACKUP
             - TRIAL_ORDER
         invoicing:
           type: string

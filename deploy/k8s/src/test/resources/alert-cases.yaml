@@ -152,6 +152,18 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations: {summary: "Backups are out of date; a restore would lose recent orders"}
 
+  - name: "BackupNotOffSite: the copy is missing for ten minutes"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_backup_off_site_missing', values: 1x10}
+    alert_rule_test:
+      - {alertname: BackupNotOffSite, eval_time: 9m}
+      - alertname: BackupNotOffSite
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Backups exist only on the server, and would be lost with it"}
+
   - name: "DiskFilling: a disk reaches the limit"
     interval: 1m
     input_series:

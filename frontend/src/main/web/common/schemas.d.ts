@@ -1376,6 +1376,7 @@ export interface components {
             diskUsedPercent?: number;
             lastBackupAt?: string;
             monitored: boolean;
+            offSite?: "PRESENT" | "DECLINED" | "MISSING";
             stale: boolean;
         };
         BallotForm: {
@@ -1608,7 +1609,7 @@ export interface components {
             row: number;
         };
         Checklist: {
-            gaps: ("SELLER" | "SHOP_NAME" | "REGION" | "WITHDRAWAL_DAYS" | "FULFILMENT" | "TERMS" | "PRIVACY" | "NOTICES" | "AGE_CHECK" | "PAYMENT_METHODS" | "TRIAL_ORDER")[];
+            gaps: ("SELLER" | "SHOP_NAME" | "REGION" | "WITHDRAWAL_DAYS" | "FULFILMENT" | "TERMS" | "PRIVACY" | "NOTICES" | "AGE_CHECK" | "PAYMENT_METHODS" | "OFF_SITE_BACKUP" | "TRIAL_ORDER")[];
             invoicing: "UNDECIDED" | "OFF" | "SIREN_MISSING" | "ON";
             missingNotices: ("LEGAL_GUARANTEE" | "SALE_TO_MINORS" | "HEALTH_WARNING")[];
             missingParticulars: string[];

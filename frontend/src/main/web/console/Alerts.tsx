@@ -36,19 +36,27 @@ export function Alerts({ status }: { status: Status | undefined }) {
   );
 }
 
-/** The last good backup. The section is absent if no backup container reports to the shop. */
+/** The last backup, which is good only with an off-site copy. The section is absent if no backup container reports to the shop. */
 export function Backups() {
   const { data } = useLoaded("/api/databases/backup", () => 30_000);
-  if (!data?.monitored) return null;
+  if (!data?.offSite) return null;
+  const hasCopy = data.offSite === "PRESENT";
   const when = (at: string | undefined) => (at ? dayAndTime(at) : text.backups.none);
   return (
     <Section
       title={text.backups.title}
-      aside={data.stale && <span class="badge danger">{text.backups.stale}</span>}
+      aside={
+        data.stale ? (
+          <span class="badge danger">{text.backups.stale}</span>
+        ) : (
+          !hasCopy && <span class="badge warning">{text.backups.noCopy}</span>
+        )
+      }
     >
+      {!hasCopy && <p class="notice warning">{text.backups.offSite[data.offSite]}</p>}
       <dl class="facts">
         <div>
-          <dt>{text.backups.last}</dt>
+          <dt>{hasCopy ? text.backups.last : text.backups.lastOnServer}</dt>
           <dd>{when(data.lastBackupAt)}</dd>
         </div>
         <div>

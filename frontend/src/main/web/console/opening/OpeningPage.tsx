@@ -32,6 +32,9 @@ export function OpeningPage() {
   const provider = useLoaded("/api/opening/payments");
   const agency = useLoaded("/api/opening/identification");
   const wines = useLoaded(apiPath("/api/products", { available: true, size: 100 }));
+  const offSite = useLoaded("/api/databases/backup", (it) =>
+    it.offSite === "MISSING" ? 10_000 : undefined,
+  ).data?.offSite;
   const checklist = list.data;
   if (!checklist) {
     return (
@@ -61,7 +64,11 @@ export function OpeningPage() {
     title: words.steps[name],
     verdict: verdicts[name],
   });
-  const left = Object.values(verdicts).filter(({ state }) => state !== "done").length;
+  // Only Docker Compose reports its backups to the shop.
+  const backups = offSite && verdictOf.backups(offSite);
+  const left = [...Object.values(verdicts), backups].filter(
+    (it) => it && it.state !== "done",
+  ).length;
 
   return (
     <Page title={text.areas.opening}>
@@ -108,6 +115,7 @@ export function OpeningPage() {
             <a href={paths.newWine}>{text.areas.newWine}</a>
             <a href={paths.wineImport}>{words.importWines}</a>
           </Step>
+          {backups && <Step title={words.steps.backups} verdict={backups} />}
           <Step {...step("trialOrder")}>
             {trialOrder?.status === "NOTPAYED" ? (
               <a href={`/orders/${trialOrder.id}`}>{words.toPayment}</a>

@@ -29,7 +29,7 @@ export const checking = ({ isUnavailable }: { isUnavailable: boolean }): Verdict
 
 const BADGES = { done: "badge success", toDo: "badge warning", checking: "badge" };
 
-type Props = { title: string; verdict: Verdict; children: ComponentChildren };
+type Props = { title: string; verdict: Verdict; children?: ComponentChildren };
 
 /** One step of the checklist. Its children are the links and buttons that fix or test it. */
 export const Step = ({ title, verdict: { state, finding, warning }, children }: Props) => (

@@ -134,6 +134,12 @@ export function firstWines(wines: Loaded<PageOf<Wine>>) {
   return wine ? done(words.wineFound({ title: titleOf(wine) })) : toDo(words.noWine);
 }
 
+/** A trial has no orders worth keeping, so it opens without a copy. */
+export function backups(offSite: NonNullable<Api["BackupStatus"]["offSite"]>) {
+  const finding = text.backups.offSite[offSite];
+  return offSite === "MISSING" && !shop.trial ? toDo(finding) : done(finding);
+}
+
 export function trialOrder({ gaps, settings, trialOrder: order }: Checklist) {
   // In an open shop the newest order is a customer's, so the merchant is not told to cancel it.
   if (settings.opening.open) return done(words.noTrialOrderNeeded);

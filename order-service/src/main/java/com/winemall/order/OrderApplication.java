@@ -5,6 +5,7 @@ import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.rules.OrderSettings;
+import com.winemall.settings.BackupSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.settings.ShopUrl;
@@ -22,7 +23,12 @@ import org.springframework.context.annotation.Import;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-@EnableConfigurationProperties({RetentionPeriods.class, ShopUrl.class, TrialMode.class})
+@EnableConfigurationProperties({
+    BackupSettings.class,
+    RetentionPeriods.class,
+    ShopUrl.class,
+    TrialMode.class
+})
 @Import({ColumnChoiceService.class, PostgresPubSub.class})
 public class OrderApplication {
 

@@ -1,5 +1,6 @@
 package com.winemall.orchestrator.databases;
 
+import com.winemall.settings.BackupSettings;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -27,10 +28,15 @@ class BackupRepository {
                                    coalesce(archived_until, created_at) + :delayMax::interval,
                                    coalesce(last_backup_at + interval '26 hours',
                                             created_at + interval '1 hour')) as stale,
-                               last_backup_at, archived_until, disk_used_percent
+                               last_backup_at, archived_until, disk_used_percent,
+                               case when not :monitored then null
+                                    when has_off_site_copy then 'PRESENT'
+                                    when :declined then 'DECLINED'
+                                    else 'MISSING' end as off_site
                         from backup_status
                         """)
                 .param("monitored", settings.monitored())
+                .param("declined", settings.offSiteDeclined())
                 .param("delayMax", settings.delayMax().toString())
                 .query(RecordMapper.of(BackupStatus.class))
                 .single();

@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
+import com.winemall.settings.BackupSettings;
+import com.winemall.settings.InitialSettings;
+import com.winemall.settings.Opening;
+import com.winemall.settings.TrialMode;
 import com.winemall.starter.jobs.GaugePoller;
 import com.winemall.test.TestTokens;
+import com.winemall.settings.ServiceKeys;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -22,7 +29,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 class BackupIT {
 
     private static final BackupSettings MONITORED =
-            new BackupSettings(true, Duration.ofMinutes(10));
+            new BackupSettings(true, Duration.ofMinutes(10), false);
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
@@ -50,16 +57,49 @@ class BackupIT {
             @Nullable String archived,
             double stale) {
         report(installed, reported, backup, archived);
-        var meters = new SimpleMeterRegistry();
-        var gauges = new GaugePoller(meters);
-        var _ = new BackupGauges(new BackupRepository(jdbc, MONITORED), MONITORED, gauges, meters);
 
-        var tasks = new ScheduledTaskRegistrar();
-        gauges.configureTasks(tasks);
-        tasks.getFixedDelayTaskList().forEach(task -> task.getRunnable().run());
+        var meters = pollGauges(MONITORED, true, false);
 
         assertThat(meters.get("winemall.backup.stale").gauge().value()).isEqualTo(stale);
         assertThat(meters.get("winemall.disk.used.ratio").gauge().value()).isEqualTo(0.85);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, false, true,  false, MISSING,  1",
+        "true,  false, true,  false, PRESENT,  0",
+        "true,  true,  true,  false, PRESENT,  0",
+        "false, true,  true,  false, DECLINED, 0",
+        "false, false, false, false, MISSING,  0",
+        "false, false, true,  true,  MISSING,  0"
+    })
+    void an_open_live_shop_is_alerted_unless_it_has_or_has_declined_an_off_site_copy(
+            boolean hasCopy,
+            boolean declined,
+            boolean open,
+            boolean trial,
+            BackupStatus.OffSiteCopy offSite,
+            double missing) {
+        jdbc.sql("update backup_status set has_off_site_copy = ?").param(hasCopy).update();
+        var settings = new BackupSettings(true, MONITORED.delayMax(), declined);
+
+        var meters = pollGauges(settings, open, trial);
+
+        assertThat(new BackupRepository(jdbc, settings).status().offSite()).isEqualTo(offSite);
+        assertThat(meters.get("winemall.backup.off.site.missing").gauge().value())
+                .isEqualTo(missing);
+    }
+
+    @Test
+    void backups_that_are_not_monitored_lack_no_copy() {
+        http.get()
+                .uri("/lookups/backups/off-site-missing")
+                .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+                .exchange()
+                .expectStatus()
+                .isOk()
+                .expectBody(Boolean.class)
+                .isEqualTo(false);
     }
 
     @Test
@@ -78,7 +118,21 @@ class BackupIT {
                 .value(body ->
                         assertThat(body)
                                 .contains("\"monitored\":false", "\"stale\":false", "lastBackupAt")
-                                .doesNotContain("archivedUntil"));
+                                .doesNotContain("archivedUntil", "offSite"));
+    }
+
+    private MeterRegistry pollGauges(BackupSettings settings, boolean open, boolean trial) {
+        var meters = new SimpleMeterRegistry();
+        var gauges = new GaugePoller(meters);
+        var shop = InitialSettings.of(Map.of()).with(new Opening(open));
+        var backups = new BackupRepository(jdbc, settings);
+        var _ =
+                new BackupGauges(
+                        backups, settings, () -> shop, new TrialMode(trial), gauges, meters);
+        var tasks = new ScheduledTaskRegistrar();
+        gauges.configureTasks(tasks);
+        tasks.getFixedDelayTaskList().forEach(task -> task.getRunnable().run());
+        return meters;
     }
 
     /// Each argument is an age.

@@ -29,6 +29,7 @@ class OpeningChecklist {
     private final SettingsHistoryRepository history;
     private final OrderRepository orders;
     private final PaymentRepository payments;
+    private final BackupClient backups;
     private final TrialMode trial;
 
     OpeningChecklist(
@@ -36,11 +37,13 @@ class OpeningChecklist {
             SettingsHistoryRepository history,
             OrderRepository orders,
             PaymentRepository payments,
+            BackupClient backups,
             TrialMode trial) {
         this.provider = provider;
         this.history = history;
         this.orders = orders;
         this.payments = payments;
+        this.backups = backups;
         this.trial = trial;
     }
 
@@ -78,13 +81,19 @@ class OpeningChecklist {
 
     /// A shop that has been open has made its decisions, if only in its properties.
     private Set<OpeningGap> gaps(ShopSettings shop) {
+        boolean hasBeenOpen = hasBeenOpen(shop);
         Set<SectionName> decided =
-                hasBeenOpen(shop)
+                hasBeenOpen
                         ? EnumSet.allOf(SectionName.class)
                         : history.lastChanges().stream()
                                 .map(SettingsChange::section)
                                 .collect(Collectors.toSet());
-        return OpeningGap.in(shop, decided, canAllPay(shop), payments.anyCaptured(trial.trial()));
+        return OpeningGap.in(
+                shop,
+                decided,
+                canAllPay(shop),
+                payments.anyCaptured(trial.trial()),
+                !hasBeenOpen && backups.lacksOffSiteCopy());
     }
 
     /// Returns whether a customer who is in no group has a payment method.

@@ -31,6 +31,8 @@ enum OpeningGap {
     AGE_CHECK,
     /// No payment method works for all customers.
     PAYMENT_METHODS,
+    /// The backups exist only on this server, and the owner has not declined a copy elsewhere.
+    OFF_SITE_BACKUP,
     /// No order was paid. In a live shop, test payments from an earlier trial do not count.
     TRIAL_ORDER;
 
@@ -38,7 +40,11 @@ enum OpeningGap {
 
     /// @param decided the sections whose values the merchant has chosen
     static Set<OpeningGap> in(
-            ShopSettings shop, Set<SectionName> decided, boolean canAllPay, boolean hasPaidOrder) {
+            ShopSettings shop,
+            Set<SectionName> decided,
+            boolean canAllPay,
+            boolean hasPaidOrder,
+            boolean lacksOffSiteBackup) {
         var gaps = EnumSet.noneOf(OpeningGap.class);
         for (var gap : values()) {
             boolean isGap =
@@ -63,6 +69,7 @@ enum OpeningGap {
                                 !decided.contains(SectionName.AGE)
                                         && shop.age().adultCheck() == AdultsOnly.OFF;
                         case PAYMENT_METHODS -> !canAllPay;
+                        case OFF_SITE_BACKUP -> lacksOffSiteBackup;
                         case TRIAL_ORDER -> !hasPaidOrder;
                     };
             if (isGap) {

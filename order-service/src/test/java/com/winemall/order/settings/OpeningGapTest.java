@@ -54,8 +54,14 @@ class OpeningGapTest {
 
     @Test
     void an_empty_shop_has_every_gap_but_lawful_days() {
-        assertThat(OpeningGap.in(InitialSettings.of(Map.of()), Set.of(), false, false))
+        assertThat(OpeningGap.in(InitialSettings.of(Map.of()), Set.of(), false, false, true))
                 .isEqualTo(EnumSet.complementOf(EnumSet.of(OpeningGap.WITHDRAWAL_DAYS)));
+    }
+
+    @Test
+    void backups_that_exist_only_on_the_server_keep_the_shop_closed() {
+        assertThat(OpeningGap.in(READY, DECIDED, true, true, true))
+                .containsExactly(OpeningGap.OFF_SITE_BACKUP);
     }
 
     @Test
@@ -63,15 +69,15 @@ class OpeningGapTest {
         var france =
                 new ShopRegion("FR", ZoneId.of("Europe/Paris"), Currency.getInstance("EUR"), 7);
 
-        assertThat(OpeningGap.in(READY.with(france), DECIDED, true, true))
+        assertThat(OpeningGap.in(READY.with(france), DECIDED, true, true, false))
                 .containsExactly(OpeningGap.WITHDRAWAL_DAYS);
     }
 
     @Test
     void a_shop_that_is_set_up_lacks_only_its_trial_order() {
-        assertThat(OpeningGap.in(READY, DECIDED, true, false))
+        assertThat(OpeningGap.in(READY, DECIDED, true, false, false))
                 .containsExactly(OpeningGap.TRIAL_ORDER);
-        assertThat(OpeningGap.in(READY, DECIDED, true, true)).isEmpty();
+        assertThat(OpeningGap.in(READY, DECIDED, true, true, false)).isEmpty();
     }
 
     @Test
@@ -80,7 +86,13 @@ class OpeningGapTest {
         var terms = text("약관", Files.readString(templates.resolve("terms-template.en.txt")));
         var privacy = text(Files.readString(templates.resolve("privacy-template.ko.txt")), "Ours");
 
-        assertThat(OpeningGap.in(READY.with(new LegalTexts(terms, privacy)), DECIDED, true, true))
+        assertThat(
+                        OpeningGap.in(
+                                READY.with(new LegalTexts(terms, privacy)),
+                                DECIDED,
+                                true,
+                                true,
+                                false))
                 .containsExactly(OpeningGap.TERMS, OpeningGap.PRIVACY);
     }
 
@@ -88,8 +100,15 @@ class OpeningGapTest {
     void only_selling_without_an_age_check_needs_a_decision() {
         var decided = Set.of(REGION, PICKUP, TERMS, PRIVACY);
 
-        assertThat(OpeningGap.in(READY, decided, true, true)).containsExactly(OpeningGap.AGE_CHECK);
-        assertThat(OpeningGap.in(READY.with(new AgeRule(AdultsOnly.ORDER)), decided, true, true))
+        assertThat(OpeningGap.in(READY, decided, true, true, false))
+                .containsExactly(OpeningGap.AGE_CHECK);
+        assertThat(
+                        OpeningGap.in(
+                                READY.with(new AgeRule(AdultsOnly.ORDER)),
+                                decided,
+                                true,
+                                true,
+                                false))
                 .isEmpty();
     }
 
@@ -99,7 +118,8 @@ class OpeningGapTest {
                 READY.with(
                         notices(PrescribedNotice.LEGAL_GUARANTEE, PrescribedNotice.HEALTH_WARNING));
 
-        assertThat(OpeningGap.in(shop, DECIDED, true, true)).containsExactly(OpeningGap.NOTICES);
+        assertThat(OpeningGap.in(shop, DECIDED, true, true, false))
+                .containsExactly(OpeningGap.NOTICES);
     }
 
     private static LegalNotices notices(PrescribedNotice... kinds) {

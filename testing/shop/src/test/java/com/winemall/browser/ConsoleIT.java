@@ -476,7 +476,7 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void the_system_page_shows_the_firing_alerts_and_the_last_good_backup() {
+    void the_system_page_shows_the_firing_alerts_and_calls_no_backup_on_the_server_good() {
         var at = "2026-12-04T03:00:00Z";
         var summary = "Backups are out of date";
         var alert =
@@ -514,7 +514,9 @@ class ConsoleIT extends ConsoleTest {
                                 "lastBackupAt",
                                 at,
                                 "diskUsedPercent",
-                                42));
+                                42,
+                                "offSite",
+                                "MISSING"));
 
         openAsAdministrator("/console/system");
 
@@ -522,7 +524,9 @@ class ConsoleIT extends ConsoleTest {
         assertThat(page.getByText(summary)).isVisible();
         assertThat(page.getByText("BackupStale in order-orchestrator, since"))
                 .containsText("December");
-        assertThat(page.locator("dt:text('Last good backup') + dd")).containsText("December");
+        assertThat(page.locator("dt:text('on this server only') + dd")).containsText("December");
+        assertThat(page.getByText("Last good backup")).hasCount(0);
+        assertThat(page.getByText("would be lost with it")).isVisible();
         assertThat(page.locator("dt:text('Disk usage') + dd")).hasText("42%");
     }
 

@@ -76,6 +76,11 @@ public record AlertRule(
                             ofMinutes(2),
                             above("winemall.payment.differences", 0)),
                     critical("BackupStale", ZERO, above("winemall.backup.stale", 0)),
+                    new AlertRule(
+                            "BackupNotOffSite",
+                            false,
+                            ofMinutes(10),
+                            above("winemall.backup.off.site.missing", 0)),
                     critical(
                             "DiskFilling",
                             ZERO,

@@ -128,6 +128,7 @@ class InstallationIT {
     void paid_orders_survive_the_loss_of_the_server_in_the_copy_in_a_bucket() throws Exception {
         var guide = Guide.read();
         var merchant = install(guide);
+        merchant.awaitResponse("/api/opening", it -> it.toString().contains("OFF_SITE_BACKUP"));
         server.startOutsideService(
                 "s3", RCLONE, "serve s3 --addr=:9000 --auth-key=shop,secret /data");
         server.run("docker exec \"$COMPOSE_PROJECT_NAME-s3\" mkdir -p /data/shop");
@@ -137,8 +138,10 @@ class InstallationIT {
         var wine = merchant.addWine(BOTTLES);
         assertThat(server.run(guide.backup()))
                 .contains("repo1: backup", "repo2: backup", "aes-256-cbc");
+        merchant.awaitResponse(
+                "/api/opening", it -> it.has("gaps") && !it.toString().contains("OFF_SITE_BACKUP"));
 
-        var first = merchant.buy(wine);
+        var first = buyWhileTheBucketHangs(merchant, wine);
         server.run("docker compose restart postgres && " + guide.start());
         var second = merchant.buy(wine);
         merchant.awaitStock(wine, BOTTLES - 2);
@@ -200,6 +203,20 @@ class InstallationIT {
                 .pollInterval(POLL_INTERVAL)
                 .until(() -> emailsAbout("BackupStale") == 2);
         merchant.awaitResponse("/api/uptime", it -> it.path("status").asString("").equals("UP"));
+    }
+
+    /// `check` fails unless the current segment reaches the local repository.
+    private String buyWhileTheBucketHangs(Merchant merchant, String wine) {
+        server.run("docker pause \"$COMPOSE_PROJECT_NAME-s3\"");
+        var order = merchant.buy(wine);
+        server.run(
+                """
+                docker compose exec --no-TTY --env=ONLY_REPOSITORY=1 backup pgbackrest check
+                docker compose exec --no-TTY --env=ONLY_REPOSITORY=1 backup pgbackrest check
+                docker unpause "$COMPOSE_PROJECT_NAME-s3"
+                docker compose exec --no-TTY backup backup now
+                """);
+        return order;
     }
 
     /// A second consumer with the same instance ID ends the first. It commits nothing.

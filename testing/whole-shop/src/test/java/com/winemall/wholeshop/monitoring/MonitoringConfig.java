@@ -28,7 +28,10 @@ public record MonitoringConfig(
 
     /// Metrics that need the backup container of Docker Compose, which a local mall lacks.
     private static final Set<String> OF_BACKUPS =
-            Set.of("winemall_backup_stale", "winemall_disk_used_ratio");
+            Set.of(
+                    "winemall_backup_stale",
+                    "winemall_backup_off_site_missing",
+                    "winemall_disk_used_ratio");
 
     private static final Set<String> SEVERITIES = Set.of("page", "warning", "ticket");
     private static final String RUNBOOK = "https://docs.example.com/runbook#";
