@@ -15,6 +15,9 @@ spec:
   replicas: {{ $shop.kafka.topics.replicas }}
   config:
     min.insync.replicas: {{ min 2 $shop.kafka.topics.replicas }}
+    {{- if eq (int $shop.kafka.topics.replicas) 1 }}
+    flush.messages: 1
+    {{- end }}
     {{- range slice $row 2 }}
     {{ replace "=" ": " . }}
     {{- end }}

@@ -60,7 +60,7 @@ spring:
     # By default each of a client's metrics is also an MBean. Micrometer reads them without JMX.
     properties.metric.reporters: ""
     admin:
-      # TopicCreator does this, and tries again after a failure.
+      # TopicProvisioner does this, and tries again after a failure.
       auto-create: false
       operation-timeout: 5s
     producer:

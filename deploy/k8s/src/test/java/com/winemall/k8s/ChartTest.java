@@ -122,6 +122,17 @@ class ChartTest {
                 .containsExactlyInAnyOrderElementsOf(Checks.SHOP.topics());
     }
 
+    @Test
+    void the_script_for_a_single_broker_makes_every_topic_flush() {
+        var commands =
+                Programs.output(List.of("env", "REPLICAS=1", "setup/kafka", "topics")).lines();
+
+        assertThat(commands)
+                .filteredOn(command -> command.contains("--add-config flush.messages=1"))
+                .map(command -> command.replaceAll(".* --topic (\\S+) .*", "$1"))
+                .containsExactlyInAnyOrderElementsOf(Checks.SHOP.topics());
+    }
+
     /// Both instances of notification-service report the same release, and another shop has a
     /// larger one. KEDA divides each query by its threshold, and takes the largest result.
     @ParameterizedTest

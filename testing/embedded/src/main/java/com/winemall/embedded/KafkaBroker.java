@@ -1,17 +1,23 @@
 package com.winemall.embedded;
 
+import java.io.File;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
+import kafka.server.BrokerServer;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.raft.DynamicVoters;
+import scala.Option;
 
 /// A Kafka broker with its controller inside this JVM, listening on localhost.
 public final class KafkaBroker implements AutoCloseable {
@@ -20,10 +26,12 @@ public final class KafkaBroker implements AutoCloseable {
     private static final int FIRST_NODE = 1;
 
     private final KafkaRaftServer server;
+    private final Path data;
     private final int port;
 
-    private KafkaBroker(KafkaRaftServer server, int port) {
+    private KafkaBroker(KafkaRaftServer server, Path data, int port) {
         this.server = server;
+        this.data = data;
         this.port = port;
     }
 
@@ -43,7 +51,7 @@ public final class KafkaBroker implements AutoCloseable {
         changes.accept(properties);
         var server = new KafkaRaftServer(KafkaConfig.fromProps(properties, false), Time.SYSTEM);
         server.startup();
-        return new KafkaBroker(server, node.port());
+        return new KafkaBroker(server, node.data(), node.port());
     }
 
     public String bootstrapServers() {
@@ -52,6 +60,35 @@ public final class KafkaBroker implements AutoCloseable {
 
     public void awaitShutdown() {
         server.awaitShutdown();
+    }
+
+    /// Stops the broker, and discards what it had not flushed, as the loss of the page cache would.
+    public void cutPower() throws IOException, ReflectiveOperationException {
+        var accessor = KafkaRaftServer.class.getDeclaredMethod("broker");
+        accessor.setAccessible(true);
+        var logs = ((BrokerServer) ((Option<?>) accessor.invoke(server)).get()).logManager();
+        Map<File, Long> flushedOffsets = new HashMap<>();
+        logs.allLogs()
+                .forEach(it ->
+                        flushedOffsets.put(it.activeSegment().log().file(), it.recoveryPoint()));
+        close();
+        for (var segment : flushedOffsets.entrySet()) {
+            truncate(segment.getKey(), segment.getValue());
+        }
+        // Without these files, the next start recovers every log.
+        Files.delete(data.resolve(".kafka_cleanshutdown"));
+        Files.delete(data.resolve("recovery-point-offset-checkpoint"));
+    }
+
+    private static void truncate(File segment, long offset) throws IOException {
+        try (var records = FileRecords.open(segment)) {
+            for (var batch : records.batches()) {
+                if (batch.lastOffset() >= offset) {
+                    records.truncateTo(batch.position());
+                    return;
+                }
+            }
+        }
     }
 
     @Override

@@ -70,28 +70,37 @@ public class MessagingAutoConfiguration {
         return consumers::health;
     }
 
-    /// Declares the dead-letter topics of this service, and all topics of WineMall, because the
-    /// first service to start may write to any of them.
     @Bean
     @ConditionalOnBooleanProperty(name = "winemall.messaging.create-topics", matchIfMissing = true)
     NewTopics topics(ObjectProvider<PollListener<?>> listeners, MessagingProperties properties) {
-        var deadLetters = listeners.orderedStream().map(DeadRecord::topicFor);
+        var policy = flushPolicy(listeners, properties);
         return new NewTopics(
-                Stream.concat(Topics.ALL.stream().map(Topic::name), deadLetters)
-                        .map(name -> topic(name, properties))
+                policy.topics().stream()
+                        .map(name ->
+                                TopicBuilder.name(name)
+                                        .partitions(properties.partitions())
+                                        .replicas(properties.replicas())
+                                        .configs(policy.configOfNewTopic(properties.replicas()))
+                                        .build())
                         .toArray(NewTopic[]::new));
     }
 
     @Bean
-    @ConditionalOnBooleanProperty(name = "winemall.messaging.create-topics", matchIfMissing = true)
-    TopicCreator topicCreation(KafkaAdmin kafka) {
-        return new TopicCreator(kafka);
+    TopicProvisioner topicProvisioner(
+            KafkaAdmin kafka,
+            ObjectProvider<PollListener<?>> listeners,
+            MessagingProperties properties) {
+        return new TopicProvisioner(
+                kafka, flushPolicy(listeners, properties), properties.createTopics());
     }
 
-    private static NewTopic topic(String name, MessagingProperties properties) {
-        return TopicBuilder.name(name)
-                .partitions(properties.partitions())
-                .replicas(properties.replicas())
-                .build();
+    /// Covers the dead-letter topics of this service, and all topics of WineMall, because the first
+    /// service to start may write to any of them.
+    private static FlushPolicy flushPolicy(
+            ObjectProvider<PollListener<?>> listeners, MessagingProperties properties) {
+        var deadLetters = listeners.orderedStream().map(DeadRecord::topicFor);
+        return new FlushPolicy(
+                Stream.concat(Topics.ALL.stream().map(Topic::name), deadLetters).toList(),
+                properties.flush());
     }
 }

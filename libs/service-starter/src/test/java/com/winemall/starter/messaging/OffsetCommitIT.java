@@ -73,7 +73,7 @@ class OffsetCommitIT {
                     "member",
                     new Listener(topic),
                     consumers,
-                    new MessagingProperties(false, 1, (short) 1, null, null));
+                    new MessagingProperties(false, 1, (short) 1, true, null, null));
     private final BlockingQueue<Optional<Exception>> commitFailures = new LinkedBlockingQueue<>();
     private long sent;
 
