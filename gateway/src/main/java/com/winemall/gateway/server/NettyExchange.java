@@ -184,7 +184,7 @@ public final class NettyExchange {
         isDelegated = true;
         out.beforeCommit(
                 () -> Mono.fromRunnable(() -> beforeResponse.accept(bytesHeld(parsed, out))));
-        return spring.handle(parsed, out);
+        return spring.handle(parsed, new UnpooledResponse(out));
     }
 
     private static long bytesHeld(ServerHttpRequest parsed, ServerHttpResponse out) {
