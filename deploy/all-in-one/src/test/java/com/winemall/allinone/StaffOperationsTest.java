@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.Yaml;
 /// 123). Every other one has to be listed here.
 class StaffOperationsTest {
 
-    /// These find their subjects in a body, a file or a row, and call [StaffInvolvement#report].
+    /// These find their subjects in a body, a file or a row, and pass them to [StaffInvolvement].
     private static final String REPORTED =
             """
             bank-statements bank-transfers/{confirmations|dismissals} bank-transfers/*/{assignment|dismissal}

@@ -160,6 +160,7 @@ class DeadLetterIT {
         assertThat(second.get("page").get("totalElements").asInt()).isEqualTo(5);
         assertThat(second.get("page").get("totalPages").asInt()).isEqualTo(3);
         assertThat(find("q=m3" + mark)).hasSize(1);
+        assertThat(find("q=" + all.getFirst().get("id").asString())).as("by ID").hasSize(1);
         assertThat(find("q=T" + mark)).as("by type").hasSize(5);
         assertThat(find("q=" + mark)).as("by payload").hasSize(5);
         assertThat(find("topic=coupon.commands&q=" + key)).hasSize(5);

@@ -75,6 +75,7 @@ class SuppressionController {
     @PostMapping("/{id}/lift")
     Suppression lift(
             @PathVariable UUID id, Caller caller, @Valid @RequestBody SuppressionLift body) {
+        involvement.reportAhead(suppressions.customerIdsOf(id));
         boolean lifted = suppressions.lift(id, caller.nameAndId(), body.reason());
         var suppression =
                 suppressions
@@ -87,7 +88,6 @@ class SuppressionController {
                     NotificationProblem.ALREADY_LIFTED,
                     "The address already receives emails again");
         }
-        involvement.report(suppressions.customerIdsOf(id));
         log.atInfo().addKeyValue("suppressionId", id).log("suppression lifted");
         return suppression;
     }

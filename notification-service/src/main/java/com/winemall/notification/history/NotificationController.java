@@ -157,10 +157,10 @@ class NotificationController {
                     NotificationProblem.EMAIL_OUTDATED,
                     "A later email has replaced this one; resend that one instead");
         }
+        involvement.reportAhead(queries.customerIdsOf(emailId));
         boolean due = resends.resend(emailId, caller.name());
         var email = queries.find(emailId).orElseThrow(() -> notFound(id));
         if (due) {
-            involvement.report(queries.customerIdsOf(emailId));
             log.atInfo().addKeyValue("emailId", id).log("email resend requested");
             return email;
         }

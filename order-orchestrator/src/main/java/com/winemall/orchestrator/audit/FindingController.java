@@ -105,13 +105,12 @@ class FindingController {
     @PostMapping("/{id}/acknowledgement")
     Finding acknowledge(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody NewAcknowledgement body) {
+        involvement.reportAhead(List.of(find(id).subject()));
         if (!findings.acknowledge(id, body.reason().strip(), caller.nameAndId())) {
             throw notOpen(find(id));
         }
         results.scheduleWithin(Duration.ZERO);
-        var finding = find(id);
-        involvement.report(List.of(finding.subject()));
-        return finding;
+        return find(id);
     }
 
     /// @param id the finding ID

@@ -22,9 +22,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,14 +171,9 @@ class DeadLettersController {
         int withoutLetter = 0;
         for (var service : ShopService.values()) {
             try {
-                var letter =
-                        decision.apply(
-                                clients.withToken(DeadLetterApi.class, service, authorization));
-                // The messages about an order or a customer have its ID as their key.
-                Optional.ofNullable(letter.key())
-                        .flatMap(StaffInvolvement::subjectOf)
-                        .ifPresent(it -> involvement.report(List.of(it)));
-                return letter;
+                var letters = clients.withToken(DeadLetterApi.class, service, authorization);
+                involvement.reportAhead(subjectsOf(id, letters));
+                return decision.apply(letters);
             } catch (HttpClientErrorException.NotFound _) {
                 withoutLetter++;
             } catch (HttpClientErrorException e) {
@@ -191,6 +186,15 @@ class DeadLettersController {
         throw withoutLetter < ShopService.values().length
                 ? unavailable()
                 : new ProblemException(CommonProblem.NOT_FOUND, "There is no dead letter " + id);
+    }
+
+    /// The messages about an order or a customer have its ID as their key.
+    private static List<UUID> subjectsOf(UUID id, DeadLetterApi letters) {
+        return letters.search(null, null, id.toString(), new Paging(0, 20, null)).content().stream()
+                .filter(it -> it.id().equals(id))
+                .flatMap(it -> Stream.ofNullable(it.key()))
+                .flatMap(it -> StaffInvolvement.subjectOf(it).stream())
+                .toList();
     }
 
     /// Propagates a service's 4xx error to the client.

@@ -37,10 +37,12 @@ class DeadLettersControllerTest {
     private final FakeDeadLetters others = new FakeDeadLetters("another service");
     private final List<UUID> reported = new ArrayList<>();
     private final StaffInvolvement involvement =
-            new StaffInvolvement(_ -> {}, Clock.systemUTC()) {
+            new StaffInvolvement(null, Clock.systemUTC()) {
                 @Override
-                public void report(Collection<UUID> subjects) {
-                    reported.addAll(subjects);
+                public void reportAhead(Collection<UUID> subjects) {
+                    if (products.decisions().isEmpty()) {
+                        reported.addAll(subjects);
+                    }
                 }
             };
     private final DeadLettersController controller =
@@ -106,7 +108,7 @@ class DeadLettersControllerTest {
     }
 
     @Test
-    void a_decision_reports_the_key_of_its_letter_as_staff_involvement() {
+    void the_key_of_a_letter_is_reported_as_staff_involvement_before_the_decision() {
         var letter = products.add("topic", START);
 
         controller.redrive(letter.id(), TOKEN);

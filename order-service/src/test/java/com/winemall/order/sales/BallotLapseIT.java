@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Staff who try to steer a winner's order. The ballot has one bottle and two entrants, and its
@@ -194,6 +195,42 @@ class BallotLapseIT {
         assertThat(publishedPayment()).isEqualTo("PAID STAFF_INVOLVED");
     }
 
+    /// A crash can come at any moment after the write, so the mark has to exist before it.
+    @Test
+    void a_write_is_marked_before_it_is_stored(@Autowired TransactionOperations transaction) {
+        var note =
+                transaction.execute(_ -> {
+                    jdbc.sql("lock table order_note").update();
+                    var blocked =
+                            inBackground(() -> clerk.post(order, "notes", "{\"text\":\"Called\"}"));
+                    awaitInvolvement(order.value());
+                    assertThat(blocked).isNotDone();
+                    return blocked;
+                });
+        note.join().expect(201);
+        expire();
+
+        assertThat(publishedEnd()).isEqualTo(INVOLVED);
+    }
+
+    @Test
+    void rejected_writes_leave_no_mark() {
+        clerk.post(order, "notes", "{\"text\":\"\"}").expect(400);
+        clerk.post(order, "packing", "{}").expect(403);
+        await().until(() -> involvements(order.value()) == 0);
+        expire();
+
+        assertThat(publishedEnd()).isEqualTo("LAPSED");
+    }
+
+    @Test
+    void a_full_payment_that_is_entered_in_time_is_not_marked() {
+        recordCash(clerk, PRICE);
+
+        assertThat(publishedPayment()).isEqualTo("PAID");
+        assertThat(auditFindings()).isEmpty();
+    }
+
     @Test
     void a_payment_after_staff_extended_the_deadline_is_marked(
             @Autowired InMemoryUserClient users) {
@@ -237,10 +274,14 @@ class BallotLapseIT {
     }
 
     private void awaitInvolvement(UUID subject) {
-        var rows =
-                jdbc.sql("select count(*) from staff_involvement where subject_id = ?")
-                        .param(subject);
-        await().until(() -> rows.query(Long.class).single() > 0);
+        await().until(() -> involvements(subject) > 0);
+    }
+
+    private long involvements(UUID subject) {
+        return jdbc.sql("select count(*) from staff_involvement where subject_id = ?")
+                .param(subject)
+                .query(Long.class)
+                .single();
     }
 
     private void confirm(String transfer) {
@@ -251,11 +292,15 @@ class BallotLapseIT {
     }
 
     private void recordOneWon(Client by) {
+        recordCash(by, 1);
+    }
+
+    private void recordCash(Client by, long amount) {
         by.post(
                         order,
                         "money-entries",
-                        "{\"id\":\"%s\",\"kind\":\"RECEIVED\",\"means\":\"CASH\",\"amount\":1,\"acceptDifference\":true}"
-                                .formatted(UUID.randomUUID()))
+                        "{\"id\":\"%s\",\"kind\":\"RECEIVED\",\"means\":\"CASH\",\"amount\":%d,\"acceptDifference\":true}"
+                                .formatted(UUID.randomUUID(), amount))
                 .expect(200);
     }
 

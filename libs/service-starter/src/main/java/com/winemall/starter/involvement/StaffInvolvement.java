@@ -1,6 +1,9 @@
 package com.winemall.starter.involvement;
 
+import static org.springframework.web.context.request.RequestAttributes.SCOPE_REQUEST;
+
 import com.winemall.contracts.order.StaffInvolved;
+import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.web.Caller;
 import java.time.Clock;
 import java.time.Instant;
@@ -11,16 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /// Reports the orders and customers that a write by staff or an API key concerns, so that ballots
-/// can publish it (ADR 123). [StaffInvolvementInterceptor] reports those that the route names. Call
-/// [#report] for any others, in the transaction of the write.
+/// can publish it (ADR 123). [StaffInvolvementInterceptor] reports those that the route names. For
+/// any others, call [#report] in the transaction of the write, or else [#reportAhead] before it.
 public class StaffInvolvement {
 
     private static final Pattern SUBJECT =
             Pattern.compile("(?<=/(?:orders|users|customers)/)\\{\\w+}|\\{(?:orderId|customerId)}");
+
+    private static final String PROVISIONAL = ProvisionalReport.class.getName();
 
     private final Sink sink;
     private final Clock clock;
@@ -58,7 +62,7 @@ public class StaffInvolvement {
     }
 
     /// Like [#report(Collection)], with the time from which the write counts for each subject. That
-    /// time replaces the interceptor's.
+    /// time replaces that of [#reportAhead].
     public void report(Map<UUID, Instant> subjects) {
         var staff = Caller.currentStaff().orElse(null);
         if (staff == null) {
@@ -69,20 +73,54 @@ public class StaffInvolvement {
                         .filter(it -> !it.getKey().equals(staff.id().value()))
                         .map(it -> new StaffInvolved(it.getKey(), it.getValue()))
                         .toList();
+        var provisional = provisionalReports();
+        for (var subject : subjects.keySet()) {
+            var replaced = provisional.get(subject);
+            if (replaced != null) {
+                replaced.withdraw();
+                AfterCommit.run(() -> provisional.remove(subject));
+            }
+        }
         if (!reports.isEmpty()) {
             sink.add(reports);
         }
-        var request = RequestContextHolder.getRequestAttributes();
-        if (request != null) {
-            subjects.keySet()
-                    .forEach(it ->
-                            request.setAttribute(
-                                    reportedAttribute(it), true, RequestAttributes.SCOPE_REQUEST));
+    }
+
+    /// Stores reports before the write, as in a write-ahead log, so that a crash cannot lose them.
+    /// They are withdrawn if the request is rejected. Call this outside a transaction.
+    public void reportAhead(Collection<UUID> subjects) {
+        if (Caller.currentStaff().isPresent()) {
+            var now = clock.instant();
+            var provisional = provisionalReports();
+            for (var subject : subjects) {
+                provisional.computeIfAbsent(
+                        subject, _ -> sink.addProvisionally(new StaffInvolved(subject, now)));
+            }
         }
     }
 
-    static String reportedAttribute(UUID subject) {
-        return StaffInvolvement.class.getName() + "." + subject;
+    /// Settles the provisional reports of the current request.
+    void settle(boolean isRejected) {
+        var provisional = provisionalReports();
+        provisional
+                .values()
+                .forEach(isRejected ? ProvisionalReport::withdraw : ProvisionalReport::confirm);
+        provisional.clear();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<UUID, ProvisionalReport> provisionalReports() {
+        var request = RequestContextHolder.getRequestAttributes();
+        if (request == null) {
+            return new HashMap<>();
+        }
+        var reports =
+                (Map<UUID, ProvisionalReport>) request.getAttribute(PROVISIONAL, SCOPE_REQUEST);
+        if (reports == null) {
+            reports = new HashMap<>();
+            request.setAttribute(PROVISIONAL, reports, SCOPE_REQUEST);
+        }
+        return reports;
     }
 
     /// Delivers reports to order-service's database. The default is the outbox.
@@ -90,5 +128,17 @@ public class StaffInvolvement {
 
         /// Joins the current transaction, if there is one. Idempotent.
         void add(List<StaffInvolved> reports);
+
+        ProvisionalReport addProvisionally(StaffInvolved report);
+    }
+
+    /// A stored report that counts unless it is withdrawn.
+    public interface ProvisionalReport {
+
+        /// Joins the current transaction, if there is one. Idempotent.
+        void withdraw();
+
+        /// Delivers the report now, if the sink has held it back.
+        default void confirm() {}
     }
 }

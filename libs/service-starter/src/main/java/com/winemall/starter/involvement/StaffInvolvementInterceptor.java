@@ -1,11 +1,9 @@
 package com.winemall.starter.involvement;
 
-import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.starter.web.Caller;
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -19,18 +17,15 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /// Reports each staff write whose route names an order or a customer, so a new endpoint needs no
-/// code for it. A server error counts too, because the write may have been committed.
+/// code for it. A server error or a crash counts too, because the write may have been committed.
 class StaffInvolvementInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
-    private static final String PENDING = StaffInvolvementInterceptor.class.getName();
 
-    private final StaffInvolvement.Sink sink;
-    private final Clock clock;
+    private final StaffInvolvement involvement;
 
-    StaffInvolvementInterceptor(StaffInvolvement.Sink sink, Clock clock) {
-        this.sink = sink;
-        this.clock = clock;
+    StaffInvolvementInterceptor(StaffInvolvement involvement) {
+        this.involvement = involvement;
     }
 
     @Override
@@ -45,13 +40,9 @@ class StaffInvolvementInterceptor implements HandlerInterceptor, WebMvcConfigure
         if (!SAFE_METHODS.contains(request.getMethod())
                 && handler instanceof HandlerMethod operation
                 && !operation.hasMethodAnnotation(NoStaffInvolvement.class)
-                && request.getAttribute(PENDING) == null
+                && request.getDispatcherType() == DispatcherType.REQUEST
                 && Caller.currentStaff().isPresent()) {
-            var now = clock.instant();
-            request.setAttribute(
-                    PENDING,
-                    new Pending(
-                            subjectsOf(request).map(it -> new StaffInvolved(it, now)).toList()));
+            involvement.reportAhead(subjectsOf(request).toList());
         }
         return true;
     }
@@ -62,19 +53,8 @@ class StaffInvolvementInterceptor implements HandlerInterceptor, WebMvcConfigure
             HttpServletResponse response,
             Object handler,
             @Nullable Exception failure) {
-        if (request.getAttribute(PENDING) instanceof Pending(var all)
-                && !HttpStatusCode.valueOf(response.getStatus()).is4xxClientError()) {
-            var unreported =
-                    all.stream()
-                            .filter(it ->
-                                    request.getAttribute(
-                                                    StaffInvolvement.reportedAttribute(
-                                                            it.subjectId()))
-                                            == null)
-                            .toList();
-            if (!unreported.isEmpty()) {
-                sink.add(unreported);
-            }
+        if (!SAFE_METHODS.contains(request.getMethod())) {
+            involvement.settle(HttpStatusCode.valueOf(response.getStatus()).is4xxClientError());
         }
     }
 
@@ -90,6 +70,4 @@ class StaffInvolvementInterceptor implements HandlerInterceptor, WebMvcConfigure
                                         .stream())
                 : Stream.empty();
     }
-
-    private record Pending(List<StaffInvolved> reports) {}
 }

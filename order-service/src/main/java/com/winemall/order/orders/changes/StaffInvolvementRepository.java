@@ -1,9 +1,11 @@
 package com.winemall.order.orders.changes;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.order.StaffInvolved;
 import com.winemall.starter.involvement.StaffInvolvement;
+import com.winemall.starter.involvement.StaffInvolvement.ProvisionalReport;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Duration;
@@ -27,7 +29,16 @@ class StaffInvolvementRepository implements StaffInvolvement.Sink, RetentionPoli
 
     @Override
     public void add(List<StaffInvolved> reports) {
-        jdbc.sql(
+        insert(reports);
+    }
+
+    @Override
+    public ProvisionalReport addProvisionally(StaffInvolved report) {
+        return insert(List.of(report)) == 0 ? () -> {} : () -> delete(report);
+    }
+
+    private int insert(List<StaffInvolved> reports) {
+        return jdbc.sql(
                         """
                         insert into staff_involvement (subject_id, at)
                         select id, at from unnest(:ids::uuid[], :ats::timestamptz[]) as reported (id, at)
@@ -38,6 +49,13 @@ class StaffInvolvementRepository implements StaffInvolvement.Sink, RetentionPoli
                         """)
                 .param("ids", texts(reports, StaffInvolved::subjectId))
                 .param("ats", texts(reports, StaffInvolved::at))
+                .update();
+    }
+
+    private void delete(StaffInvolved report) {
+        jdbc.sql("delete from staff_involvement where subject_id = :id and at = :at")
+                .param("id", report.subjectId())
+                .param("at", utc(report.at()))
                 .update();
     }
 

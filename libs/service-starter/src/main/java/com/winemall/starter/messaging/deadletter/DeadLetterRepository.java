@@ -197,7 +197,7 @@ and not exists (select from dead_letter_action
         if (search.q() != null) {
             conditions.add(
                     """
-                    (:q in (message_key, message_id, type)
+                    (:q in (id::text, message_key, message_id, type)
                      or position(:q in error) > 0
                      or position(convert_to(:q, 'UTF8') in payload) > 0)
                     """);
@@ -226,7 +226,7 @@ and not exists (select from dead_letter_action
 
     /// Filters; null matches everything.
     ///
-    /// @param q the key, message ID or type, or a part of the error or payload
+    /// @param q the ID, key, message ID or type, or a part of the error or payload
     record Search(@Nullable String topic, @Nullable Status status, @Nullable String q) {
 
         /// HTML forms send empty fields as blank strings.

@@ -2,6 +2,7 @@ package com.winemall.starter.messaging.outbox;
 
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
+import java.time.Duration;
 import java.util.List;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -42,6 +43,20 @@ public class Outbox {
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(Outgoing message) {
         add(List.of(message));
+    }
+
+    /// Adds a message that the sweep of any instance sends after the delay.
+    ///
+    /// @return the ID for [#cancel]
+    @Transactional(propagation = Propagation.MANDATORY)
+    public long addDelayed(Outgoing message, Duration delay) {
+        return outboxRepository.insertHeld(List.of(message), delay).getFirst();
+    }
+
+    /// Removes a delayed message. It has no effect on one that was already sent.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void cancel(long id) {
+        outboxRepository.delete(id);
     }
 
     /// Like [#add(List)], but during a [traffic spike][TrafficSpikeDetector] the messages stay in

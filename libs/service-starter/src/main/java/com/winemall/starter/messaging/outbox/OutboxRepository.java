@@ -97,6 +97,10 @@ final class OutboxRepository {
                 .update();
     }
 
+    void delete(long id) {
+        jdbc.sql("delete from outbox where id = :id").param("id", id).update();
+    }
+
     /// Renews those leases of the rows that are more than half over.
     void renewLeases(List<Long> ids) {
         jdbc.sql(
